@@ -7,7 +7,7 @@ import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { keyId, newKey, parseKey, selfKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
 import { openBox, publicKeyOf, sealBox, suite } from 'engine/protocol/e2ee/hpke';
-import { idsInTurn } from 'engine/sync/e2ee/key-asker';
+import { idsInTurn } from 'engine/sync/e2ee/key-requester';
 import { encodeKeyRequest, parseKeyRequest } from 'engine/protocol/e2ee/key-request';
 import { isUsable, privateKeyOf } from 'engine/protocol/e2ee/keys';
 import { safetyNumber } from 'engine/protocol/e2ee/safety';

@@ -1,9 +1,9 @@
 /** A story for each exemption of the histories' oracle that no other file asserts. If one is no longer needed, delete both. */
 import assert from 'node:assert/strict';
 import { MINUTE } from './histories/clock';
-import * as deeds from './histories/deeds';
-import { judge } from './histories/judge';
-import type { Excuse } from './histories/promise';
+import * as deeds from './histories/user-actions';
+import { judge } from './histories/oracle';
+import type { Excuse } from './histories/guarantees';
 import { say, story, storyOfBoth } from './histories/story';
 import { killBeforeAnswer, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Audience } from 'engine/protocol/e2ee/audience';
-import { chooseKey, type HeldKey, mayGive } from 'engine/protocol/e2ee/key-rules';
+import { chooseKey, type HeldKey, mayShare } from 'engine/protocol/e2ee/key-rules';
 import { withKeys } from 'engine/sync/e2ee/key-store';
 import { vectors } from './vectors';
 
@@ -57,7 +57,7 @@ for (const row of table.cases) {
       history: row.history,
       knows: op => table.known_ops.includes(op),
     };
-    assert.equal(mayGive(held, row.noted ?? undefined, table.to, chat), row.may_give);
+    assert.equal(mayShare(held, row.noted ?? undefined, table.to, chat), row.may_give);
   });
 }
 

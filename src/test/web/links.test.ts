@@ -118,7 +118,7 @@ test('a revocation keeps all who came, also more than one op can name; throwing 
 
   await ada.links.revoke(link);
   assert.equal(chat.members.value.length, 39);
-  await ada.links.revoke(leaked, { throwOut: true });
+  await ada.links.revoke(leaked, { removeInvitees: true });
 
   assert.equal(chat.members.value.length, 36);
   assert.deepEqual(await ada.links.list(id), []);
@@ -210,7 +210,7 @@ test('a group that a link has flooded works again when the link is revoked', asy
   await tables.group.change(id, old => ({ ...old!, ops: [...ops, ...flood] }));
   await assert.rejects(user.groups.current(id), { problem: { code: 'group_too_large' } });
 
-  await new AdminActions(user).revokeLink(link, { throwOut: true });
+  await new AdminActions(user).revokeLink(link, { removeInvitees: true });
 
   assert.equal((await user.groups.current(id)).memberships.length, 1);
 });
@@ -287,7 +287,7 @@ for (const field of ['heads', 'own_adds', 'unseen'])
     const { id, link } = await groupWithLink(ada);
     listing = { ...(await (await apiOf(ada, localNode)).get<object>(`/groups/${id}/invitations`)), [field]: [forged] };
 
-    const refusal = await ada.links.revoke(link, { throwOut: field === 'own_adds' }).catch(e => e);
+    const refusal = await ada.links.revoke(link, { removeInvitees: field === 'own_adds' }).catch(e => e);
 
     assert.ok(!posted.join().includes(forged));
     assert.equal(refusal.problem.code, 'node_withholds');

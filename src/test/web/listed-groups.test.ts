@@ -173,7 +173,7 @@ test('when somebody’s join of the network becomes void, the group gets a key t
   await say(chat, 'For three');
   assert.deepEqual([await keysOf(stays), await keysOf(stranger)], [1, 1]);
 
-  await ada.links.revoke(link, { throwOut: true });
+  await ada.links.revoke(link, { removeInvitees: true });
   await say(chat, 'For two');
 
   // The node removes the stranger too. If that comes between, there is a third key.

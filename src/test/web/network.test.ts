@@ -302,7 +302,7 @@ test('who is removed with a group’s link is out of the group, and returns by n
   const leaked = await ada.links.forGroup(id);
   const eve = await newcomer('Evi', leaked);
 
-  await ada.links.revoke(leaked, { throwOut: true });
+  await ada.links.revoke(leaked, { removeInvitees: true });
 
   const opened = await openGroup(ada, id);
   await eventually(() => assert.equal(opened.members.value.length, 1));

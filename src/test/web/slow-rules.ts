@@ -31,14 +31,16 @@ export function resolveSlowly(all: readonly Op[]) {
     ops.filter(add => adds(add, 'admin') && add.target === op.author && after(op, add));
   const followsResignation = (op: Op, add: Op): boolean =>
     [...past(op)].some(one => isOwn(one) && takes(one, add) && after(one, add));
-  const countsBy = (op: Op, add: Op): boolean =>
+  const authorizedBy = (op: Op, add: Op): boolean =>
     byAdmin(add) && !followsResignation(op, add) && adminEnds(add).every(end => after(end, op));
   const outranks = (op: Op, add: Op): boolean =>
-    powersOf(op).some(power => ops.indexOf(power) < ops.indexOf(add) && countsBy(op, power));
+    powersOf(op).some(power => ops.indexOf(power) < ops.indexOf(add) && authorizedBy(op, power));
   const adminEnds: (add: Op) => Op[] = remembered(add =>
     ops.filter(op => after(op, add) && (takes(op, add) || followsResignation(op, add)) && outranks(op, add)),
   );
-  const byAdmin: (op: Op) => boolean = remembered(op => op === create || powersOf(op).some(add => countsBy(op, add)));
+  const byAdmin: (op: Op) => boolean = remembered(
+    op => op === create || powersOf(op).some(add => authorizedBy(op, add)),
+  );
 
   const isRoster = create.kind === 'network';
   const term = (op: Op, type: number) => (isRoster ? readTerms(op.terms).get(type) : undefined);

@@ -1,9 +1,9 @@
 /** A club's first three years, with two nodes that really delete what has expired. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as deeds from './histories/deeds';
+import * as deeds from './histories/user-actions';
 import { type Device, KINDS } from './histories/device';
-import { inWorld, judge } from './histories/judge';
+import { inWorld, judge } from './histories/oracle';
 import { passMonths } from './histories/months';
 import type { Room } from './histories/record';
 import { say, shown } from './histories/story';

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
-import * as deeds from './histories/deeds';
+import * as deeds from './histories/user-actions';
 import { type Device, type Kind, KINDS } from './histories/device';
-import { endRound, judge, judgeAfterRestart } from './histories/judge';
+import { endRound, judge, judgeAfterRestart } from './histories/oracle';
 import type { Room } from './histories/record';
 import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 

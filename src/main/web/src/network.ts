@@ -114,10 +114,10 @@ export interface Links {
   /** The links of a group, or else of the network, that the user may see. Newest first. */
   list(chat?: ChatId): Promise<readonly Link[]>;
   /**
-   * Turns a link off, in the group and in the network. With `throwOut`, all who came by it are removed too. Rejects with
+   * Turns a link off, in the group and in the network. With `removeInvitees`, all who came by it are removed too. Rejects with
    * `many_joins` unless the user has `confirmed` that.
    */
-  revoke(link: Link, options?: { readonly throwOut?: boolean; readonly confirmed?: boolean }): Promise<void>;
+  revoke(link: Link, options?: { readonly removeInvitees?: boolean; readonly confirmed?: boolean }): Promise<void>;
 }
 
 /** A group that all people of the network can find and join, as the node describes it. */

@@ -219,7 +219,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     return made;
   };
   const posterUrl = (): string | undefined => roster.links.find(({ leadsTo }) => leadsTo === 'poster')?.url;
-  const letInBy = (address: string): Person[] =>
+  const invitedBy = (address: string): Person[] =>
     people.flatMap(({ person, invitedBy }) => (invitedBy?.address === address ? [person] : []));
 
   const admin: Admin = {
@@ -244,7 +244,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     leftovers: async address => {
       const isNode = overview.nodes.some(one => one.address === address);
       return {
-        letIn: letInBy(address),
+        letIn: invitedBy(address),
         usedLinks: isNode ? [] : roster.links.slice(0, 1),
         links: roster.links.slice(1, 2),
         nodes: isNode ? [{ address: addressOf(904), name: 'Shed' }] : [],
@@ -269,7 +269,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       wasAdmin: true,
       returnsAsAdmin: true,
       followers: [],
-      letIn: letInBy(address).map(person => ({ person, since: Date.now() - HOUR })),
+      letIn: invitedBy(address).map(person => ({ person, since: Date.now() - HOUR })),
     }),
     replace: async (address, options) => (
       called('replaceAccount', address, ...(options?.remove ?? [])),
@@ -320,7 +320,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       forNode: () => add('forNode', link('node', { days: 1 })),
       list: async chat => roster.links.filter(one => !chat || one.group?.id === chat),
       revoke: async ({ id, used }, options) => {
-        if (used > 200 && !options?.throwOut && !options?.confirmed)
+        if (used > 200 && !options?.removeInvitees && !options?.confirmed)
           throw new Refusal({ code: 'many_joins', count: used });
         called('revoke', ...flags(options));
         roster.links = roster.links.filter(one => one.id !== id);

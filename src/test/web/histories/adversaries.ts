@@ -5,7 +5,7 @@ import { keySigner } from 'engine/protocol/signing';
 import type { WireOp } from 'engine/protocol/wire';
 import { Api, ApiError, type OpResult } from 'engine/sync/node/api';
 import { TestEnvironment } from '../environment';
-import { change } from './deeds';
+import { change } from './user-actions';
 import type { Device } from './device';
 import type { Person, Room } from './record';
 import { type Filter, jsonIn, MESSAGE, send } from './wire';

@@ -6,9 +6,9 @@ import type { Node } from '../nodes.mjs';
 import { addBackdated, lieTo } from './adversaries';
 import { nameIn } from './app';
 import { SECOND } from './clock';
-import * as deeds from './deeds';
+import * as userActions from './user-actions';
 import type { Device } from './device';
-import { endRound } from './judge';
+import { endRound } from './oracle';
 import { passMonths } from './months';
 import type { Person, Room, Text } from './record';
 import type { Action, Step } from './steps';
@@ -64,7 +64,7 @@ function writer(world: World, step: { device: string }): Device {
 async function asAdmin(world: World, step: { device: string }, room: Room) {
   const device = runningDevice(world, step);
   skipUnless(device.isLive && device.person === room.admin);
-  const chat = await deeds.enter(device, room);
+  const chat = await userActions.enter(device, room);
   skipUnless(chat);
   const isOtherMember = (person: Person) => person !== room.admin && chat.members.includes(person.address);
   return { device, room, members: world.colleagues.filter(isOtherMember) };
@@ -81,14 +81,14 @@ function asColleague(world: World, step: { device: string; chat: string }) {
 async function write(world: World, step: Step<'text' | 'file' | 'poll'>): Promise<void> {
   skipUnless(!world.record.texts.has(step.name));
   const options = { name: step.name, hasFile: step.action === 'file', isPoll: step.action === 'poll' };
-  skipUnless(await deeds.write(writer(world, step), roomOf(world, step), options));
+  skipUnless(await userActions.write(writer(world, step), roomOf(world, step), options));
 }
 
 async function add(world: World, step: Step<'add' | 'backdated add'>): Promise<void> {
   const person = named(world.colleagues, step.person);
   const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
   skipUnless(person !== room.admin && !members.includes(person));
-  if (step.action === 'add') return void (await deeds.add(device, room, person));
+  if (step.action === 'add') return void (await userActions.add(device, room, person));
   skipUnless(device.isRunning);
   await addBackdated(device, room, person);
 }
@@ -103,81 +103,81 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     skipUnless(!world.record.texts.has(step.name));
     const device = writer(world, step);
     const replyTo = textOf(world, step);
-    const chat = await deeds.enter(device, replyTo.room);
+    const chat = await userActions.enter(device, replyTo.room);
     skipUnless(chat?.messages.some(message => nameIn(message) === replyTo.name));
-    skipUnless(await deeds.write(device, replyTo.room, { name: step.name, replyTo }));
+    skipUnless(await userActions.write(device, replyTo.room, { name: step.name, replyTo }));
   },
   async edit(world, step) {
-    skipUnless(await deeds.edit(writer(world, step), textOf(world, step)));
+    skipUnless(await userActions.edit(writer(world, step), textOf(world, step)));
   },
   async reaction(world, step) {
-    skipUnless(await deeds.react(writer(world, step), textOf(world, step), step.undo));
+    skipUnless(await userActions.react(writer(world, step), textOf(world, step), step.undo));
   },
   async vote(world, step) {
     const poll = textOf(world, step);
     skipUnless(poll.isPoll);
-    skipUnless(await deeds.vote(writer(world, step), poll, step.undo));
+    skipUnless(await userActions.vote(writer(world, step), poll, step.undo));
   },
   async pin(world, step) {
     const text = textOf(world, step);
     skipUnless(!step.undo || text.pins.length > 0);
     const { device } = await asAdmin(world, step, text.room);
-    skipUnless(await deeds.pin(device, text, !step.undo));
+    skipUnless(await userActions.pin(device, text, !step.undo));
   },
   async delete(world, step) {
-    skipUnless(await deeds.erase(writer(world, step), textOf(world, step)));
+    skipUnless(await userActions.erase(writer(world, step), textOf(world, step)));
   },
   async timer(world, step) {
     const device = writer(world, step);
     const room = roomOf(world, step);
     skipUnless(!room.admin || room.admin === device.person);
-    skipUnless(await deeds.switchTimer(device, room));
+    skipUnless(await userActions.switchTimer(device, room));
   },
   async rename(world, step) {
     const { device, room } = await asAdmin(world, step, roomOf(world, step));
-    skipUnless(await deeds.rename(device, room));
+    skipUnless(await userActions.rename(device, room));
   },
   add,
   'backdated add': add,
   async remove(world, step) {
     const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
     skipUnless(members.length > 1);
-    await deeds.remove(device, room, named(members, step.person));
+    await userActions.remove(device, room, named(members, step.person));
   },
   async leave(world, step) {
     const { device, room, isMember } = asColleague(world, step);
     skipUnless(isMember);
-    await deeds.leave(device, room);
+    await userActions.leave(device, room);
   },
   async join(world, step) {
     const { device, room, isMember } = asColleague(world, step);
     skipUnless(!isMember && (room.link || room.isListed));
-    await deeds.join(device, room);
+    await userActions.join(device, room);
   },
   async newcomer(world, step) {
     const node = nodeOf(world, step);
     const room = step.chat === null ? undefined : named(world.groupsForNewcomers, step.chat);
     skipUnless(world.servers.isReachable(node) && !world.record.people.some(({ name }) => name === step.name));
-    await deeds.newcomer(world, step.name, step.kind, node, room, device =>
+    await userActions.newcomer(world, step.name, step.kind, node, room, device =>
       device.trap(/^POST \/join|^PUT \/identity/, step.lostAnswers, loseAnswer),
     );
   },
   async 'removal from the network'(world, step) {
     const device = runningDevice(world, step);
     skipUnless(device.isLive && device.person === world.record.people[0] && world.nonAdmins.length > 1);
-    await deeds.expel(device, named(world.nonAdmins, step.person));
+    await userActions.expel(device, named(world.nonAdmins, step.person));
   },
   async 'another device'(world, step) {
     const { devices } = named(world.colleagues, step.person);
     const node = nodeOf(world, step);
     skipUnless(devices.length === 1 && world.servers.isReachable(node));
-    await deeds.anotherDevice(devices[0]!, step.kind, node);
+    await userActions.anotherDevice(devices[0]!, step.kind, node);
   },
   async 'new group'(world, step) {
     skipUnless(!world.record.rooms.some(({ name }) => name === step.name));
     const { device, members } = await asAdmin(world, step, named(world.groups, step.from));
     const others = step.members.map(name => named(members, name));
-    await deeds.createGroup(device, step.name, others, step.hasHistory);
+    await userActions.createGroup(device, step.name, others, step.hasHistory);
   },
 
   offline(world, step) {

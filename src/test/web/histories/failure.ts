@@ -2,7 +2,7 @@
 import { basename, join, relative } from 'node:path';
 import { inspect } from 'node:util';
 import { replay } from './history';
-import { BrokenPromise } from './judge';
+import { BrokenPromise } from './oracle';
 import { OUTPUT, readHistory, writeHistory } from './recording';
 import { shrink } from './shrink';
 import type { Step } from './steps';

@@ -1,7 +1,7 @@
 /** Runs a history in a new world: the setup, the steps, and then the oracle. */
-import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './deeds';
+import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './user-actions';
 import { execute } from './executor';
-import { endRound, inWorld, judgeAfterRestart } from './judge';
+import { endRound, inWorld, judgeAfterRestart } from './oracle';
 import type { History, Setup, Step } from './steps';
 import type { World } from './world';
 

@@ -67,7 +67,7 @@ export class JavaClient extends App {
   }
 
   private hasDetectedLie(exception: string): boolean {
-    return this.device.wasLiedTo && exception.startsWith('dev.parley.client.UntrustedAnswerException');
+    return this.device.wasLiedTo && exception.startsWith('dev.parley.client.UntrustedResponseException');
   }
 
   private ask<T>(command: string, details: object = {}): Promise<T> {

@@ -1,7 +1,7 @@
 /** Long pauses between the rounds of a history. */
 import { DAY } from 'engine/base/time';
-import { makeLink } from './deeds';
-import { endRound } from './judge';
+import { makeLink } from './user-actions';
+import { endRound } from './oracle';
 import type { World } from './world';
 
 /** The default of a private network. */

@@ -1,9 +1,9 @@
 /** The setup of hand-written histories: three people in one group. */
 import { test } from 'node:test';
 import type { Node } from '../nodes.mjs';
-import * as deeds from './deeds';
+import * as userActions from './user-actions';
 import { type Device, type Kind, KINDS } from './device';
-import { endRound, inWorld } from './judge';
+import { endRound, inWorld } from './oracle';
 import type { Room } from './record';
 import type { Verdict } from './verdict';
 import type { World } from './world';
@@ -25,13 +25,13 @@ export interface Cast {
 export function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>, kind: Kind = 'page'): void {
   test(kind === 'page' ? name : `Java: ${name}`, () =>
     inWorld('story', nodes, async world => {
-      const [ada, ben, cem] = (await deeds.found(world, { Ada: kind, Ben: kind, Cem: kind })) as [
+      const [ada, ben, cem] = (await userActions.found(world, { Ada: kind, Ben: kind, Cem: kind })) as [
         Device,
         Device,
         Device,
       ];
-      const club = (await deeds.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
-      await deeds.makeLink(ada, club);
+      const club = (await userActions.createGroup(ada, 'Club', [ben.person, cem.person], false))!;
+      await userActions.makeLink(ada, club);
       await endRound(world);
       const [a, b] = world.servers.nodes as [Node, Node];
       await tell({ world, kind, a, b, ada, ben, cem, club });
@@ -45,8 +45,8 @@ export function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Pr
 }
 
 /** Writes a text, and lets it get as far as it can. */
-export async function say(...args: Parameters<typeof deeds.write>) {
-  const text = (await deeds.write(...args))!;
+export async function say(...args: Parameters<typeof userActions.write>) {
+  const text = (await userActions.write(...args))!;
   await args[0].world.settle();
   return text;
 }

@@ -2,10 +2,10 @@
 import { inspect } from 'node:util';
 import { isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
-import { reactionIn, voteIn } from './deeds';
+import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
 import type { KeyVerdict } from './key-oracle';
-import { type Excuse, possibleValues, Promised } from './promise';
+import { type Excuse, possibleValues, Promised } from './guarantees';
 import type { Deed, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';

@@ -3,7 +3,7 @@ import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
 import { KeyOracle } from './key-oracle';
-import type { Excuse } from './promise';
+import type { Excuse } from './guarantees';
 import { Chronicle, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';

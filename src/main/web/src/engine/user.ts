@@ -34,13 +34,13 @@ import { Audiences } from './sync/e2ee/audiences';
 import { GrantReader } from './sync/e2ee/grant-reader';
 import { GrantWriter } from './sync/e2ee/grant-writer';
 import { exchangeKeys } from './sync/e2ee/key-exchange';
-import { KeyGiver } from './sync/e2ee/key-giver';
+import { KeySharer } from './sync/e2ee/key-sharer';
 import { KeyStore } from './sync/e2ee/key-store';
 import { Opener } from './sync/e2ee/opener';
 import { Sealer } from './sync/e2ee/sealer';
 import { EventHandler } from './sync/event-handler';
 import { Groups } from './sync/groups';
-import { HandBack } from './sync/hand-back';
+import { Reupload } from './sync/reupload';
 import { History } from './sync/history';
 import { IdentityWatch } from './sync/identity-watch';
 import { Ingest } from './sync/ingest';
@@ -82,7 +82,7 @@ export class User {
   readonly chatKeys: KeyStore;
   readonly grants: GrantReader;
   readonly grantWriter: GrantWriter;
-  readonly keyGiver: KeyGiver;
+  readonly keySharer: KeySharer;
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly progress: Progress;
@@ -136,7 +136,7 @@ export class User {
     const keys = (this.chatKeys = new KeyStore(session));
     const grants = (this.grants = new GrantReader(session, keys, this.audiences));
     this.grantWriter = new GrantWriter(session, this.audiences);
-    this.keyGiver = new KeyGiver(this);
+    this.keySharer = new KeySharer(this);
     const opener = new Opener(session, keys, this.audiences);
     const reader = new Reader(session, opener, grants);
     const takeShared = async (all: readonly Message[]) => (await this.map()).take(all);
@@ -161,9 +161,9 @@ export class User {
       clock,
       this.successors,
     );
-    const handBack = new HandBack(session, board, groups, this.files.uploadAgain, end);
+    const reupload = new Reupload(session, board, groups, this.files.uploadAgain, end);
     this.outbox = new Outbox(session, board, this.sealer, chats, messages, ingest, {
-      sent: outgoing => handBack.wrote(outgoing),
+      sent: outgoing => reupload.wrote(outgoing),
       unreachable: () => this.sync.renew(),
     });
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
@@ -180,12 +180,12 @@ export class User {
       arrived,
     );
     const identity = (this.identityWatch = new IdentityWatch(session, this.identity, board, end));
-    const events = new EventHandler(session, people, identity, roster, groups, chats, ingest, handBack, (chat, news) =>
+    const events = new EventHandler(session, people, identity, roster, groups, chats, ingest, reupload, (chat, news) =>
       session.background(arrivals.announce(chat, news)),
     );
     const failover = new Failover(session, network, end);
     const signalled = (wire: WireSignal): void => this.typing.take(wire);
-    this.sync = new Sync({ session, board, events, network, failover, identity, handBack, signalled });
+    this.sync = new Sync({ session, board, events, network, failover, identity, reupload, signalled });
   }
 
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
@@ -272,7 +272,7 @@ export class User {
       this.files.lead(this.sealer, this.isAccepted),
       watchTransfers(this, end),
       watchGroups(session, status, chats, contacts.groups),
-      watchPeople(session, status, people, () => [...contacts.fellows.value, ...this.waiting.value]),
+      watchPeople(session, status, people, () => [...contacts.coMembers.value, ...this.waiting.value]),
       watchDueGroups(this),
       watchHousekeeping(this),
       watchPins(this, end),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.parley.node.monitoring.Problem;
-import dev.parley.node.monitoring.SurvivalFact;
+import dev.parley.node.monitoring.RecoveryCheck;
 import dev.parley.node.site.Article;
 import dev.parley.node.site.DocsLocation;
 import dev.parley.node.site.Documentation;
@@ -71,7 +71,7 @@ class DocsTest {
   void every_help_link_of_doctor_has_its_page_and_heading() throws IOException {
     List<String> links = new ArrayList<>();
     Stream.of(Problem.Code.values()).map(Problem.Code::help).forEach(links::add);
-    Stream.of(SurvivalFact.Topic.values()).map(SurvivalFact.Topic::help).forEach(links::add);
+    Stream.of(RecoveryCheck.Topic.values()).map(RecoveryCheck.Topic::help).forEach(links::add);
 
     assertThat(brokenHelpLinks(links)).isEmpty();
   }

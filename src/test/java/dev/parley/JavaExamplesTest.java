@@ -80,7 +80,11 @@ public class JavaExamplesTest {
       import dev.parley.client.content.*;
       import dev.parley.client.store.ChatStorage;
       import dev.parley.libp2p.*;
+      import dev.parley.libp2p.address.*;
+      import dev.parley.libp2p.gossipsub.*;
+      import dev.parley.libp2p.keys.*;
       import dev.parley.libp2p.pubsub.*;
+      import dev.parley.libp2p.request.*;
       import dev.parley.compat.direct.*;
       import dev.parley.node.*;
       import dev.parley.protocol.*;

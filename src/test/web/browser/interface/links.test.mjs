@@ -215,7 +215,7 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     await page.getByLabel('Also remove everyone').check();
     await press('Turn off and remove')(page);
     await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
-    await expect.poll(() => calls(page)).toStrictEqual(['revoke confirmed', 'revoke throwOut']);
+    await expect.poll(() => calls(page)).toStrictEqual(['revoke confirmed', 'revoke removeInvitees']);
   }));
 
 test('a member who wants to invite a friend gets no link, but the chat with an admin', () =>

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
  *
  * <p>Futures fail with {@link ApiException} if the node responds with an error, {@link
- * UnreachableException} if no node responds, {@link UntrustedAnswerException} if the response is
+ * UnreachableException} if no node responds, {@link UntrustedResponseException} if the response is
  * invalid, and {@link Malformed} if an argument is, before anything is sent. A write whose response
  * was lost fails with {@link UnconfirmedException}.
  */

@@ -13,10 +13,10 @@ import dev.parley.client.events.EventStream;
 import dev.parley.client.events.LiveEventReader;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.groups.JoinBudget;
-import dev.parley.client.http.AnswerReader;
 import dev.parley.client.http.BlockingHttp;
 import dev.parley.client.http.NodeInfo;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.http.VertxHttp;
@@ -210,7 +210,7 @@ public final class ParleyClientImpl implements ParleyClient {
   }
 
   private Receipt stored(JsonObject answer, Message message) {
-    Receipt receipt = AnswerReader.receipt(answer, "msg_id", message);
+    Receipt receipt = ResponseReader.receipt(answer, "msg_id", message);
     onStored.accept(message.stamped(receipt.hlc()));
     return receipt;
   }
@@ -243,7 +243,7 @@ public final class ParleyClientImpl implements ParleyClient {
                             ? FileRecord.dialog(peer.address(), id, size, signed)
                             : FileRecord.group(to.chat(address()), kind, id, size, signed),
                     new JsonObject().put("file_id", id.toHex()).put("size", size),
-                    (json, file) -> AnswerReader.receipt(json, "msg_id", file)));
+                    (json, file) -> ResponseReader.receipt(json, "msg_id", file)));
   }
 
   @Override
@@ -279,7 +279,7 @@ public final class ParleyClientImpl implements ParleyClient {
     boolean isDialog = with instanceof Recipient.Peer;
     return requests.get(
         with.path() + "/messages" + filter.query(),
-        json -> AnswerReader.messages(json, chat, isDialog));
+        json -> ResponseReader.messages(json, chat, isDialog));
   }
 
   @Override
@@ -302,7 +302,7 @@ public final class ParleyClientImpl implements ParleyClient {
     String query =
         SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return requests
-        .get("/conversations" + query, json -> AnswerReader.conversations(json, address()))
+        .get("/conversations" + query, json -> ResponseReader.conversations(json, address()))
         .onSuccess(
             page ->
                 page.conversations().stream()
@@ -320,7 +320,7 @@ public final class ParleyClientImpl implements ParleyClient {
         with.path() + "/messages/read",
         signed -> ReadMark.of(chat, position, signed),
         body,
-        (json, mark) -> AnswerReader.receipt(json, null, mark));
+        (json, mark) -> ResponseReader.receipt(json, null, mark));
   }
 
   @Override
@@ -390,13 +390,13 @@ public final class ParleyClientImpl implements ParleyClient {
         replacedTs,
         signed -> Identity.of(blob, signed),
         body,
-        (json, identity) -> AnswerReader.receipt(json, null, identity));
+        (json, identity) -> ResponseReader.receipt(json, null, identity));
   }
 
   /** Gets and verifies a user's identity; empty if there is none. */
   public Future<Optional<Identity>> identity(Address user) {
     return requests
-        .get("/identity/" + user, json -> Optional.of(AnswerReader.identity(json, user)))
+        .get("/identity/" + user, json -> Optional.of(ResponseReader.identity(json, user)))
         .recover(
             failure ->
                 isNotFound(failure)
@@ -449,7 +449,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.query(
         "/identities",
         new JsonObject().put("addresses", addresses).put("known", RecordJson.versions(known)),
-        json -> AnswerReader.identities(json, new TreeSet<>(users)));
+        json -> ResponseReader.identities(json, new TreeSet<>(users)));
   }
 
   @Override

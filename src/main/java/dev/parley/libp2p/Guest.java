@@ -3,8 +3,8 @@ package dev.parley.libp2p;
 import io.vertx.core.Future;
 
 /**
- * A connection that the {@link Reception} has not admitted yet. The host does not list it, tells no
- * listener of it, and closes it after a few seconds or a few hundred kilobytes.
+ * A connection that the {@link AdmissionPolicy} has not admitted yet. The host does not list it,
+ * tells no listener of it, and closes it after a few seconds or a few hundred kilobytes.
  */
 public interface Guest {
 

@@ -79,7 +79,7 @@ public interface Host {
   void rules(ConnectionRules rules);
 
   /** Makes each later connection a {@link Guest} at first. Call it before the host listens. */
-  void reception(Reception reception);
+  void reception(AdmissionPolicy reception);
 
   /**
    * Also accepts the links of a listener that the transport did not open, with the same limits. The

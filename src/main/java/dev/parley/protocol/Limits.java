@@ -17,7 +17,7 @@ public final class Limits {
    * How far a record's HLC timestamp may be from its signed time, so that an old record cannot be
    * replayed as a new one.
    */
-  public static final long MAX_STAMP_DISTANCE_MS = REQUEST_WINDOW_MS + MAX_DRIFT_MS;
+  public static final long MAX_HLC_DISTANCE_MS = REQUEST_WINDOW_MS + MAX_DRIFT_MS;
 
   /** Gossip may still be delivering newer records, so nodes do not compare them. */
   public static final long LIVE_EDGE_MS = 10_000;

@@ -13,12 +13,12 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileDownload;
@@ -205,7 +205,7 @@ public final class ChatClient {
   }
 
   /** A page of messages of a chat. It comes from the storage if no node answers. */
-  public Single<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
+  public Single<ReadResult<ChatPage>> messages(Recipient with, MessageFilter filter) {
     return single(() -> delegate.messages(with, filter));
   }
 
@@ -215,7 +215,7 @@ public final class ChatClient {
   }
 
   /** A page of conversations, without hidden ones; {@code after} is null for the first. */
-  public Single<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+  public Single<ReadResult<ConversationPage>> conversations(int limit, @Nullable String after) {
     return single(() -> delegate.conversations(limit, after));
   }
 

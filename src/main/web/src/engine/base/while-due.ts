@@ -1,12 +1,12 @@
 import { effect, type ReadonlySignal } from '@preact/signals';
 import { type Environment, sleep } from './environment';
 
-const FIRST_PAUSE_MS = 250;
-const LONGEST_PAUSE_MS = 30_000;
+const INITIAL_BACKOFF_MS = 250;
+const MAX_BACKOFF_MS = 30_000;
 
 /** Waits longer after each failure, and at least `leastMs`. An abort ends the wait. */
 export function backOff(env: Environment, failures: number, signal: AbortSignal, leastMs = 0): Promise<void> {
-  return sleep(env, Math.min(LONGEST_PAUSE_MS, Math.max(leastMs, FIRST_PAUSE_MS * 2 ** failures)), signal);
+  return sleep(env, Math.min(MAX_BACKOFF_MS, Math.max(leastMs, INITIAL_BACKOFF_MS * 2 ** failures)), signal);
 }
 
 /** What runs work in the background. */

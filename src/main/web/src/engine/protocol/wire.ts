@@ -54,7 +54,7 @@ export interface WireIdentity extends WireRecord {
 }
 
 /** An honest node accepts a record within 30 s of its signed time, and its clock may be 10 s off. */
-const MAX_STAMP_ERROR_MS = 40_000;
+const MAX_HLC_ERROR_MS = 40_000;
 
 const matches =
   (form: RegExp) =>
@@ -66,7 +66,7 @@ export const isHash = matches(/^[0-9a-f]{64}$/);
 export const isHlc = matches(/^(0|[1-9][0-9]{0,18})$/);
 /** Whether a node may give this HLC timestamp to a record that was signed at `ts`. */
 export const isHlcFor = (hlc: unknown, ts: number): hlc is string =>
-  isHlc(hlc) && Math.abs(timeOf(hlc) - ts) <= MAX_STAMP_ERROR_MS;
+  isHlc(hlc) && Math.abs(timeOf(hlc) - ts) <= MAX_HLC_ERROR_MS;
 const isTime = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
 const isNonce = matches(/^[0-9a-f]{32}$/);
 export const isPeerId = matches(/^[0-9A-Za-z]{53}$/);

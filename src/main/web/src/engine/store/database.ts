@@ -130,7 +130,7 @@ export class Database {
   }
 
   /** The messages of a chat that could not be decrypted yet, oldest first. */
-  closedMessages(chat: number): Promise<Message[]> {
+  undecryptableMessages(chat: number): Promise<Message[]> {
     return this.transactions.read(async cipher => {
       const rows = await this.db.getAllFromIndex('messages', 'closed', chat);
       return messagesIn(cipher, rows).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));

@@ -139,7 +139,7 @@ function returnedMembers(
   const ancestors = new Map(
     [...new Set(overridden.map(({ target }) => target))].map(user => [
       user,
-      graph.pastOf(membershipsOf(state, user).map(({ add }) => graph.indexOf.get(add)!)),
+      graph.ancestorsOf(membershipsOf(state, user).map(({ add }) => graph.indexOf.get(add)!)),
     ]),
   );
   for (const { op_id, target } of overridden)

@@ -8,7 +8,7 @@ import { signedRow } from './rows';
 import type { Write } from './schema';
 
 /** A node takes a message back for so long after it was signed. */
-export const HAND_BACK_MS = 30 * DAY;
+export const REUPLOAD_MS = 30 * DAY;
 
 const PAGE = 100;
 

@@ -213,9 +213,9 @@ export class Store {
   }
 
   /** The messages of a chat that this device could not decrypt yet. */
-  async closedMessages(chat: ChatId): Promise<Message[]> {
+  async undecryptableMessages(chat: ChatId): Promise<Message[]> {
     const number = this.tables.chat.numberOf(chat);
-    return number === undefined ? [] : this.db.closedMessages(number);
+    return number === undefined ? [] : this.db.undecryptableMessages(number);
   }
 
   /** Calls `listener` for messages that were stored, by any tab. */

@@ -24,8 +24,8 @@ import type { Roster } from './roster';
 import type { Session } from './session';
 import type { StatusBoard } from './status';
 
-const FIRST_PAUSE_MS = 1_000;
-const LONGEST_PAUSE_MS = 2 * MINUTE;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 2 * MINUTE;
 
 /** How many chats are taken at a time. Most need a request for their ops or their keys. */
 const AT_ONCE = 32;
@@ -36,7 +36,7 @@ const HEAD_START_MS = 3_000;
 export class ChatList {
   /** Whether other messages should wait for the previews. */
   readonly isBusy = signal(false);
-  private pauseMs = FIRST_PAUSE_MS;
+  private pauseMs = INITIAL_BACKOFF_MS;
 
   constructor(
     private readonly session: Session,
@@ -62,14 +62,11 @@ export class ChatList {
         await this.read();
         await this.tables.node.change('current', old => (old && old.epoch === epoch ? { ...old, listed: true } : old));
         board.report('list', undefined);
-        this.pauseMs = FIRST_PAUSE_MS;
+        this.pauseMs = INITIAL_BACKOFF_MS;
         return true;
       } catch (e) {
         board.report('list', problemOf(env, e));
-        this.pauseMs = Math.min(
-          LONGEST_PAUSE_MS,
-          Math.max(2 * this.pauseMs, e instanceof ApiError ? e.retryAfterMs : 0),
-        );
+        this.pauseMs = Math.min(MAX_BACKOFF_MS, Math.max(2 * this.pauseMs, e instanceof ApiError ? e.retryAfterMs : 0));
         return withJitter(this.pauseMs, env.random);
       }
     });

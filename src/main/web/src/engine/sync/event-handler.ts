@@ -18,7 +18,7 @@ import { withRecheck } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import { type Chats, withoutRole } from './chats';
 import type { Groups } from './groups';
-import type { HandBack } from './hand-back';
+import type { Reupload } from './reupload';
 import type { IdentityWatch } from './identity-watch';
 import type { Incoming, TakeEvents } from './inbox';
 import type { Ingest } from './ingest';
@@ -45,7 +45,7 @@ export class EventHandler {
     private readonly groups: Groups,
     private readonly chats: Chats,
     private readonly ingest: Ingest,
-    private readonly handBack: HandBack,
+    private readonly reupload: Reupload,
     private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
   ) {
     this.startedAt = session.env.now();
@@ -85,7 +85,7 @@ export class EventHandler {
     // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
     const isRoster = id === this.roster.id || (ops[0]!.kind === 'network' && !this.tables.chat.at(id).peek());
     await (isRoster ? this.roster.take(ops) : this.takeGroupOps(id, ops));
-    this.handBack.retry();
+    this.reupload.retry();
   }
 
   private async takeGroupOps(id: ChatId, events: readonly WireMember[]): Promise<void> {

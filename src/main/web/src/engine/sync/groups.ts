@@ -2,7 +2,7 @@
 import { type ChatId, Refusal } from '../../model';
 import { keepValid } from '../base/pace';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
-import { isSigned } from '../protocol/rules/hand-back';
+import { isSigned } from '../protocol/rules/reupload';
 import { MAX_OPS, mergeOps, resolved, withoutFlood } from '../protocol/rules/resolve';
 import { checkOp, require, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';

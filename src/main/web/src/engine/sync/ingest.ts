@@ -14,7 +14,7 @@ import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wi
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
 import type { Along, Messages } from '../store/messages/messages';
-import { HAND_BACK_MS } from '../store/signed';
+import { REUPLOAD_MS } from '../store/signed';
 import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
@@ -86,7 +86,7 @@ export class Ingest {
     const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
     const invalid = range ? news.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
     const own = genuine.filter(
-      ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - HAND_BACK_MS,
+      ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - REUPLOAD_MS,
     );
     const signed = own.map(wire => this.signedCopyOf(wire));
     const added = await this.store(chat, valid, { ...along, listing: { valid, invalid, known, range }, signed });

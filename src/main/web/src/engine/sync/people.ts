@@ -245,9 +245,9 @@ export class People {
 
   /** Fetches the authors of new messages, unless events keep them up to date. */
   async meet(authors: readonly Address[]): Promise<void> {
-    const isFellow = (one: Address): boolean => this.isColleague(one) || this.isContact(one);
+    const isCoMember = (one: Address): boolean => this.isColleague(one) || this.isContact(one);
     await this.askAll(
-      authors.filter(one => !this.isFresh(one, isFellow(one) ? DAY : FRESH_MS)),
+      authors.filter(one => !this.isFresh(one, isCoMember(one) ? DAY : FRESH_MS)),
       0,
     );
   }

@@ -8,10 +8,10 @@ import { MINUTE } from '../base/time';
 import { isAddress, isHash, type WireSignal } from '../protocol/wire';
 import { forgetInvalid } from '../store/inventory';
 import { type EventHandler, PEOPLE } from './event-handler';
-import type { HandBack } from './hand-back';
+import type { Reupload } from './reupload';
 import type { IdentityWatch } from './identity-watch';
 import { Inbox } from './inbox';
-import { Connection, LONGEST_REFUSED_PAUSE_MS } from './node/connection';
+import { Connection, MAX_REFUSED_BACKOFF_MS } from './node/connection';
 import { readEvents } from './node/events';
 import type { Failover } from './node/failover';
 import { isTemporary, problemOf } from './node/problems';
@@ -45,7 +45,7 @@ export interface Parts {
   readonly network: NetworkState;
   readonly failover: Failover;
   readonly identity: IdentityWatch;
-  readonly handBack: HandBack;
+  readonly reupload: Reupload;
   /** Takes a signal that somebody is typing. */
   readonly signalled: (signal: WireSignal) => void;
 }
@@ -132,7 +132,7 @@ export class Sync {
     board.change({ state: 'offline', catchingUp: false });
     if (problem.code !== 'not_invited' || problem.lost) return undefined;
     if (problem.waiting) identity.introduce();
-    if (!problem.waiting || globalThis.document?.hidden) return LONGEST_REFUSED_PAUSE_MS;
+    if (!problem.waiting || globalThis.document?.hidden) return MAX_REFUSED_BACKOFF_MS;
     return Math.min(LAST_WAITING_PAUSE_MS, (this.waitingPauseMs += WAITING_STEP_MS));
   }
 
@@ -251,12 +251,12 @@ export class Sync {
 
   /** Messages are sent only after this: they may need ops that the node has lost, and replies need the user's key. */
   private async goLive(inbox: Inbox, signal: AbortSignal, checking: Opened['checking']): Promise<void> {
-    const { board, handBack, identity, network, session } = this.parts;
+    const { board, reupload, identity, network, session } = this.parts;
     const refreshed = network.refreshIfPrivate().then(
       () => board.report('start', undefined),
       e => (isTemporary(e) ? this.renew() : board.report('start', problemOf(session.env, e))),
     );
-    await Promise.all([handBack.opsReturned(), refreshed, checking ?? identity.checked()]);
+    await Promise.all([reupload.opsReturned(), refreshed, checking ?? identity.checked()]);
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
 }

@@ -19,7 +19,7 @@ export class Contacts {
   readonly groups = computedList(() => this.tables.chat.ids.value.filter(id => this.isJoined(id).value));
 
   /** The other members of these groups. */
-  readonly fellows = computed(() => {
+  readonly coMembers = computed(() => {
     const all = new Set(this.groups.value.flatMap(id => this.tables.members.get(id) ?? []));
     all.delete(this.session.self);
     return all;
@@ -33,7 +33,7 @@ export class Contacts {
   /** Sorted by name, those without a name last. */
   readonly all = computed(() => {
     const { compare } = new Intl.Collator();
-    return [...new Set([...this.peers.value, ...this.fellows.value])]
+    return [...new Set([...this.peers.value, ...this.coMembers.value])]
       .map(address => this.people.at(address).value)
       .filter(({ address, blocked, replaced }) => !isOwn(this.session, address) && !blocked && !replaced)
       .sort((a, b) => Number(!a.name) - Number(!b.name) || compare(a.name, b.name) || (a.address < b.address ? -1 : 1));
@@ -50,7 +50,7 @@ export class Contacts {
 
   /** Whether somebody is known to the user, blocked or not. */
   has(address: Address): boolean {
-    return this.fellows.value.has(address) || this.peers.value.has(address);
+    return this.coMembers.value.has(address) || this.peers.value.has(address);
   }
 
   groupsWith(address: Address): ChatId[] {

@@ -19,10 +19,10 @@ interface Props {
 /** Asks before a link is turned off, and offers to remove everybody who came by it. */
 export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
   const { links } = useParley();
-  const [throwOut, setThrowOut] = useState(false);
+  const [removeInvitees, setRemoveInvitees] = useState(false);
   const { confirmed, attempt } = useManyJoins();
   const revoke = async (): Promise<void> => {
-    await attempt(links.revoke(link, { throwOut, confirmed }));
+    await attempt(links.revoke(link, { removeInvitees, confirmed }));
     showToast(t('link.off.done'));
     onDone();
   };
@@ -30,7 +30,7 @@ export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
     <Confirm
       title={t('link.off.title')}
       text={t('link.off.text')}
-      action={t(throwOut ? 'link.off.remove' : confirmed ? 'link.off.anyway' : 'link.off.go')}
+      action={t(removeInvitees ? 'link.off.remove' : confirmed ? 'link.off.anyway' : 'link.off.go')}
       danger
       onConfirm={revoke}
       onClose={onClose}
@@ -40,8 +40,8 @@ export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
           <CheckRow
             label={t('link.off.all')}
             detail={someNames(link.joined, link.used)}
-            checked={throwOut}
-            onChange={setThrowOut}
+            checked={removeInvitees}
+            onChange={setRemoveInvitees}
           />
         </Card>
       )}

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
@@ -99,12 +99,12 @@ final class Crowd implements AutoCloseable {
     selector.close();
   }
 
-  static byte[] get(Author user, String path) {
+  static byte[] get(RequestSigner user, String path) {
     long now = System.currentTimeMillis();
     return request("GET", path, user.request("GET", path, now, new byte[0]), "");
   }
 
-  static byte[] send(Author from, Address to, String text) {
+  static byte[] send(RequestSigner from, Address to, String text) {
     Signed signed =
         from.record(
                 System.currentTimeMillis(),

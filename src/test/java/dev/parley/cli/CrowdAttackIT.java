@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.TestSize;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.store.db.OpenFiles;
 import dev.parley.protocol.NodeId;
@@ -48,16 +48,16 @@ class CrowdAttackIT {
   @TempDir private Path directory;
 
   private final AtomicInteger number = new AtomicInteger();
-  private Author alice;
-  private Author bob;
+  private RequestSigner alice;
+  private RequestSigner bob;
 
   private JarNode start(String http) throws IOException, InterruptedException {
     JarNode node = JarNode.small(directory.resolve("data"), JarNode.UNLIMITED, http);
     HttpRequest who = HttpRequest.newBuilder(node.url().resolve("/node")).build();
     String answer = HttpClient.newHttpClient().send(who, BodyHandlers.ofString()).body();
     NodeId id = NodeId.parse(new JsonObject(answer).getString("peer_id"));
-    alice = new Author(SigningKey.random(), SigningString.PLAIN, id);
-    bob = new Author(SigningKey.random(), SigningString.PLAIN, id);
+    alice = new RequestSigner(SigningKey.random(), SigningString.PLAIN, id);
+    bob = new RequestSigner(SigningKey.random(), SigningString.PLAIN, id);
     return node;
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
@@ -35,7 +35,7 @@ final class Exports {
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       for (Domain domain : Domain.values()) {
         SyncQuery<?> all = new SyncQuery.Scan(domain, Range.ALL, Integer.MAX_VALUE);
-        records.addAll(((SyncAnswer.Records) store.answer(all)).records());
+        records.addAll(((SyncResponse.Records) store.answer(all)).records());
       }
     }
     return records;

@@ -8,7 +8,7 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.groups.Change;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.Club;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
@@ -107,7 +107,7 @@ class HiddenReaderAttackTest {
     ChatKind kind = await(ada.encrypted().readGroup(group)).group().kind();
     long ts = club.clock.millis() - Duration.ofDays(daysAgo).toMillis();
     MemberOp op =
-        new Author(author, 1, club.network.first().peerId())
+        new RequestSigner(author, 1, club.network.first().peerId())
             .record(ts, signed -> change.toOp(group, kind, prev, signed));
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),
@@ -198,7 +198,8 @@ class HiddenReaderAttackTest {
     backdate(thief, club.network.id(), Change.add(accomplice.address(), Role.ADMIN));
     backdate(accomplice, club.network.id(), Change.add(accomplice.address(), Role.MEMBER));
 
-    assertThat(await(ada.network().letInBy(thief.address()))).containsExactly(accomplice.address());
+    assertThat(await(ada.network().invitedBy(thief.address())))
+        .containsExactly(accomplice.address());
   }
 
   @Test

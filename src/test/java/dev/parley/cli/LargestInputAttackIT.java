@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
 import dev.parley.cli.load.ProcessUsage;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
@@ -108,7 +108,7 @@ class LargestInputAttackIT {
   private Path data;
   private Hash network;
   private Hash nodeAdd;
-  private Author honest;
+  private RequestSigner honest;
   private LargestRecords stranger;
   private LargestRecords member;
   private LargestRecords hostileNode;
@@ -120,7 +120,7 @@ class LargestInputAttackIT {
       NodeId id = club.first().peerId();
       data = club.data("first");
       network = club.id();
-      honest = new Author(club.addPerson(Role.MEMBER), SigningString.PLAIN, id);
+      honest = new RequestSigner(club.addPerson(Role.MEMBER), SigningString.PLAIN, id);
       stranger = new LargestRecords(SigningKey.random(), id);
       member = new LargestRecords(club.addPerson(Role.MEMBER), id);
       hostileNode =
@@ -286,7 +286,7 @@ class LargestInputAttackIT {
   }
 
   /** With the largest page or body. */
-  private List<Supplier<byte[]>> everyEndpoint(Author user) {
+  private List<Supplier<byte[]>> everyEndpoint(RequestSigner user) {
     List<Supplier<byte[]>> requests = new ArrayList<>();
     for (Endpoint endpoint : Endpoint.values()) {
       String method = endpoint.method().name();
@@ -304,14 +304,14 @@ class LargestInputAttackIT {
     return requests;
   }
 
-  private static byte[] signed(Author user, String method, String path, String body) {
+  private static byte[] signed(RequestSigner user, String method, String path, String body) {
     byte[] bytes = body.getBytes(StandardCharsets.US_ASCII);
     return Crowd.request(
         method, path, user.request(method, path, System.currentTimeMillis(), bytes), body);
   }
 
   private void writeAndReadAsMember() throws IOException {
-    Author user = member.author;
+    RequestSigner user = member.author;
     String dialog = "/dialogs/" + user.address();
     String addresses =
         JsonObject.of("addresses", Collections.nCopies(256, user.address().toString())).encode();

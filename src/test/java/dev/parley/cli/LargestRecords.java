@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -43,7 +43,7 @@ final class LargestRecords {
   private static final Terms PICTURE = padding(Limits.TITLE_TERMS_BYTES);
   private static final Terms PADDING = padding(Limits.TERMS_BYTES);
 
-  final Author author;
+  final RequestSigner author;
 
   /** The newest ops of the author's group. */
   private final Deque<Hash> newest = new ArrayDeque<>();
@@ -52,7 +52,7 @@ final class LargestRecords {
   private Hash group;
 
   LargestRecords(SigningKey key, NodeId node) {
-    author = new Author(key, SigningString.PLAIN, node);
+    author = new RequestSigner(key, SigningString.PLAIN, node);
   }
 
   private static Terms padding(int bytes) {

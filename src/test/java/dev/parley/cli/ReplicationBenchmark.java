@@ -13,7 +13,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Submission.Source;
@@ -372,8 +372,8 @@ final class ReplicationBenchmark {
         dev.parley.protocol.NodeId.of(PeerId.parse(network.peerId(node)).bytes());
     long now = System.currentTimeMillis() - 15_000;
     Random random = new Random(1);
-    List<Author> authors =
-        Stream.generate(() -> new Author(SigningKey.random(), SigningString.PLAIN, origin))
+    List<RequestSigner> authors =
+        Stream.generate(() -> new RequestSigner(SigningKey.random(), SigningString.PLAIN, origin))
             .limit(USERS)
             .toList();
     Path data = network.data(node);
@@ -393,8 +393,8 @@ final class ReplicationBenchmark {
     }
   }
 
-  private static Message message(List<Author> authors, int number, long ts) {
-    Author author = authors.get(number % USERS);
+  private static Message message(List<RequestSigner> authors, int number, long ts) {
+    RequestSigner author = authors.get(number % USERS);
     Address to = authors.get((number * 7 + 1) % USERS).address();
     String text = "%08d".formatted(number).repeat(32);
     return author

@@ -9,8 +9,8 @@ import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.config.NodeConfig;
@@ -158,7 +158,8 @@ final class SteeredNode {
     var answer =
         vertx
             .eventBus()
-            .<SyncAnswer.Roots>request(Addresses.of(node.peerId()).reader(), new SyncQuery.Roots());
+            .<SyncResponse.Roots>request(
+                Addresses.of(node.peerId()).reader(), new SyncQuery.Roots());
     return answer.await().body().roots().stream().map(Bytes::toHex).toList().toString();
   }
 

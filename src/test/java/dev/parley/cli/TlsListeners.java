@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 
 import dev.parley.cli.load.TemporaryCertificate;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -139,13 +139,13 @@ final class TlsListeners implements AutoCloseable {
     clients.forEach(client -> await(client.close()));
   }
 
-  private Author newUser() {
-    return new Author(SigningKey.random(), SigningString.PLAIN, nodeId);
+  private RequestSigner newUser() {
+    return new RequestSigner(SigningKey.random(), SigningString.PLAIN, nodeId);
   }
 
   private final class Listener {
 
-    private final Author user = newUser();
+    private final RequestSigner user = newUser();
     private final Semaphore messages = new Semaphore(0);
     private final HttpClientAgent client;
     private Future<HttpClientConnection> connection;

@@ -11,7 +11,7 @@ import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.monitoring.NodeDescription;
@@ -62,7 +62,13 @@ public final class ApiNode implements AutoCloseable {
     http =
         await(
             HttpService.open(
-                vertx, options, node, OperatorOptions.NONE, EntranceOptions.NONE, clock, meters));
+                vertx,
+                options,
+                node,
+                OperatorOptions.NONE,
+                AccessControlOptions.NONE,
+                clock,
+                meters));
     int bound = http.port();
     successor = () -> new ApiNode(kept, limit, clock, key, bound);
   }

@@ -4,8 +4,8 @@ import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.Wait;
-import dev.parley.client.http.Author;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -99,7 +99,8 @@ public final class ScriptedNode {
   }
 
   private <R extends SignedRecord> R record(SigningKey author, Function<Signed, R> content) {
-    return new Author(author, SigningString.PLAIN, id).record(System.currentTimeMillis(), content);
+    return new RequestSigner(author, SigningString.PLAIN, id)
+        .record(System.currentTimeMillis(), content);
   }
 
   private static long stamp(SignedRecord record) {

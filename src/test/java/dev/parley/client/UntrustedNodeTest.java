@@ -5,8 +5,8 @@ import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.content.Draft;
-import dev.parley.client.http.Author;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
@@ -81,7 +81,7 @@ class UntrustedNodeTest {
 
   private Message message(String text) {
     Message unstamped =
-        new Author(author, SigningString.PLAIN, NODE)
+        new RequestSigner(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(reader.address(), 0, text, Bytes.EMPTY, signed));
     return unstamped.stamped(Hlc.of(TS, 0));
   }
@@ -113,7 +113,7 @@ class UntrustedNodeTest {
   @Test
   void a_changed_text_with_a_matching_id_is_rejected() {
     Message other =
-        new Author(reader, SigningString.PLAIN, NODE)
+        new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
     JsonObject forged = RecordJson.message(message("y"));
@@ -133,7 +133,7 @@ class UntrustedNodeTest {
   void a_message_of_another_chat_is_rejected() {
     Address third = SigningKey.random().address();
     Message elsewhere =
-        new Author(author, SigningString.PLAIN, NODE)
+        new RequestSigner(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(third, 0, "x", Bytes.EMPTY, signed))
             .stamped(Hlc.of(TS, 0));
     assertRejected(RecordJson.message(elsewhere), "another chat's");
@@ -154,18 +154,18 @@ class UntrustedNodeTest {
   void a_malformed_answer_is_untrusted() {
     answer = new JsonObject().put("messages", "none");
     assertThat(failure(client.messages(peer, MessageFilter.latest(1))))
-        .isInstanceOf(UntrustedAnswerException.class);
+        .isInstanceOf(UntrustedResponseException.class);
   }
 
   @Test
   void another_users_identity_is_untrusted() {
     Identity mine =
-        new Author(reader, SigningString.PLAIN, NODE)
+        new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Identity.of(Bytes.of(new byte[] {1}), signed))
             .stamped(Hlc.of(TS, 0));
     answer = RecordJson.identity(mine);
     assertThat(failure(client.identity(author.address())))
-        .isInstanceOf(UntrustedAnswerException.class)
+        .isInstanceOf(UntrustedResponseException.class)
         .hasMessageContaining("another user's");
   }
 
@@ -178,7 +178,7 @@ class UntrustedNodeTest {
             .put("status", "accepted");
     assertThat(failure(client.send(peer, Draft.text("x"), WriteConcern.ACCEPTED)))
         .isInstanceOf(UnconfirmedException.class)
-        .hasCauseInstanceOf(UntrustedAnswerException.class)
+        .hasCauseInstanceOf(UntrustedResponseException.class)
         .hasMessageContaining("not what was sent");
   }
 
@@ -191,7 +191,8 @@ class UntrustedNodeTest {
             .put("peer", author.address().toString())
             .put("unread", 0);
     answer = new JsonObject().put("conversations", new JsonArray().add(line));
-    assertThat(failure(client.conversations(1, null))).isInstanceOf(UntrustedAnswerException.class);
+    assertThat(failure(client.conversations(1, null)))
+        .isInstanceOf(UntrustedResponseException.class);
   }
 
   @Test

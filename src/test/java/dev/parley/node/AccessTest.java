@@ -4,10 +4,10 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.node.config.Exposure;
 import dev.parley.node.config.NodeConfig;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
-import dev.parley.node.config.Outside;
 import dev.parley.node.config.UrlFile;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
@@ -73,7 +73,7 @@ class AccessTest {
     "p2p.announce, /dns4/chat.example.org/tcp/4001"
   })
   void a_setting_that_lets_other_machines_in_is_named_as_the_reason(String name, String value) {
-    assertThat(Outside.exposure(settings(Map.of(name, value))).reason()).contains(name);
+    assertThat(Exposure.exposure(settings(Map.of(name, value))).reason()).contains(name);
   }
 
   @ParameterizedTest
@@ -85,15 +85,15 @@ class AccessTest {
     "p2p.bootstrap, /ip4/127.0.0.1/tcp/1" + PEER
   })
   void a_setting_that_lets_no_other_machine_in_keeps_a_node_local(String name, String value) {
-    assertThat(Outside.exposure(settings(Map.of(name, value)))).hasAllNullFieldsOrProperties();
+    assertThat(Exposure.exposure(settings(Map.of(name, value)))).hasAllNullFieldsOrProperties();
   }
 
   @Test
   void an_api_on_another_server_counts_as_reachable_unless_the_application_asks_for_local() {
     NodeOptions mounted = settings(Map.of("http.listen", "false"));
 
-    assertThat(Outside.exposure(mounted).reason()).isNotNull();
-    assertThat(Outside.exposure(mounted.withAccess(Access.LOCAL)).reason()).isNull();
+    assertThat(Exposure.exposure(mounted).reason()).isNotNull();
+    assertThat(Exposure.exposure(mounted.withAccess(Access.LOCAL)).reason()).isNull();
   }
 
   @Test
@@ -116,7 +116,7 @@ class AccessTest {
 
   @Test
   void the_url_of_a_wildcard_listener_has_a_real_address() {
-    assertThat(Outside.url(settings(Map.of("http.host", "0.0.0.0")), 3000, -1))
+    assertThat(Exposure.url(settings(Map.of("http.host", "0.0.0.0")), 3000, -1))
         .hasPort(3000)
         .extracting(URI::getHost)
         .isNotEqualTo("0.0.0.0");

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Submission;
@@ -32,7 +32,7 @@ public final class Flood {
       byte[] junk = new byte[JUNK_BYTES];
       random.nextBytes(junk);
       records.add(
-          new Author(SigningKey.random(), SigningString.PLAIN, node.peerId())
+          new RequestSigner(SigningKey.random(), SigningString.PLAIN, node.peerId())
               .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
               .stamped(Hlc.of(ts, i)));
     }

@@ -11,14 +11,14 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
@@ -99,8 +99,9 @@ class NetworkStorageTest {
     assertThat(usage.strangers()).isZero();
     assertThat(usage.authors()).noneMatch(author -> author.standing().equals("stranger"));
 
-    Author link =
-        new Author(ListedGroupOps.linkKey(group), SigningString.PLAIN, network.first().peerId());
+    RequestSigner link =
+        new RequestSigner(
+            ListedGroupOps.linkKey(group), SigningString.PLAIN, network.first().peerId());
     long ts = System.currentTimeMillis();
     for (int i = 0; i < 20; i++) {
       Message junk =
@@ -122,7 +123,7 @@ class NetworkStorageTest {
     configure(Term.MESSAGE_DAYS, 0);
     long ts = System.currentTimeMillis() - 900 * Hlc.DAY_MS;
     Message old =
-        new Author(network.root(), SigningString.PLAIN, network.first().peerId())
+        new RequestSigner(network.root(), SigningString.PLAIN, network.first().peerId())
             .record(ts, signed -> Message.dialog(signed.author(), 0, "old", Bytes.EMPTY, signed));
     Submission submission =
         new Submission(List.of(old.stamped(Hlc.of(ts, 0))), Source.REPLICA, false);
@@ -140,7 +141,7 @@ class NetworkStorageTest {
     Address missed = network.addPerson(Role.MEMBER).address();
     Address later = network.addPerson(Role.MEMBER).address();
     Parley joined = network.addNode("second");
-    await().until(() -> standing(joined, later) == Standing.MEMBER);
+    await().until(() -> standing(joined, later) == RosterStatus.MEMBER);
     network.stop("second");
     await(network.client(network.first(), network.root()).groups().create(ChatKind.GROUP, "more"));
     await(admin.remove(missed));
@@ -149,10 +150,10 @@ class NetworkStorageTest {
         network.start(
             "second",
             options -> options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
-    await().until(() -> standing(full, missed) == Standing.FORMER);
+    await().until(() -> standing(full, missed) == RosterStatus.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));
-    await().until(() -> standing(network.first(), later) == Standing.FORMER);
+    await().until(() -> standing(network.first(), later) == RosterStatus.FORMER);
   }
 
   private void configure(Term term, long value) {
@@ -165,7 +166,7 @@ class NetworkStorageTest {
     await(from.send(to, Draft.text(text), WriteConcern.COMMITTED));
   }
 
-  private Standing standing(Parley node, Address key) {
+  private RosterStatus standing(Parley node, Address key) {
     return await(reader(node).standings(List.of(key))).get(0);
   }
 

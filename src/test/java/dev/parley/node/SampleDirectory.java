@@ -8,7 +8,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.compat.demos.mail.SampleMail;
@@ -146,7 +146,7 @@ final class SampleDirectory {
                     Drafts.withDirective(Draft.text(text), directive),
                     WriteConcern.COMMITTED)));
     MemberOp channel =
-        new Author(DAN, SigningString.PLAIN, network.first().peerId())
+        new RequestSigner(DAN, SigningString.PLAIN, network.first().peerId())
             .record(
                 System.currentTimeMillis(),
                 signed ->

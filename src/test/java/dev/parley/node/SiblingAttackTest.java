@@ -3,7 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.TestUser;
@@ -67,7 +67,7 @@ class SiblingAttackTest {
   @Test
   void a_repeated_message_is_stored_once() {
     Message message =
-        new Author(alice, SigningString.PLAIN, first.peerId())
+        new RequestSigner(alice, SigningString.PLAIN, first.peerId())
             .record(
                 nowMs(), signed -> Message.dialog(alice.address(), 0, "once", Bytes.EMPTY, signed));
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.Copy;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.crypto.JoinLink;
@@ -20,8 +20,8 @@ import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.config.NetworkOptions;
@@ -220,7 +220,7 @@ public final class TestNetwork implements AutoCloseable {
   private Map<Domain, RangeDigest> digests(Parley node) {
     Map<Domain, RangeDigest> digests = new EnumMap<>(Domain.class);
     for (Domain domain : Domain.values()) {
-      SyncAnswer.Digests answer =
+      SyncResponse.Digests answer =
           ask(
               Addresses.of(node.peerId()).reader(),
               new SyncQuery.Digests(domain, List.of(Range.ALL)));
@@ -242,7 +242,7 @@ public final class TestNetwork implements AutoCloseable {
   void write(Parley node) {
     SigningKey key = SigningKey.random();
     SignedRecord message =
-        new Author(key, SigningString.PLAIN, node.peerId())
+        new RequestSigner(key, SigningString.PLAIN, node.peerId())
             .record(
                 System.currentTimeMillis(),
                 signed -> Message.dialog(key.address(), 0, "hi", Bytes.EMPTY, signed));
@@ -309,7 +309,7 @@ public final class TestNetwork implements AutoCloseable {
 
   private MemberOp sign(OpType type, Address target, Role role, Terms terms, List<Hash> prev) {
     List<Hash> named = prev.stream().sorted().toList();
-    return new Author(root, SigningString.PLAIN, first().peerId())
+    return new RequestSigner(root, SigningString.PLAIN, first().peerId())
         .record(
             settings.apply(options(directory)).clock().millis(),
             signed ->

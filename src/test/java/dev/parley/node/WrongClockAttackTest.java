@@ -3,7 +3,7 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcomes;
@@ -53,7 +53,7 @@ class WrongClockAttackTest {
       JoinLink link = network.link(Terms.NONE);
       // Unlike the roster, a group reaches a new node by anti-entropy sync alone.
       MemberOp create =
-          new Author(network.root(), SigningString.PLAIN, network.first().peerId())
+          new RequestSigner(network.root(), SigningString.PLAIN, network.first().peerId())
               .record(
                   Instant.now().plus(ahead).toEpochMilli(),
                   signed ->

@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
@@ -123,7 +123,7 @@ final class AcknowledgedWrites {
     List<Hash> keys = List.copyOf(promised.get(domain).keySet());
     SyncQuery<?> query = new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE);
     Map<Hash, SignedRecord> held = new LinkedHashMap<>();
-    for (byte[] encoded : ((SyncAnswer.Records) store.answer(query)).records()) {
+    for (byte[] encoded : ((SyncResponse.Records) store.answer(query)).records()) {
       SignedRecord record = RecordCodec.decode(domain, encoded);
       held.put(record.key(), record);
     }

@@ -2,8 +2,8 @@ package dev.parley.sim;
 
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.replication.verification.RecordStore;
 import dev.parley.protocol.Bytes;
@@ -42,23 +42,23 @@ final class LyingStore implements RecordStore {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return truth.ask(query).map(answer -> (A) lie(query, answer));
   }
 
   private Object lie(SyncQuery<?> query, Object answer) {
     if (random.nextInt(4) == 0) {
       return answer;
-    } else if (answer instanceof SyncAnswer.Records found) {
+    } else if (answer instanceof SyncResponse.Records found) {
       return records(domainOf(query), found);
-    } else if (answer instanceof SyncAnswer.Digests found) {
-      return new SyncAnswer.Digests(found.digests().stream().map(this::wrong).toList());
-    } else if (answer instanceof SyncAnswer.ShortKeys found) {
+    } else if (answer instanceof SyncResponse.Digests found) {
+      return new SyncResponse.Digests(found.digests().stream().map(this::wrong).toList());
+    } else if (answer instanceof SyncResponse.ShortKeys found) {
       return wrong(found);
-    } else if (answer instanceof SyncAnswer.Hashes found && found.hashes().length > 0) {
+    } else if (answer instanceof SyncResponse.Hashes found && found.hashes().length > 0) {
       byte[] hashes = found.hashes().clone();
       hashes[random.nextInt(hashes.length)]++;
-      return new SyncAnswer.Hashes(hashes);
+      return new SyncResponse.Hashes(hashes);
     }
     return answer;
   }
@@ -79,15 +79,15 @@ final class LyingStore implements RecordStore {
   }
 
   /** Some that are there are not named, and some that are named are not there. */
-  private SyncAnswer.ShortKeys wrong(SyncAnswer.ShortKeys found) {
+  private SyncResponse.ShortKeys wrong(SyncResponse.ShortKeys found) {
     long[] keys = Arrays.copyOf(found.shortKeys(), found.shortKeys().length + 3);
     for (int i = 0; i < 5; i++) {
       keys[random.nextInt(keys.length)] = random.nextLong();
     }
-    return new SyncAnswer.ShortKeys(Arrays.stream(keys).distinct().toArray(), false);
+    return new SyncResponse.ShortKeys(Arrays.stream(keys).distinct().toArray(), false);
   }
 
-  private SyncAnswer.Records records(Domain domain, SyncAnswer.Records found) {
+  private SyncResponse.Records records(Domain domain, SyncResponse.Records found) {
     List<byte[]> records = new ArrayList<>();
     for (byte[] record : found.records()) {
       switch (random.nextInt(6)) {
@@ -97,7 +97,7 @@ final class LyingStore implements RecordStore {
         default -> records.add(record);
       }
     }
-    return new SyncAnswer.Records(records, random.nextBoolean());
+    return new SyncResponse.Records(records, random.nextBoolean());
   }
 
   byte[] damaged(Domain domain, byte[] record) {

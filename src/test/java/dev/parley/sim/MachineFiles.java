@@ -2,7 +2,7 @@ package dev.parley.sim;
 
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.LiveFile;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.files.FileState;
 import dev.parley.node.files.FileDirectory;
@@ -43,7 +43,7 @@ final class MachineFiles implements LocalFiles {
 
     @Override
     public LiveFile find(FileRef ref) {
-      return ((OptionalAnswer.File) store.answer(new Query.FileOf(ref, null))).file();
+      return ((OptionalReply.File) store.answer(new Query.FileOf(ref, null))).file();
     }
 
     @Override
@@ -70,8 +70,8 @@ final class MachineFiles implements LocalFiles {
   @Override
   public Future<LiveFile> find(FileRef ref) {
     return records
-        .<OptionalAnswer.File>query(new Query.FileOf(ref, null))
-        .map(OptionalAnswer.File::file);
+        .<OptionalReply.File>query(new Query.FileOf(ref, null))
+        .map(OptionalReply.File::file);
   }
 
   @Override

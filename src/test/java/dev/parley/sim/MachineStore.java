@@ -5,8 +5,8 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.replication.verification.RecordStore;
 import dev.parley.node.store.InlineStore;
@@ -114,7 +114,7 @@ final class MachineStore implements RecordStore {
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return query(query);
   }
 
@@ -247,7 +247,7 @@ final class MachineStore implements RecordStore {
 
   @Override
   public long cutoffMs(Domain domain) {
-    return ((SyncAnswer.Cutoff) store.answer(new SyncQuery.Cutoff(domain))).cutoffMs();
+    return ((SyncResponse.Cutoff) store.answer(new SyncQuery.Cutoff(domain))).cutoffMs();
   }
 
   @Override

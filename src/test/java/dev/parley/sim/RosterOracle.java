@@ -1,8 +1,8 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -107,9 +107,9 @@ final class RosterOracle {
       }
     }
     List<Address> keys = ops.stream().map(MemberOp::target).distinct().toList();
-    List<Standing> standings = standings(machine, keys);
+    List<RosterStatus> standings = standings(machine, keys);
     for (int i = 0; i < keys.size(); i++) {
-      if (known.contains(keys.get(i)) == (standings.get(i) == Standing.STRANGER)) {
+      if (known.contains(keys.get(i)) == (standings.get(i) == RosterStatus.STRANGER)) {
         chronicle.broken(machine + " takes " + keys.get(i) + " for a " + standings.get(i));
       }
     }
@@ -118,8 +118,8 @@ final class RosterOracle {
     }
   }
 
-  private static List<Standing> standings(SimMachine machine, List<Address> keys) {
-    return ((Standing.Page) machine.store().answer(new Query.StandingsOf(keys))).standings();
+  private static List<RosterStatus> standings(SimMachine machine, List<Address> keys) {
+    return ((RosterStatus.Page) machine.store().answer(new Query.StandingsOf(keys))).standings();
   }
 
   /** Without the versions, which each node counts for itself. */

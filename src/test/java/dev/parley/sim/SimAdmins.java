@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
 import dev.parley.crypto.Signatures;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
@@ -139,7 +139,7 @@ final class SimAdmins {
     SimUser admin = anyAdmin().user();
     Object identity = machine.store().answer(new Query.IdentityOf(node));
     Draft op =
-        random.nextBoolean() || ((OptionalAnswer.Profile) identity).identity() == null
+        random.nextBoolean() || ((OptionalReply.Profile) identity).identity() == null
             ? Draft.add(admin, node, Role.NODE)
             : Draft.remove(admin, node, Role.NODE);
     roster.sendAfterAll(machine, op, stored -> roster.count("node", stored));

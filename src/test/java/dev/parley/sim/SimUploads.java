@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.files.FileRequest;
 import dev.parley.node.bus.files.FileState;
@@ -104,7 +104,7 @@ final class SimUploads {
 
   private static LiveFile live(SimMachine machine, SampleFile file) {
     Query query = new Query.FileOf(file.ref(), null);
-    return ((OptionalAnswer.File) machine.store().answer(query)).file();
+    return ((OptionalReply.File) machine.store().answer(query)).file();
   }
 
   /** The first acknowledged piece of a live file that an honest node lacks; null if none. */

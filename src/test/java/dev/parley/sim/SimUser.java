@@ -1,6 +1,6 @@
 package dev.parley.sim;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
@@ -27,6 +27,6 @@ record SimUser(int number, SigningKey key) {
   /** Signs for a node. */
   <R extends SignedRecord> R sign(NodeId node, long ts, Function<Signed, R> content) {
     int version = number % 2 == 0 ? SigningString.PLAIN : SigningString.PERSONAL_SIGN;
-    return new Author(key, version, node).record(ts, content);
+    return new RequestSigner(key, version, node).record(ts, content);
   }
 }

@@ -217,7 +217,7 @@ public final class Simulation {
     }
     if (world.plan.has(Trait.HOSTILE)) {
       // What the liar has stamped ahead, others take only when its time has come.
-      pass(2 * Limits.MAX_STAMP_DISTANCE_MS);
+      pass(2 * Limits.MAX_HLC_DISTANCE_MS);
     }
     long start = world.time.now();
     while (!world.chronicle.isBroken() && convergence < 0) {

@@ -1,7 +1,7 @@
 package dev.parley.sim;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Domain;
@@ -27,7 +27,7 @@ final class StoreSnapshot {
     for (Domain domain : Domain.values()) {
       SyncQuery<?> query =
           new SyncQuery.Digests(domain, List.of(kept(domain, cutoffs.applyAsLong(domain))));
-      digests.addAll(((SyncAnswer.Digests) store.answer(query)).digests());
+      digests.addAll(((SyncResponse.Digests) store.answer(query)).digests());
     }
     return digests;
   }
@@ -39,7 +39,7 @@ final class StoreSnapshot {
   /** All records of a domain as they are encoded, in the order of their stamps. */
   static List<Bytes> export(InlineStore store, Domain domain, long cutoffMs) {
     SyncQuery<?> query = new SyncQuery.Scan(domain, kept(domain, cutoffMs), Integer.MAX_VALUE);
-    return ((SyncAnswer.Records) store.answer(query)).records().stream().map(Bytes::of).toList();
+    return ((SyncResponse.Records) store.answer(query)).records().stream().map(Bytes::of).toList();
   }
 
   static List<SignedRecord> records(InlineStore store, Domain domain, long cutoffMs) {

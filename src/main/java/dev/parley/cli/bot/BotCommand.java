@@ -102,12 +102,12 @@ public final class BotCommand extends Command implements Callable<Void> {
   }
 
   /** The parts that the subcommands need too. They work without a node. */
-  record Stored(Document root, Numbers numbers, Secrets secrets, SecretsPrinter printer) {}
+  record Stored(Document root, TelegramIds numbers, Secrets secrets, SecretsPrinter printer) {}
 
   Stored stored() {
     Account account = keyFile.account();
     Document root = Document.rootIn(ChatStorageImpl.of(account.storage()));
-    Numbers numbers = new Numbers(root, account.key());
+    TelegramIds numbers = new TelegramIds(root, account.key());
     Secrets secrets = new Secrets(root, numbers.of(account.key().address()));
     return new Stored(
         root, numbers, secrets, new SecretsPrinter(out(), json.get(), root, numbers, secrets));

@@ -7,12 +7,12 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
-import dev.parley.client.chat.Answer;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupDetails;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.store.StorageException;
@@ -169,7 +169,8 @@ final class Receiver {
     secrets.joined().forEach(group -> groups.add(group.chat()));
     String after = null;
     do {
-      Answer<ConversationPage> answer = await(client.conversations(PAGE, after).otherwiseEmpty());
+      ReadResult<ConversationPage> answer =
+          await(client.conversations(PAGE, after).otherwiseEmpty());
       if (answer == null) {
         // The connection is lost, and the next one checks again.
         return;
@@ -186,7 +187,7 @@ final class Receiver {
     GroupDetails details;
     try {
       details = await(client.group(group));
-    } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
+    } catch (ApiException | UnreachableException | UntrustedResponseException e) {
       if (ApiException.hasCode(e, "not_member")) {
         noteRemoved(group);
       } else {

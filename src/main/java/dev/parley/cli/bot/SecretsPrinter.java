@@ -14,7 +14,7 @@ final class SecretsPrinter {
 
   private final PrintWriter out;
   private final boolean isJson;
-  private final Numbers numbers;
+  private final TelegramIds numbers;
   private final Secrets secrets;
 
   /** Where the gateway listens, or did last. */
@@ -22,7 +22,8 @@ final class SecretsPrinter {
 
   private final Set<Hash> printed = new HashSet<>();
 
-  SecretsPrinter(PrintWriter out, boolean isJson, Document root, Numbers numbers, Secrets secrets) {
+  SecretsPrinter(
+      PrintWriter out, boolean isJson, Document root, TelegramIds numbers, Secrets secrets) {
     this.out = out;
     this.isJson = isJson;
     this.url = root.child("url");

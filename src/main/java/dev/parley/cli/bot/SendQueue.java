@@ -41,7 +41,7 @@ final class SendQueue implements Outbox.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
 
-  private final Numbers numbers;
+  private final TelegramIds numbers;
   private final OutboxImpl outbox;
 
   /** The callers that are waiting, by the id of their entry. */
@@ -51,7 +51,7 @@ final class SendQueue implements Outbox.Listener {
   private final Set<Recipient> delayedChats = ConcurrentHashMap.newKeySet();
 
   /** Starts to send what an earlier program has left. */
-  SendQueue(ChatClientImpl client, Document root, Numbers numbers) {
+  SendQueue(ChatClientImpl client, Document root, TelegramIds numbers) {
     this.numbers = numbers;
     this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
     root.atomically(() -> migrate(root.child("queue")));
@@ -113,7 +113,7 @@ final class SendQueue implements Outbox.Listener {
   }
 
   private Hash register(Job job, CompletableFuture<Void> caller) {
-    Hash id = idOf(numbers.next(new Numbers.Target(job.chat(), null, true)));
+    Hash id = idOf(numbers.next(new TelegramIds.Target(job.chat(), null, true)));
     callers.put(id, caller);
     return id;
   }
@@ -152,12 +152,12 @@ final class SendQueue implements Outbox.Listener {
   }
 
   private Optional<Hash> messageId(Hash entryId) {
-    return numbers.message(numberOf(entryId)).map(Numbers.Target::id);
+    return numbers.message(numberOf(entryId)).map(TelegramIds.Target::id);
   }
 
   @Override
   public void sent(Outbox.Entry entry, Hash messageId) {
-    numbers.put(numberOf(entry.id()), new Numbers.Target(entry.chat(), messageId, true));
+    numbers.put(numberOf(entry.id()), new TelegramIds.Target(entry.chat(), messageId, true));
     if (delayedChats.remove(entry.chat())) {
       LOG.warn("The messages for {} no longer wait", entry.chat());
     }

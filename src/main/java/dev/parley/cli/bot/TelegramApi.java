@@ -34,7 +34,7 @@ final class TelegramApi {
   private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
 
   private final ChatClientImpl client;
-  private final Numbers numbers;
+  private final TelegramIds numbers;
   private final Secrets secrets;
   private final SendQueue queue;
   private final Updates updates;
@@ -42,7 +42,7 @@ final class TelegramApi {
 
   TelegramApi(
       ChatClientImpl client,
-      Numbers numbers,
+      TelegramIds numbers,
       Secrets secrets,
       SendQueue queue,
       Updates updates,

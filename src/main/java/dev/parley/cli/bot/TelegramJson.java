@@ -38,11 +38,11 @@ final class TelegramJson {
       Pattern.compile("(?<!\\S)/\\w{1,64}+(?:@\\w{1,64}+)?+(?![\\w/])");
 
   private final ChatClientImpl client;
-  private final Numbers numbers;
+  private final TelegramIds numbers;
   private final Secrets secrets;
   private final InstantSource clock;
 
-  TelegramJson(ChatClientImpl client, Numbers numbers, Secrets secrets, InstantSource clock) {
+  TelegramJson(ChatClientImpl client, TelegramIds numbers, Secrets secrets, InstantSource clock) {
     this.client = client;
     this.numbers = numbers;
     this.secrets = secrets;

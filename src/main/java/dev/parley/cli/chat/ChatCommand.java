@@ -11,8 +11,8 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Sent;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Future;
@@ -93,7 +93,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   /** Prints a warning if the answer has only what this device had before. */
-  void explain(Answer<?> answer) {
+  void explain(ReadResult<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
   }
 

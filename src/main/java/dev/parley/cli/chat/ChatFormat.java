@@ -13,13 +13,13 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Mention;
 import dev.parley.client.devices.SharedSettings;
@@ -182,7 +182,7 @@ final class ChatFormat {
   }
 
   /** A warning if the answer has only what this device had before. */
-  static Optional<String> warning(Answer<?> answer) {
+  static Optional<String> warning(ReadResult<?> answer) {
     if (answer.failure() == null) {
       return Optional.empty();
     }
@@ -263,8 +263,7 @@ final class ChatFormat {
             .map(Conversation::recipient)
             .toList();
     // Without a node, they are all shown as message requests.
-    Set<Recipient> known =
-        link.await(link.chat().fromFellowMembers(unanswered).otherwise(Set.of()));
+    Set<Recipient> known = link.await(link.chat().fromCoMembers(unanswered).otherwise(Set.of()));
     return conversations.stream()
         .collect(
             Collectors.partitioningBy(

@@ -2,11 +2,11 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.http.Retries;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
@@ -53,7 +53,7 @@ final class CheckedSearch {
   private Future<Void> check(Recipient chat) {
     return client
         .messages(chat, MessageFilter.latest(1))
-        .map(Answer::failure)
+        .map(ReadResult::failure)
         .otherwise(failure -> failure)
         .map(
             failure -> {

@@ -23,7 +23,7 @@ final class GroupInviteCommand extends Command implements Runnable {
               Address.class,
               "Turn a link off: the whole link, or its address in --list.")
           .parsedBy(LinkActions::address);
-  private final Argument<Boolean> throwOut =
+  private final Argument<Boolean> removeInvitees =
       flag("--throw-out", "With --revoke, for admins: also remove everybody who came by it.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
@@ -37,7 +37,7 @@ final class GroupInviteCommand extends Command implements Runnable {
   @Override
   public void run() {
     boolean revokes = revoke.get() != null;
-    if (throwOut.get() && !revokes) {
+    if (removeInvitees.get() && !revokes) {
       throw wrongUsage("--throw-out needs --revoke");
     }
     if (list.get() && revokes || (list.get() || revokes) && limits.isGiven()) {
@@ -49,7 +49,7 @@ final class GroupInviteCommand extends Command implements Runnable {
       if (list.get()) {
         actions.list(link.resolve().group(group.get()));
       } else if (revokes) {
-        actions.revoke(link.resolve().group(group.get()), revoke.get(), throwOut.get());
+        actions.revoke(link.resolve().group(group.get()), revoke.get(), removeInvitees.get());
       } else {
         actions.print(
             link.await(link.chat().links().forGroup(link.resolve().group(group.get()), options)));

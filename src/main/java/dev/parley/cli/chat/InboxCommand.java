@@ -7,8 +7,8 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClientImpl;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
@@ -44,7 +44,7 @@ final class InboxCommand extends Command implements Runnable {
       chat.joinDue(link);
       ChatClientImpl client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
-      Answer<ConversationPage> answer =
+      ReadResult<ConversationPage> answer =
           link.await(client.conversations(first, paging.limit(), paging.after()));
       chat.explain(answer);
       List<Conversation> lines = new ArrayList<>(list(answer, first));
@@ -75,7 +75,7 @@ final class InboxCommand extends Command implements Runnable {
     }
   }
 
-  private List<Conversation> list(Answer<ConversationPage> answer, InboxFilter only) {
+  private List<Conversation> list(ReadResult<ConversationPage> answer, InboxFilter only) {
     ConversationPage page = answer.page();
     if (page.next() != null) {
       String more = only == InboxFilter.REQUESTS ? "more requests: --requests" : "more:";

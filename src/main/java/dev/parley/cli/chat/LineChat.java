@@ -12,13 +12,13 @@ import dev.parley.client.ConversationPage;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Outbox;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileDownload;
@@ -206,7 +206,7 @@ final class LineChat implements Outbox.Listener {
   }
 
   private void showPage(String cursor) {
-    Answer<ChatPage> answer =
+    ReadResult<ChatPage> answer =
         await(client.messages(requireOpenChat(), MessageFilter.latest(PAGE_SIZE).next(cursor)));
     page = answer.page();
     if (page.next() != null) {

@@ -7,12 +7,12 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
-import dev.parley.client.chat.AnswerImpl;
 import dev.parley.client.chat.ChatMessages;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.ChatPageImpl;
 import dev.parley.client.chat.GroupDetails;
+import dev.parley.client.chat.ReadResult;
+import dev.parley.client.chat.ReadResultImpl;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.network.Housekeeping;
@@ -51,7 +51,7 @@ final class ReadCommand extends Command implements Runnable {
     try (BlockingClient link = chat.open()) {
       link.sync();
       Recipient recipient = link.resolve().chat(with.get());
-      Answer<ChatPage> answer =
+      ReadResult<ChatPage> answer =
           link.await(
               pinned.get()
                   ? pinnedPage(link, recipient)
@@ -89,14 +89,16 @@ final class ReadCommand extends Command implements Runnable {
     }
   }
 
-  private Future<Answer<ChatPage>> pinnedPage(BlockingClient link, Recipient recipient) {
+  private Future<ReadResult<ChatPage>> pinnedPage(BlockingClient link, Recipient recipient) {
     if (!(recipient instanceof Recipient.Group group)) {
       throw wrongUsage("only a group has pinned messages");
     }
     return link.chat()
         .pinned(group.chat())
         .map(all -> all.stream().sorted(Comparator.reverseOrder()).toList())
-        .map(all -> new AnswerImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
+        .map(
+            all ->
+                new ReadResultImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
   }
 
   /** No other member can help a device that lacks the user's own secret. */

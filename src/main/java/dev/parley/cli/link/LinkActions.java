@@ -74,20 +74,20 @@ public record LinkActions(Command command, ParleyClientImpl client, boolean json
         .findFirst();
   }
 
-  public void revoke(Hash chat, Address address, boolean throwOut) {
+  public void revoke(Hash chat, Address address, boolean removeInvitees) {
     revoke(
         find(chat, address)
             .orElseThrow(
                 () -> new Failure(address + " is not among the links that you can revoke here")),
-        throwOut);
+        removeInvitees);
   }
 
-  public void revoke(Link link, boolean throwOut) {
-    if (throwOut) {
+  public void revoke(Link link, boolean removeInvitees) {
+    if (removeInvitees) {
       if (!yes && link.used() > 0) {
         command.confirm("Remove all who came by this link (" + link.used() + ")?");
       }
-      confirmingJoins(allowed -> LinkClient.of(allowed).throwOut(link));
+      confirmingJoins(allowed -> LinkClient.of(allowed).removeInvitees(link));
     } else {
       confirmingJoins(allowed -> LinkClient.of(allowed).revoke(link));
     }

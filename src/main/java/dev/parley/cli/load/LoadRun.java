@@ -3,7 +3,7 @@ package dev.parley.cli.load;
 import dev.parley.base.BaseUrl;
 import dev.parley.cli.load.LoadPlan.Mode;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.InstantSource;
@@ -173,7 +173,7 @@ public final class LoadRun {
   private byte[] chatMessage(long index) {
     int chat = (int) (index % plan.chats());
     boolean first = index / plan.chats() % 2 == 0;
-    Author from = users.author(first ? one(chat) : other(chat));
+    RequestSigner from = users.author(first ? one(chat) : other(chat));
     return requests.send(
         from, users.address(first ? other(chat) : one(chat)), WriteConcern.ACCEPTED, random(index));
   }
@@ -181,7 +181,7 @@ public final class LoadRun {
   private byte[] inboxMessage(long index) {
     int reader = (int) (index / LoadPlan.INBOX_LINES);
     int line = (int) (index % LoadPlan.INBOX_LINES);
-    Author from = users.author((reader + 1 + line) % users.count());
+    RequestSigner from = users.author((reader + 1 + line) % users.count());
     return requests.send(from, users.address(reader), WriteConcern.ACCEPTED, random(index));
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.cli.load;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
@@ -17,14 +17,14 @@ final class LoadUsers {
 
   private static final byte[] DOMAIN = "parley-bench-user".getBytes(StandardCharsets.US_ASCII);
 
-  private final Author[] authors;
+  private final RequestSigner[] authors;
 
   LoadUsers(int count, long seed, NodeId node) {
     authors =
         IntStream.range(0, count)
             .parallel()
-            .mapToObj(i -> new Author(key(seed, i), SigningString.PLAIN, node))
-            .toArray(Author[]::new);
+            .mapToObj(i -> new RequestSigner(key(seed, i), SigningString.PLAIN, node))
+            .toArray(RequestSigner[]::new);
   }
 
   private static SigningKey key(long seed, int index) {
@@ -37,7 +37,7 @@ final class LoadUsers {
     return authors.length;
   }
 
-  Author author(int index) {
+  RequestSigner author(int index) {
     return authors[index];
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.cli.load;
 
 import dev.parley.client.WriteConcern;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.Message;
@@ -34,7 +34,7 @@ final class RequestBytes {
   }
 
   /** A message of random content. */
-  byte[] send(Author from, Address to, WriteConcern concern, SplittableRandom random) {
+  byte[] send(RequestSigner from, Address to, WriteConcern concern, SplittableRandom random) {
     String text = binary ? "" : randomText(random);
     Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
     int type = binary ? BINARY_TYPE : 0;
@@ -52,15 +52,15 @@ final class RequestBytes {
   }
 
   /** The latest 50 messages with {@code peer}. */
-  byte[] latest(Author user, Address peer) {
+  byte[] latest(RequestSigner user, Address peer) {
     return get(user, "/dialogs/" + peer + "/messages?limit=50");
   }
 
-  byte[] inbox(Author user) {
+  byte[] inbox(RequestSigner user) {
     return get(user, "/conversations?limit=" + LoadPlan.INBOX_LINES);
   }
 
-  private byte[] get(Author user, String path) {
+  private byte[] get(RequestSigner user, String path) {
     return request(
         "GET", path, user.request("GET", path, System.currentTimeMillis(), NO_BODY), null);
   }

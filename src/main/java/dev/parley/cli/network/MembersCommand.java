@@ -4,7 +4,7 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.network.Colleague;
+import dev.parley.client.network.NetworkMember;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 
@@ -25,11 +25,11 @@ final class MembersCommand extends Command implements Runnable {
 
   private static void list(Session session) {
     session.link().await(session.admin().colleagues()).stream()
-        .sorted(Comparator.comparingLong(Colleague::since))
+        .sorted(Comparator.comparingLong(NetworkMember::since))
         .forEach(person -> session.print(text(person), json(person)));
   }
 
-  private static String text(Colleague person) {
+  private static String text(NetworkMember person) {
     return "%s  %-6s  since %s%s%s"
         .formatted(
             person.address(),
@@ -39,7 +39,7 @@ final class MembersCommand extends Command implements Runnable {
             person.name().isEmpty() ? "" : "  " + Printable.quoted(person.name()));
   }
 
-  private static JsonObject json(Colleague person) {
+  private static JsonObject json(NetworkMember person) {
     return new JsonObject()
         .put("address", person.address().toString())
         .put("name", person.name())

@@ -5,7 +5,7 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
-import dev.parley.client.network.Colleague;
+import dev.parley.client.network.NetworkMember;
 import dev.parley.client.network.NetworkNode;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ final class People {
   private List<Person> all() {
     if (all == null) {
       all = new ArrayList<>();
-      for (Colleague one : session.link().await(session.admin().colleagues())) {
+      for (NetworkMember one : session.link().await(session.admin().colleagues())) {
         String standing = one.role() + " since " + TimeText.date(one.since());
         all.add(new Person(one.address(), one.name(), standing));
       }

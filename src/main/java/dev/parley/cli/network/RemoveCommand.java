@@ -31,7 +31,7 @@ final class RemoveCommand extends Command implements Runnable {
           String.class,
           "The name or address of a person or node, or the address of a link.",
           "A peer id or a whole link works too.");
-  private final Argument<Boolean> throwOut =
+  private final Argument<Boolean> removeInvitees =
       flag("--throw-out", "Also remove everybody whom this admin, node or link has let in.");
   private final Argument<Boolean> alone =
       flag("--alone", "Keep the link that a person came by, or the other nodes of a node's link.");
@@ -48,7 +48,7 @@ final class RemoveCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    if (throwOut.get() && alone.get()) {
+    if (removeInvitees.get() && alone.get()) {
       throw wrongUsage("give either --throw-out or --alone");
     }
     parent.run(this, session -> run(session, new People(session).resolve(who.get())));
@@ -60,7 +60,7 @@ final class RemoveCommand extends Command implements Runnable {
       throw new Failure("this is the root key, which can't be removed");
     }
     Set<Address> successors = session.link().await(session.admin().successorsOf(target));
-    if (!successors.isEmpty() && !throwOut.get()) {
+    if (!successors.isEmpty() && !removeInvitees.get()) {
       err().println(target + " has changed keys.");
       successors.forEach(key -> run(session, key));
       return;
@@ -71,7 +71,7 @@ final class RemoveCommand extends Command implements Runnable {
             || session.link().await(session.admin().isPerson(target));
     if (isPerson || network.hasNode(target)) {
       List<Address> along =
-          alone.get() ? List.of() : session.link().await(session.admin().takenAlong(target));
+          alone.get() ? List.of() : session.link().await(session.admin().alsoRemoved(target));
       if (!isPerson && !yes.get()) {
         confirmNodes(network, target, along);
       }
@@ -113,8 +113,8 @@ final class RemoveCommand extends Command implements Runnable {
 
   /** Removes a person or a node; returns the people who were removed with it. */
   private List<Address> remove(Session session, Address target, List<Address> along) {
-    List<Address> letIn = throwOut.get() ? throwOut(session, target) : List.of();
-    if (!throwOut.get()) {
+    List<Address> letIn = removeInvitees.get() ? removeInvitees(session, target) : List.of();
+    if (!removeInvitees.get()) {
       session
           .links(yes.get())
           .confirmingJoins(
@@ -126,7 +126,7 @@ final class RemoveCommand extends Command implements Runnable {
     print(session, "removed", target);
     along.forEach(
         key -> print(session, session.network().hasNode(target) ? "removed" : "revoked", key));
-    if (!throwOut.get() && !isSelf(session, target)) {
+    if (!removeInvitees.get() && !isSelf(session, target)) {
       showWhoStays(session, target);
       warnOfSharedLinks(session);
     }
@@ -136,12 +136,12 @@ final class RemoveCommand extends Command implements Runnable {
   /** The same for a link, and for a person, node or link that is gone already. */
   private List<Address> revoke(Session session, Address target) {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
-    List<Address> letIn = throwOut.get() ? throwOut(session, target) : List.of();
+    List<Address> letIn = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (link.isEmpty()) {
       if (letIn.isEmpty()) {
         throw new Failure(target + " is no person, node or link of this network");
       }
-    } else if (throwOut.get()) {
+    } else if (removeInvitees.get()) {
       session.links(yes.get()).printRevoked(link.get());
     } else {
       session.links(yes.get()).revoke(link.get(), false);
@@ -149,9 +149,9 @@ final class RemoveCommand extends Command implements Runnable {
     return letIn;
   }
 
-  private List<Address> throwOut(Session session, Address target) {
+  private List<Address> removeInvitees(Session session, Address target) {
     if (!yes.get()) {
-      List<Address> letIn = session.link().await(session.admin().letInBy(target));
+      List<Address> letIn = session.link().await(session.admin().invitedBy(target));
       if (!letIn.isEmpty()) {
         show(session, letIn);
         confirm("Remove " + count(letIn) + " too?");
@@ -160,7 +160,7 @@ final class RemoveCommand extends Command implements Runnable {
     List<Address> removed =
         session
             .links(yes.get())
-            .confirmingJoins(client -> NetworkClient.of(client).throwOut(target));
+            .confirmingJoins(client -> NetworkClient.of(client).removeInvitees(target));
     removed.forEach(person -> print(session, "removed", person));
     return removed;
   }
@@ -168,7 +168,7 @@ final class RemoveCommand extends Command implements Runnable {
   private void showWhoStays(Session session, Address removed) {
     List<Address> letIn =
         session
-            .orWarn(session.admin().letInBy(removed), "Cannot list whom they have let in")
+            .orWarn(session.admin().invitedBy(removed), "Cannot list whom they have let in")
             .orElse(List.of());
     if (!letIn.isEmpty()) {
       err().println("Still in the network: " + count(letIn) + " who came through " + removed);

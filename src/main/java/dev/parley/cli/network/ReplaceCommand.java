@@ -7,8 +7,8 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.groups.GroupClientImpl;
-import dev.parley.client.network.Colleague;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.NetworkMember;
 import dev.parley.client.network.NewLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -61,10 +61,10 @@ final class ReplaceCommand extends Command implements Runnable {
     err()
         .println(
             old + " is locked out. Give the link only to its owner: it replaces that account.");
-    List<Colleague> invited = invited(session, old);
+    List<NetworkMember> invited = invited(session, old);
     long fromMs =
         stolenFor == null ? Long.MAX_VALUE : session.link().client().nowMs() - stolenFor.toMillis();
-    for (Colleague one : invited) {
+    for (NetworkMember one : invited) {
       if (one.since() >= fromMs) {
         session
             .links(yes.get())
@@ -101,11 +101,11 @@ final class ReplaceCommand extends Command implements Runnable {
     session.link().await(groups.send(plan));
   }
 
-  private static List<Colleague> invited(Session session, Address old) {
-    Set<Address> keys = Set.copyOf(session.link().await(session.admin().letInBy(old)));
+  private static List<NetworkMember> invited(Session session, Address old) {
+    Set<Address> keys = Set.copyOf(session.link().await(session.admin().invitedBy(old)));
     return session.link().await(session.admin().colleagues()).stream()
         .filter(one -> keys.contains(one.address()))
-        .sorted(Comparator.comparingLong(Colleague::since))
+        .sorted(Comparator.comparingLong(NetworkMember::since))
         .toList();
   }
 }

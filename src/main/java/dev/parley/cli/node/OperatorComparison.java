@@ -5,7 +5,7 @@ import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +36,7 @@ final class OperatorComparison {
   /** Runs the comparison; true if both have the same records. */
   boolean run(SigningKey operator, boolean json, Consumer<String> out) {
     JsonObject found = ask(operator, peerId());
-    List<String> lines = json ? List.of(found.encode()) : AnswerReader.read(found, this::lines);
+    List<String> lines = json ? List.of(found.encode()) : ResponseReader.read(found, this::lines);
     lines.stream().map(Printable::of).forEach(out);
     return Boolean.TRUE.equals(found.getValue("equal"));
   }
@@ -64,11 +64,11 @@ final class OperatorComparison {
 
   private List<String> lines(JsonObject found) {
     List<String> lines = new ArrayList<>();
-    AnswerReader.objects(found, "records").forEach(record -> lines.add(difference(record)));
+    ResponseReader.objects(found, "records").forEach(record -> lines.add(difference(record)));
     if (!found.getBoolean("complete")) {
       lines.add("there may be more differences than these");
     }
-    for (JsonObject domain : AnswerReader.objects(found, "domains")) {
+    for (JsonObject domain : ResponseReader.objects(found, "domains")) {
       lines.add(
           "%-8s records=%d/%d"
               .formatted(

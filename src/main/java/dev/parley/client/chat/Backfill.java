@@ -127,7 +127,7 @@ final class Backfill {
             .map(Conversation::recipient)
             .filter(chat -> !view.isAccepted(reader.storage.chats().get(chat)))
             .collect(Collectors.toSet());
-    requests.removeAll(new FellowChats(reader.client).among(requests));
+    requests.removeAll(new CoMemberChats(reader.client).among(requests));
     return rows.stream()
         // The user's own dialog may have only the messages between devices.
         .filter(

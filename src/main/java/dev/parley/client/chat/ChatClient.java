@@ -204,7 +204,7 @@ public interface ChatClient {
    *
    * @return fails if no node answers and nothing is stored
    */
-  Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter);
+  Future<ReadResult<ChatPage>> messages(Recipient with, MessageFilter filter);
 
   /** Streams the items of all pages of {@link #messages}. Pages are fetched on demand. */
   ReadStream<ChatMessage> allMessages(Recipient with, MessageFilter filter);
@@ -223,7 +223,7 @@ public interface ChatClient {
    *
    * @param after the {@code next} of the previous page, null for the first
    */
-  Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after);
+  Future<ReadResult<ConversationPage>> conversations(int limit, @Nullable String after);
 
   /** Streams the items of all pages of {@link #conversations}. Pages are fetched on demand. */
   ReadStream<Conversation> allConversations(int pageSize);

@@ -119,7 +119,8 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   private Future<Boolean> isAccepted(EncryptedClient asker, Recipient chat) {
-    return procedures.call(() -> new FellowChats(asker).isAccepted(chat, storage.shared().read()));
+    return procedures.call(
+        () -> new CoMemberChats(asker).isAccepted(chat, storage.shared().read()));
   }
 
   /** Returns false if a chat is the message request of a stranger. */
@@ -382,7 +383,7 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   @Override
-  public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
+  public Future<ReadResult<ChatPage>> messages(Recipient with, MessageFilter filter) {
     return procedures.call(() -> reader.messages(with, filter));
   }
 
@@ -390,7 +391,7 @@ public final class ChatClientImpl implements ChatClient {
   public ReadStream<ChatMessage> allMessages(Recipient with, MessageFilter filter) {
     return new PagedStream<>(
         filter.after(),
-        after -> messages(with, filter.next(after)).map(Answer::page),
+        after -> messages(with, filter.next(after)).map(ReadResult::page),
         ChatPage::next,
         ChatPage::messages);
   }
@@ -406,7 +407,7 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   @Override
-  public Future<Answer<ConversationPage>> conversations(int limit, @Nullable String after) {
+  public Future<ReadResult<ConversationPage>> conversations(int limit, @Nullable String after) {
     return conversations(InboxFilter.ALL, limit, after);
   }
 
@@ -414,13 +415,13 @@ public final class ChatClientImpl implements ChatClient {
   public ReadStream<Conversation> allConversations(int pageSize) {
     return new PagedStream<>(
         null,
-        after -> conversations(pageSize, after).map(Answer::page),
+        after -> conversations(pageSize, after).map(ReadResult::page),
         ConversationPage::next,
         ConversationPage::conversations);
   }
 
   /** Lists only accepted conversations, or only requests. */
-  public Future<Answer<ConversationPage>> conversations(
+  public Future<ReadResult<ConversationPage>> conversations(
       InboxFilter only, int limit, @Nullable String after) {
     return procedures.call(
         () -> {
@@ -435,8 +436,8 @@ public final class ChatClientImpl implements ChatClient {
    * members of the groups, but not channels, that the user has accepted, and the people of the
    * user's private network. Show these chats with the accepted ones.
    */
-  public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
-    return procedures.call(() -> new FellowChats(client).among(requests));
+  public Future<Set<Recipient>> fromCoMembers(Collection<Recipient> requests) {
+    return procedures.call(() -> new CoMemberChats(client).among(requests));
   }
 
   @Override
@@ -453,7 +454,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(
         () -> {
           // The ops that the device hands back may make further messages visible.
-          reader.sync.handBack();
+          reader.sync.reupload();
           await(devices.sync().otherwiseEmpty());
           return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
         });

@@ -8,7 +8,7 @@ import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.chat.ChatEventRecords.ChangedImpl;
 import dev.parley.client.chat.ChatEventRecords.ControlImpl;
 import dev.parley.client.chat.ChatEventRecords.DecryptedImpl;
@@ -254,7 +254,7 @@ final class ChatFeed {
               ? await(client.groupState(group.chat()))
               : null;
       return state != null && !state.group().mayWrite(state.membership(typing.author()).role());
-    } catch (ApiException | UnreachableException | UntrustedAnswerException e) {
+    } catch (ApiException | UnreachableException | UntrustedResponseException e) {
       // A signal is not worth a retry.
       return true;
     }

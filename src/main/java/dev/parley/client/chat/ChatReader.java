@@ -9,7 +9,7 @@ import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
@@ -117,7 +117,7 @@ final class ChatReader {
     } catch (ApiException
         | UnreachableException
         | UnconfirmedException
-        | UntrustedAnswerException
+        | UntrustedResponseException
         | StorageException e) {
       return e;
     }
@@ -133,17 +133,17 @@ final class ChatReader {
   }
 
   /** See {@link ChatClient#messages}. */
-  Answer<ChatPage> messages(Recipient with, MessageFilter filter) {
+  ReadResult<ChatPage> messages(Recipient with, MessageFilter filter) {
     requireLimit(filter.limit());
     History.Range range = History.Range.of(filter);
     List<Recipient> chats = filter.oldestFirst() ? List.of(with) : dialogs.partsOf(with);
-    List<Answer<ChatPage>> parts = new ArrayList<>();
+    List<ReadResult<ChatPage>> parts = new ArrayList<>();
     for (int room = filter.limit(); parts.size() < chats.size() && room > 0; ) {
-      Answer<ChatPage> part = page(chats.get(parts.size()), range, room);
+      ReadResult<ChatPage> part = page(chats.get(parts.size()), range, room);
       parts.add(part);
       room = part.page().next() == null ? room - part.page().messages().size() : 0;
     }
-    Answer<ChatPage> answer = ContinuedDialogs.join(parts, parts.size() < chats.size());
+    ReadResult<ChatPage> answer = ContinuedDialogs.join(parts, parts.size() < chats.size());
     if (answer.isLocal() && answer.page().all().isEmpty()) {
       throw (RuntimeException) answer.failure();
     }
@@ -156,7 +156,7 @@ final class ChatReader {
     }
   }
 
-  private Answer<ChatPage> page(Recipient chat, History.Range range, int limit) {
+  private ReadResult<ChatPage> page(Recipient chat, History.Range range, int limit) {
     boolean isNewest = !range.oldestFirst() && range.before().equals(Position.END);
     Supplier<Position> needed =
         () ->
@@ -169,7 +169,7 @@ final class ChatReader {
     CatchUp pass = caughtUp.get();
     if (pass == null) {
       eraseConfirmed();
-      return new AnswerImpl<>(
+      return new ReadResultImpl<>(
           storedPage(chat, view().rows(chat, range, limit), false, List.of()), failure);
     }
     eraseDue();
@@ -186,7 +186,7 @@ final class ChatReader {
       isWhole = true;
     }
     boolean hasMore = rows.end() != null && !pass.covers(range.from()) && !range.oldestFirst();
-    return new AnswerImpl<>(
+    return new ReadResultImpl<>(
         storedPage(chat, hasMore ? rows.withMore() : rows, isWhole, pass.rejected()), null);
   }
 

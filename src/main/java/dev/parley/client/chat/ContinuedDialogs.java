@@ -86,11 +86,11 @@ final class ContinuedDialogs {
    *
    * @param hasMoreParts whether the page was full before all parts were read
    */
-  static Answer<ChatPage> join(List<Answer<ChatPage>> parts, boolean hasMoreParts) {
-    List<ChatPage> pages = parts.stream().map(Answer::page).toList();
+  static ReadResult<ChatPage> join(List<ReadResult<ChatPage>> parts, boolean hasMoreParts) {
+    List<ChatPage> pages = parts.stream().map(ReadResult::page).toList();
     List<ChatMessage> all = pages.stream().flatMap(page -> page.all().stream()).toList();
     String next = pages.get(pages.size() - 1).next();
-    return new AnswerImpl<>(
+    return new ReadResultImpl<>(
         new ChatPageImpl(
             all,
             pages.stream().flatMap(page -> page.rejected().stream()).toList(),

@@ -52,7 +52,7 @@ final class Conversations {
   }
 
   /** See {@link ChatClient#conversations}. */
-  Answer<ConversationPage> list(InboxFilter only, int limit, String after) {
+  ReadResult<ConversationPage> list(InboxFilter only, int limit, String after) {
     Position before = after == null ? Position.END : Position.before(after);
     Listing listing = reader.sync.listing();
     RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
@@ -63,7 +63,7 @@ final class Conversations {
   /**
    * @param failure why the node's list could not be fetched, or null
    */
-  private Answer<ConversationPage> page(
+  private ReadResult<ConversationPage> page(
       Listing listing, List<Placed> all, int limit, RuntimeException failure) {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
@@ -83,7 +83,7 @@ final class Conversations {
       reader.eraseDue();
     }
     rows.sort(Comparator.comparingLong(this::timeOf).reversed());
-    return new AnswerImpl<>(
+    return new ReadResultImpl<>(
         new ConversationPageImpl(rows, left.hasNext() ? last.place.toString() : null), failure);
   }
 

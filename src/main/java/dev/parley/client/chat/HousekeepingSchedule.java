@@ -6,7 +6,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.RefusedException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -111,10 +111,10 @@ final class HousekeepingSchedule {
       Housekeeping housekeeping =
           new Housekeeping(client.plain(), chat, client.knownKeyChanges()::isOut);
       if (housekeeping.isDue()) {
-        reader.sync.handBack();
+        reader.sync.reupload();
         housekeeping.run();
       }
-    } catch (ApiException | UntrustedAnswerException | RefusedException | ManyJoinsException e) {
+    } catch (ApiException | UntrustedResponseException | RefusedException | ManyJoinsException e) {
       if (ApiException.hasCode(e, "not_member")) {
         return;
       }

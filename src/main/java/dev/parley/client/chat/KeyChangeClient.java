@@ -10,7 +10,7 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Procedures;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.http.Retries;
@@ -107,7 +107,7 @@ public final class KeyChangeClient {
   private boolean canUpdate(Hash group, NewKey change, KeyChanges changes) {
     try {
       return !plan(await(chat.encrypted().groupState(group)), change, changes).isEmpty();
-    } catch (ApiException | UntrustedAnswerException e) {
+    } catch (ApiException | UntrustedResponseException e) {
       if (Retries.isTemporary(e)) {
         throw e;
       }

@@ -74,7 +74,7 @@ final class MissedMessages {
   void note(LiveEvent event) {
     if (sinceMs == 0) {
       // A cursor has no time, but the program has stopped after the newest stored message.
-      long newest = history.newestStamp();
+      long newest = history.newestHlc();
       long stoppedMs = newest == 0 ? firstListenedMs() : Hlc.physicalMs(newest);
       sinceMs = isResumed ? Math.min(reader.nowMs(), stoppedMs) : reader.nowMs();
       arrival = history.lastArrival();
@@ -129,7 +129,7 @@ final class MissedMessages {
 
   /** The ops that the device hands back may make further messages visible. */
   private void fetch(int resync, long fromMs) {
-    ChatReader.tryToFetch(reader.sync::handBack);
+    ChatReader.tryToFetch(reader.sync::reupload);
     new Backfill(reader, ChatReader.MAX_PAGE, () -> resync == resyncs.get()).fetchSince(fromMs);
   }
 

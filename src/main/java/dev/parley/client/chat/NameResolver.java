@@ -88,9 +88,9 @@ public final class NameResolver {
     } else if (name.isBlank()) {
       throw new Malformed("name a " + noun);
     }
-    String skeleton = Lookalike.of(name);
+    String skeleton = Homoglyphs.of(name);
     List<Candidate> similar =
-        candidates.get().filter(one -> Lookalike.of(one.name).equals(skeleton)).toList();
+        candidates.get().filter(one -> Homoglyphs.of(one.name).equals(skeleton)).toList();
     List<Recipient> matches = similar.stream().map(Candidate::recipient).distinct().toList();
     if (matches.size() > 1) {
       String ids =
@@ -117,7 +117,7 @@ public final class NameResolver {
     Set<Recipient> fromMembers =
         await(
             client
-                .fromFellowMembers(requests.stream().map(Conversation::recipient).toList())
+                .fromCoMembers(requests.stream().map(Conversation::recipient).toList())
                 .recover(ifUnserved(Set.of())));
     return Stream.concat(
             lists

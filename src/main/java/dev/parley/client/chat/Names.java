@@ -13,7 +13,7 @@ public final class Names {
 
   /** Whether a chosen name contains what looks like the mark of a bot. */
   public static boolean imitatesBot(String name) {
-    return Lookalike.imitatesBotMark(name);
+    return Homoglyphs.imitatesBotMark(name);
   }
 
   /** The beginning and the end of an address or a chat id. */

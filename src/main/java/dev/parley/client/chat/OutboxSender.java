@@ -5,7 +5,7 @@ import dev.parley.client.ClosedException;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.OutboxStore.Item;
 import dev.parley.client.content.Content;
@@ -170,7 +170,7 @@ final class OutboxSender {
     }
     return failure instanceof UnconfirmedException
         || failure instanceof UnreachableException
-        || failure instanceof UntrustedAnswerException
+        || failure instanceof UntrustedResponseException
         || failure instanceof StorageException
         || failure instanceof MissingKeysException
         || failure instanceof NoEncryptionException;

@@ -295,12 +295,12 @@ final class StoreView {
     MessageView before = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
     relevant.add(change);
     MessageView after = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
-    boolean takesBack =
+    boolean revokes =
         change.content() instanceof Content.Reaction it && it.emoji().isEmpty()
             || change.content() instanceof Content.Vote vote
                 && vote.options().isEmpty()
                 && !after.votes().byOption().isEmpty();
-    return after.state() == MessageView.State.SHOWN && (takesBack || !after.equals(before));
+    return after.state() == MessageView.State.SHOWN && (revokes || !after.equals(before));
   }
 
   /** The newest message of a chat that people see; null if there is none. */

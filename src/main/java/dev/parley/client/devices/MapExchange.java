@@ -65,7 +65,7 @@ final class MapExchange {
   }
 
   private boolean isOfOtherSecret(MapState state) {
-    return !client.presentKey().equals(state.readWith);
+    return !client.currentKey().equals(state.readWith);
   }
 
   /** Makes the next read look far back, since events may have been missed. */
@@ -76,7 +76,7 @@ final class MapExchange {
   /** Reads what is new. */
   void read() {
     requireReady(await(client.keys().status()));
-    MapState state = stateForPresentSecret();
+    MapState state = stateForCurrentSecret();
     if (isCheckDue(state)) {
       check(state);
     } else {
@@ -91,8 +91,8 @@ final class MapExchange {
   }
 
   /** What was sealed with a replaced secret no longer counts, so all is read and sent again. */
-  private MapState stateForPresentSecret() {
-    Bytes key = client.presentKey();
+  private MapState stateForCurrentSecret() {
+    Bytes key = client.currentKey();
     if (!key.isEmpty() && !key.equals(map.read().state.readWith)) {
       map.change(
           state -> {

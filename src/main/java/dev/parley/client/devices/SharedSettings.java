@@ -125,7 +125,7 @@ public final class SharedSettings {
   }
 
   /** The stamps of the later messages that the user has deleted with a chat. */
-  public List<Long> deletedStamps(Recipient chat) {
+  public List<Long> deletedHlcs(Recipient chat) {
     Bytes value = state.value(EntryKind.DELETED, key(chat));
     return value.isEmpty()
         ? List.of()

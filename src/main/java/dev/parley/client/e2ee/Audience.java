@@ -90,7 +90,7 @@ record Audience(
                 Removals.of(ops, group, roster).stream(), strangers.stream().map(Audience::asId))
             .toList();
     Set<Hash> known =
-        Removals.withWholePast(Stream.concat(ops.stream(), roster.ops().stream()).toList());
+        Removals.withAllAncestors(Stream.concat(ops.stream(), roster.ops().stream()).toList());
     known.addAll(removals);
     Bytes ids = new ByteWriter().all(removals).toBytes();
     return new Audience(

@@ -157,7 +157,7 @@ final class Audiences {
   /** Fails unless this device has the user's secret, and the user and a dialog's peer may read. */
   Destination destination(Recipient to) {
     KeyStatus status = await(keys.status());
-    if (device.state().presentSecret().isEmpty()) {
+    if (device.state().currentSecret().isEmpty()) {
       throw status.toException();
     }
     Roster network = roster.forWriting();

@@ -56,7 +56,7 @@ final class Contacts {
     if (users.contains(client.address())) {
       IdentityBlob.parse(state.own().blob())
           .flatMap(IdentityBlob::key)
-          .or(() -> state.presentSecret().map(UserSecret::publicKey))
+          .or(() -> state.currentSecret().map(UserSecret::publicKey))
           .ifPresent(own -> known.put(client.address(), own));
     }
     return known;

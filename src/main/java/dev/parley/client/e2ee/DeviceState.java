@@ -45,7 +45,7 @@ record DeviceState(
   }
 
   /** The secret, unless the device has none or the user's identity announces another. */
-  Optional<UserSecret> presentSecret() {
+  Optional<UserSecret> currentSecret() {
     return Optional.ofNullable(secret).filter(it -> !own.hasKey() || own.announces(it));
   }
 

@@ -395,10 +395,10 @@ public final class EncryptedClient {
    * What stands for the user's present secret; empty if this device lacks it. It blocks on the
    * disk.
    */
-  public Bytes presentKey() {
+  public Bytes currentKey() {
     return device
         .state()
-        .presentSecret()
+        .currentSecret()
         .map(secret -> Bytes.of(secret.keyDigest().view()))
         .orElse(Bytes.EMPTY);
   }
@@ -411,7 +411,7 @@ public final class EncryptedClient {
     return read.protection() instanceof Protection.Encrypted
         && device
             .state()
-            .presentSecret()
+            .currentSecret()
             .map(secret -> secret.ownChatKey().id(read.record().chat()))
             .equals(SealedControl.of(read.record()).map(SealedControl::keyId));
   }

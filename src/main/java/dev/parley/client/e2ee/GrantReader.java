@@ -46,7 +46,7 @@ final class GrantReader {
   private final ParleyClientImpl client;
   private final Device device;
   private final Keyrings keyrings;
-  private final Turns turns;
+  private final ChatLocks turns;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
   /** How far the grants of a chat were read with one secret. */
@@ -71,7 +71,7 @@ final class GrantReader {
     this.device = device;
     this.keyrings = keyrings;
 
-    this.turns = new Turns(client.procedures());
+    this.turns = new ChatLocks(client.procedures());
   }
 
   /** Returns the chat's keyring, which may still lack some of the keys. */
@@ -209,6 +209,6 @@ final class GrantReader {
   private boolean isFirstAnswer(Message grant, OwnRequest request) {
     return request.stands()
         && !request.isAnswered()
-        && KeyGiver.isAnswer(grant, client.address(), request.hlc());
+        && KeySharer.isAnswer(grant, client.address(), request.hlc());
   }
 }

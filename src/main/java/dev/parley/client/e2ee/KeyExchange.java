@@ -25,7 +25,7 @@ final class KeyExchange {
   final NodeRetention retention;
   final MissingKeys missing = new MissingKeys();
   final KeyRequester requester;
-  final KeyGiver giver;
+  final KeySharer giver;
 
   private final ParleyClientImpl client;
   private final Device device;
@@ -58,7 +58,7 @@ final class KeyExchange {
     this.grants = new GrantReader(client, device, keyrings);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
-    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, isAccepted);
+    this.giver = new KeySharer(client, device, contacts, audiences, keyrings, isAccepted);
   }
 
   /** See {@link EncryptedClient#connection}. */

@@ -34,7 +34,7 @@ final class KeyRequester {
   private final NodeRetention retention;
   private final MissingKeys missing;
   private final Predicate<Recipient> isAccepted;
-  private final Turns turns;
+  private final ChatLocks turns;
 
   /** The chats that have to be looked at, and since when. */
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
@@ -56,7 +56,7 @@ final class KeyRequester {
     this.retention = retention;
     this.missing = missing;
     this.isAccepted = isAccepted;
-    this.turns = new Turns(client.procedures());
+    this.turns = new ChatLocks(client.procedures());
   }
 
   /** Call it after messages or grants of a chat were read. */

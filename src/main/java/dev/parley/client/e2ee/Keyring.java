@@ -170,7 +170,7 @@ final class Keyring {
     boolean gave = hasGivenLately(user, nowMs);
     keys.forEach(
         (id, stored) -> {
-          if (mayGive(stored, user, newSecretMs, audience)
+          if (mayShare(stored, user, newSecretMs, audience)
               && !(gave && contains(stored.given, user))) {
             found.put(id, stored.key);
           }
@@ -178,7 +178,7 @@ final class Keyring {
     return found;
   }
 
-  boolean mayGive(StoredKey stored, Address user, long newSecretMs, Audience audience) {
+  boolean mayShare(StoredKey stored, Address user, long newSecretMs, Audience audience) {
     if (!audience.readers().contains(user) || stored.writers.isEmpty()) {
       return false;
     }

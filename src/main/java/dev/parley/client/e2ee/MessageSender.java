@@ -43,8 +43,8 @@ final class MessageSender {
   private final Audiences audiences;
   private final KeyExchange exchange;
   private final MessageReader reader;
-  private final KeyMaker maker;
-  private final Turns turns;
+  private final KeyRotator maker;
+  private final ChatLocks turns;
 
   /** When the newest page of a chat was last read for a message to it. */
   private final Map<Recipient, Long> lookedMs =
@@ -63,8 +63,8 @@ final class MessageSender {
     this.audiences = audiences;
     this.exchange = exchange;
     this.reader = reader;
-    this.turns = new Turns(client.procedures());
-    this.maker = new KeyMaker(client, contacts, exchange.keyrings);
+    this.turns = new ChatLocks(client.procedures());
+    this.maker = new KeyRotator(client, contacts, exchange.keyrings);
   }
 
   /** See {@link EncryptedClient#send(Recipient, Function, Delivery)}. */

@@ -172,7 +172,7 @@ public final class OwnKeys {
       return status(state);
     }
     return due(state)
-        .or(() -> state.presentSecret().filter(state.own()::announces))
+        .or(() -> state.currentSecret().filter(state.own()::announces))
         .map(this::announce)
         .orElseGet(() -> status(state));
   }
@@ -254,7 +254,7 @@ public final class OwnKeys {
   public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
         .procedures()
-        .call(() -> announce(device.state().presentSecret().orElseGet(() -> begin(show))));
+        .call(() -> announce(device.state().currentSecret().orElseGet(() -> begin(show))));
   }
 
   /** Replaces the user's keys with ones that only this device has. No words bring them back. */

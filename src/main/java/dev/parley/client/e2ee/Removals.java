@@ -82,7 +82,7 @@ final class Removals {
   }
 
   /** The ids of those ops whose whole past is among them too. */
-  static Set<Hash> withWholePast(List<MemberOp> ops) {
+  static Set<Hash> withAllAncestors(List<MemberOp> ops) {
     Map<Hash, List<MemberOp>> children = new HashMap<>();
     ops.forEach(
         op ->

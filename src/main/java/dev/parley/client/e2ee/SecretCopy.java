@@ -76,7 +76,7 @@ public final class SecretCopy implements DeviceStore {
   }
 
   private void copy(DeviceState state) {
-    Optional<UserSecret> changed = state.presentSecret().filter(secret -> !secret.equals(copied));
+    Optional<UserSecret> changed = state.currentSecret().filter(secret -> !secret.equals(copied));
     boolean isUndecided =
         copied != null && copied.equals(state.next()) && state.own().checkedMs() == 0;
     if (changed.isPresent() && !isUndecided) {

@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.MemberPage.Member;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.http.Results.MemberImpl;
 import dev.parley.protocol.Address;
@@ -34,15 +34,15 @@ import java.util.function.Predicate;
  */
 record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
 
-  private static final int MAX_VOID_JOINS = 1_000;
+  private static final int MAX_UNAUTHORIZED_JOINS = 1_000;
 
   static VerifiedGroup of(History history, ResolvedOps earlier) {
     ResolvedOps resolved = earlier.update(history.ops());
     GroupState state = resolved.state().forClients(history.ops());
     if (state.group() == null) {
-      throw new UntrustedAnswerException("it lacks the op that created the group");
+      throw new UntrustedResponseException("it lacks the op that created the group");
     }
-    History kept = withoutVoidJoins(history, state);
+    History kept = withoutUnauthorizedJoins(history, state);
     return new VerifiedGroup(
         state, kept, kept.ops().size() == history.ops().size() ? resolved : ResolvedOps.NONE);
   }
@@ -52,10 +52,10 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
    * must not stay with it for good. They take nothing back, and the node lists them again if they
    * count again.
    */
-  private static History withoutVoidJoins(History history, GroupState state) {
+  private static History withoutUnauthorizedJoins(History history, GroupState state) {
     Set<Hash> named = new HashSet<>();
     history.ops().forEach(op -> named.addAll(op.prev()));
-    Predicate<MemberOp> isVoidJoin =
+    Predicate<MemberOp> isUnauthorizedJoin =
         op -> {
           LimitedAdd link = op.prev().size() == 1 ? state.limited().get(op.prev().get(0)) : null;
           return link != null
@@ -65,10 +65,10 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
               && !state.counting().contains(op.key())
               && !named.contains(op.key());
         };
-    if (history.ops().stream().filter(isVoidJoin).count() <= MAX_VOID_JOINS) {
+    if (history.ops().stream().filter(isUnauthorizedJoin).count() <= MAX_UNAUTHORIZED_JOINS) {
       return history;
     }
-    List<MemberOp> kept = history.ops().stream().filter(isVoidJoin.negate()).toList();
+    List<MemberOp> kept = history.ops().stream().filter(isUnauthorizedJoin.negate()).toList();
     return new History(kept, history.heads(), history.cursor());
   }
 

@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.Retries;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.Network;
@@ -128,7 +128,7 @@ final class VerifiedRoster {
     if (isElsewhere && network() == null) {
       throw new NotPrivateException();
     } else if (isElsewhere) {
-      throw new UntrustedAnswerException(
+      throw new UntrustedResponseException(
           "it is not of the network that this device has used first; keep a key file for each network");
     }
     return known();
@@ -171,7 +171,7 @@ final class VerifiedRoster {
   private synchronized void keep(Hash id, VerifiedGroup roster) {
     List<MemberOp> ops = roster.history().ops();
     if (roster.kind() != ChatKind.NETWORK || !isOwn(id)) {
-      throw new UntrustedAnswerException("its network id is not that of the roster");
+      throw new UntrustedResponseException("its network id is not that of the roster");
     }
     if (known.network() == null) {
       disk.setNetwork(id);

@@ -4,7 +4,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.Resync;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.RetryDelay;
 import dev.parley.client.http.SignedRequests;
 import io.vertx.core.Future;
@@ -131,7 +131,7 @@ final class EventSource {
       if (node.equals(requests.nodes().current())) {
         requests.nodes().leave(node);
       }
-    } else if (useful && !(reason instanceof UntrustedAnswerException)) {
+    } else if (useful && !(reason instanceof UntrustedResponseException)) {
       return List.of();
     }
     node = nextNode();

@@ -7,7 +7,7 @@ import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Typing;
 import dev.parley.client.Recipient;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
 import dev.parley.client.events.LiveEventRecords.NewMessageImpl;
@@ -81,7 +81,7 @@ public final class LiveEventReader {
 
   private static String cursor(SseParser.Event event) {
     if (!isCursor(event.id())) {
-      throw new UntrustedAnswerException("an event has no valid id");
+      throw new UntrustedResponseException("an event has no valid id");
     }
     return event.id();
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.events;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class SseParser {
 
   private static void require(boolean isShort) {
     if (!isShort) {
-      throw new UntrustedAnswerException("it has an event without an end");
+      throw new UntrustedResponseException("it has an event without an end");
     }
   }
 }

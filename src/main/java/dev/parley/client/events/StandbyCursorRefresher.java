@@ -1,6 +1,6 @@
 package dev.parley.client.events;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.SignedRequests;
 import io.vertx.core.Future;
 import java.net.URI;
@@ -66,7 +66,7 @@ final class StandbyCursorRefresher {
               }
               return chunks > 1
                   ? firstCursor(stream, chunks - 1)
-                  : Future.failedFuture(new UntrustedAnswerException("it has no cursor"));
+                  : Future.failedFuture(new UntrustedResponseException("it has no cursor"));
             });
   }
 }

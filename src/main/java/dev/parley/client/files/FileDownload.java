@@ -17,7 +17,7 @@ public final class FileDownload {
   final Recipient chat;
   final Address author;
 
-  volatile Duration patience = Patience.DEFAULT;
+  volatile Duration patience = TransferRetries.DEFAULT;
   volatile Consumer<FileProgress> listener = progress -> {};
   volatile boolean isCancelled;
 

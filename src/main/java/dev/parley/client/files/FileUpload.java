@@ -41,7 +41,7 @@ public final class FileUpload {
   /** Lets a later process resume the upload; null if the content has no lasting place. */
   final @Nullable Path path;
 
-  volatile Duration patience = Patience.DEFAULT;
+  volatile Duration patience = TransferRetries.DEFAULT;
 
   /** Null until the file is encrypted for a chat, and again when it is withdrawn. */
   volatile @Nullable SealedFile sealed;

@@ -108,7 +108,7 @@ final class PieceReader {
   }
 
   private <T> Future<T> patiently(Supplier<Future<T>> request) {
-    return new Patience(node.requests(), download.patience, PieceReader::isTemporary)
+    return new TransferRetries(node.requests(), download.patience, PieceReader::isTemporary)
         .run(
             () -> {
               requireWanted();

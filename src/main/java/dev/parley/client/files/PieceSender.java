@@ -21,7 +21,7 @@ final class PieceSender {
   private final FileUpload upload;
   private final SealedFile sealed;
   private final long size;
-  private final Patience patience;
+  private final TransferRetries patience;
 
   /** The bytes that the node has, now and at its best. */
   private long done;
@@ -33,7 +33,7 @@ final class PieceSender {
     this.upload = upload;
     this.sealed = sealed;
     this.size = upload.content.size();
-    this.patience = new Patience(node.requests(), upload.patience, PieceSender::isTemporary);
+    this.patience = new TransferRetries(node.requests(), upload.patience, PieceSender::isTemporary);
   }
 
   /** A node that was restarted, or the next one after a failover, may lack what was sent. */

@@ -10,10 +10,10 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.content.Content;
-import dev.parley.client.http.AnswerReader;
 import dev.parley.client.http.NodeList;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.crypto.SharedRandom;
@@ -116,7 +116,7 @@ public final class GroupClientImpl implements GroupClient {
     /** Throws unless it is complete: a missing op may be a removal. */
     public History requireComplete() {
       if (!isComplete()) {
-        throw new UntrustedAnswerException(
+        throw new UntrustedResponseException(
             "it withholds changes to the group, so the members are not known; try again later, or at another node");
       }
       return this;
@@ -321,7 +321,7 @@ public final class GroupClientImpl implements GroupClient {
             ops ->
                 GroupState.of(ops)
                     .titleOp(ops)
-                    .orElseThrow(() -> new UntrustedAnswerException("it withholds the group")))
+                    .orElseThrow(() -> new UntrustedResponseException("it withholds the group")))
         .compose(titled -> sender.send(chat, edit.apply(Change.sameTitle(titled))));
   }
 
@@ -335,7 +335,7 @@ public final class GroupClientImpl implements GroupClient {
     return requests
         .get(
             "/groups/" + chat + "/members" + SignedRequests.page(limit, after),
-            json -> AnswerReader.members(json, chat))
+            json -> ResponseReader.members(json, chat))
         .onSuccess(page -> learn(chat, page.kind()));
   }
 
@@ -374,14 +374,14 @@ public final class GroupClientImpl implements GroupClient {
     return requests
         .get(
             "/groups/" + chat + "/ops" + SignedRequests.page(PAGE, after.isEmpty() ? null : after),
-            json -> AnswerReader.ops(json, chat))
+            json -> ResponseReader.ops(json, chat))
         .compose(
             page -> {
               page.ops().forEach(op -> read.put(op.key(), op));
               NodeList nodes = requests.nodes();
               int lists = nodes.mayHaveSiblings(nodes.current()) ? MAX_LISTING_NODES : 1;
               if (read.size() > MAX_OPS || pages > lists * MAX_OPS / PAGE) {
-                throw new UntrustedAnswerException("it has too many ops");
+                throw new UntrustedResponseException("it has too many ops");
               }
               return page.hasMore()
                   ? history(chat, read, page.cursor(), pages + 1)

@@ -9,9 +9,9 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.Receipt;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
-import dev.parley.client.http.AnswerReader;
-import dev.parley.client.http.Author;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -219,7 +219,8 @@ public final class OpSender {
     @Override
     public Optional<List<Hash>> unseen(Throwable failure) {
       return isStale(failure)
-          ? Optional.of(AnswerReader.read(((ApiException) failure).problem(), AnswerReader::unseen))
+          ? Optional.of(
+              ResponseReader.read(((ApiException) failure).problem(), ResponseReader::unseen))
           : Optional.empty();
     }
   }
@@ -283,7 +284,8 @@ public final class OpSender {
               JsonObject body = new JsonObject().put("ops", signed);
               return undo ? body.put("undo", true) : body;
             },
-            json -> new Posted(AnswerReader.opReceipt(json, ops), AnswerReader.stamped(json, ops)))
+            json ->
+                new Posted(ResponseReader.opReceipt(json, ops), ResponseReader.stamped(json, ops)))
         .onSuccess(posted -> ops.forEach(verifier::trust))
         .onSuccess(first -> newest.put(last.chat(), last.key()))
         .compose(posted -> keep(posted.ops).map(posted.receipt));
@@ -294,7 +296,7 @@ public final class OpSender {
   }
 
   /** The same op with the same id, signed for the node that gets it. */
-  private static MemberOp signedBy(Author author, MemberOp op) {
+  private static MemberOp signedBy(RequestSigner author, MemberOp op) {
     return op.signed().origin().equals(author.node())
         ? op
         : author.record(op.signed().originTs(), op::signed);

@@ -1,9 +1,9 @@
 package dev.parley.client.groups;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
-import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
@@ -108,7 +108,7 @@ final class OpVerifier {
         return finish();
       }
       if (attempts == 0 || downloaded.size() > GroupClientImpl.MAX_OPS) {
-        throw new UntrustedAnswerException(
+        throw new UntrustedResponseException(
             "it names changes to the group that it withholds; try again later, or at another node");
       }
       List<String> ids = missing.stream().limit(IDS_A_REQUEST).map(Hash::toHex).toList();
@@ -121,7 +121,7 @@ final class OpVerifier {
       return requests
           .get(
               "/groups/" + chat + "/ops?limit=" + limit + "&ancestors_of=" + String.join(",", ids),
-              json -> AnswerReader.plainOps(json, chat))
+              json -> ResponseReader.plainOps(json, chat))
           .compose(
               ops -> {
                 ops.stream()

@@ -1,6 +1,6 @@
 package dev.parley.client.groups;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.Undo;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.protocol.Address;
@@ -56,7 +56,7 @@ final class UndoPlan {
   Future<Undo> sign() {
     GroupState before = GroupState.of(ops);
     if (before.group() == null) {
-      throw new UntrustedAnswerException("it lacks the op that created the group");
+      throw new UntrustedResponseException("it lacks the op that created the group");
     }
     return sign(before);
   }

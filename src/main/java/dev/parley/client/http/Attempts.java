@@ -4,7 +4,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.net.URI;
@@ -32,7 +32,7 @@ final class Attempts {
   /** Whether the failure is specific to this node, so that another node may succeed. */
   static boolean isFaultOfNode(Throwable failure) {
     return failure instanceof UnreachableException
-        || failure instanceof UntrustedAnswerException
+        || failure instanceof UntrustedResponseException
         || failure instanceof ApiException refusal
             && (refusal.status() >= 500 || refusal.code().equals("wrong_node"));
   }

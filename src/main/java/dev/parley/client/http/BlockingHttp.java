@@ -3,7 +3,7 @@ package dev.parley.client.http;
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Answer;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
@@ -126,7 +126,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     byte[] chunk = new byte[16 * 1024];
     for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
       if (answer.size() + length > maxBytes) {
-        throw new UntrustedAnswerException("it is endless");
+        throw new UntrustedResponseException("it is endless");
       }
       answer.write(chunk, 0, length);
       if (System.nanoTime() - deadline > 0) {

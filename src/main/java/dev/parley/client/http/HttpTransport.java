@@ -6,7 +6,7 @@ import dev.parley.client.ApiException.FieldError;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ClosedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.Results.FieldErrorImpl;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -171,7 +171,7 @@ public final class HttpTransport {
 
   private byte[] refuse(URI node, Answer answer) {
     interpret(node, answer);
-    throw new UntrustedAnswerException("it is an error without a code");
+    throw new UntrustedResponseException("it is an error without a code");
   }
 
   /** Opens a stream of events; the response is paused. */
@@ -201,12 +201,12 @@ public final class HttpTransport {
 
   private HttpClientResponse notStream(URI node, Answer answer) {
     interpret(node, answer);
-    throw new UntrustedAnswerException("it is not a stream of events");
+    throw new UntrustedResponseException("it is not a stream of events");
   }
 
   private static <T> Future<T> unreachable(URI node, Throwable failure) {
     boolean answered =
-        failure instanceof UntrustedAnswerException || failure instanceof ApiException;
+        failure instanceof UntrustedResponseException || failure instanceof ApiException;
     return Future.failedFuture(answered ? failure : UnreachableException.ofRequest(node, failure));
   }
 
@@ -281,7 +281,7 @@ public final class HttpTransport {
       json = (JsonObject) JSON.fromString(new String(answer.body(), StandardCharsets.UTF_8));
     } catch (DecodeException | ClassCastException e) {
       if (success) {
-        throw new UntrustedAnswerException("it is not JSON; " + notNode(node));
+        throw new UntrustedResponseException("it is not JSON; " + notNode(node));
       }
       json = new JsonObject();
     }
@@ -296,7 +296,7 @@ public final class HttpTransport {
     try {
       List<FieldError> errors =
           problem.containsKey("errors")
-              ? AnswerReader.objects(problem, "errors").stream()
+              ? ResponseReader.objects(problem, "errors").stream()
                   .<FieldError>map(
                       e -> new FieldErrorImpl(e.getString("field", ""), e.getString("message", "")))
                   .toList()

@@ -1,7 +1,7 @@
 package dev.parley.client.http;
 
 import dev.parley.client.LiveEvent;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.events.LiveEventRecords.NewIdentityImpl;
 import dev.parley.crypto.Signatures;
@@ -155,7 +155,7 @@ public final class NodeList {
       return info;
     }
     if (!mayHaveSiblings(node)) {
-      throw new UntrustedAnswerException(node + " is no longer the node " + expected);
+      throw new UntrustedResponseException(node + " is no longer the node " + expected);
     }
     return new NodeInfo(
         expected,

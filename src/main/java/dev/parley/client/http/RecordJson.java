@@ -194,7 +194,7 @@ public final class RecordJson {
 
   private static <R extends SignedRecord> R verified(R record) {
     Signed signed = record.signed();
-    if (Math.abs(Hlc.physicalMs(signed.hlc()) - signed.originTs()) > Limits.MAX_STAMP_DISTANCE_MS) {
+    if (Math.abs(Hlc.physicalMs(signed.hlc()) - signed.originTs()) > Limits.MAX_HLC_DISTANCE_MS) {
       throw new Malformed("hlc", "is too far from the signed time");
     }
     if (!SIGNATURES.verify(record)) {

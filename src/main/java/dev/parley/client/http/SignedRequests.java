@@ -2,7 +2,7 @@ package dev.parley.client.http;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -127,7 +127,7 @@ public final class SignedRequests {
     return known != null
         ? Future.succeededFuture(known)
         : status(node)
-            .map(json -> nodes.checked(node, AnswerReader.read(json, AnswerReader::node)))
+            .map(json -> nodes.checked(node, ResponseReader.read(json, ResponseReader::node)))
             .onSuccess(description -> descriptions.put(node, description));
   }
 
@@ -146,14 +146,14 @@ public final class SignedRequests {
     return request(new Attempts(), "GET", path, author -> get(author, path), parser);
   }
 
-  private Outgoing get(Author author, String path) {
+  private Outgoing get(RequestSigner author, String path) {
     return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
   }
 
   /** Sends a POST without records of the user, which is safe to repeat. */
   public <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
     byte[] bytes = utf8(body);
-    Function<Author, Outgoing> signing =
+    Function<RequestSigner, Outgoing> signing =
         author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
     return read(request(new Attempts(), "POST", path, signing, parser));
   }
@@ -172,7 +172,7 @@ public final class SignedRequests {
 
   private static byte[] checked(URI node, byte[] bytes, Predicate<byte[]> isRight) {
     if (!isRight.test(bytes)) {
-      throw new UntrustedAnswerException(node + " has sent bytes that are not those of the file");
+      throw new UntrustedResponseException(node + " has sent bytes that are not those of the file");
     }
     return bytes;
   }
@@ -197,7 +197,7 @@ public final class SignedRequests {
     if (Math.abs(now - last) < SIGNAL_PAUSE_MS || !lastSignalMs.compareAndSet(last, now)) {
       return Future.succeededFuture();
     }
-    Function<Author, Outgoing> signing =
+    Function<RequestSigner, Outgoing> signing =
         author -> new Outgoing(author.signal(nowMs(), content), utf8(new JsonObject()));
     return request(new Attempts(), "POST", path, signing, json -> json)
         .apply(nodes.current())
@@ -256,7 +256,7 @@ public final class SignedRequests {
     byte[] bytes = body == null ? null : utf8(body);
     Attempts attempts = new Attempts();
     AtomicReference<R> last = new AtomicReference<>();
-    Function<Author, Outgoing> signing =
+    Function<RequestSigner, Outgoing> signing =
         author -> {
           R before = last.get();
           boolean isNew = before == null || attempts.renew();
@@ -289,9 +289,12 @@ public final class SignedRequests {
    * @param body makes the body for the node that the author signs for
    */
   public <T> Future<T> post(
-      String path, Hash first, Function<Author, JsonObject> body, Function<JsonObject, T> parser) {
+      String path,
+      Hash first,
+      Function<RequestSigner, JsonObject> body,
+      Function<JsonObject, T> parser) {
     Attempts attempts = new Attempts();
-    Function<Author, Outgoing> signing =
+    Function<RequestSigner, Outgoing> signing =
         author -> {
           byte[] bytes = utf8(body.apply(author));
           return new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
@@ -305,7 +308,7 @@ public final class SignedRequests {
       Attempts attempts,
       String method,
       String path,
-      Function<Author, Outgoing> signing,
+      Function<RequestSigner, Outgoing> signing,
       Function<JsonObject, T> parser) {
     return node ->
         signed(
@@ -316,7 +319,7 @@ public final class SignedRequests {
                         request ->
                             transport
                                 .send(node, method, path, request.signed(), request.body())
-                                .compose(json -> compute(() -> AnswerReader.read(json, parser)))
+                                .compose(json -> compute(() -> ResponseReader.read(json, parser)))
                                 .onFailure(failure -> attempts.failed(node, failure))));
   }
 
@@ -355,7 +358,7 @@ public final class SignedRequests {
   }
 
   /** Signs and sends a request. Retries once if the node's peer id or clock is not as expected. */
-  private <T> Future<T> signed(URI node, Function<Author, Future<T>> request) {
+  private <T> Future<T> signed(URI node, Function<RequestSigner, Future<T>> request) {
     Supplier<Future<T>> attempt = () -> describe(node).compose(info -> request.apply(author(info)));
     Supplier<Future<T>> corrected =
         () ->
@@ -407,8 +410,8 @@ public final class SignedRequests {
     return true;
   }
 
-  private Author author(NodeInfo node) {
-    return new Author(key, options.signatureVersion(), node.peerId());
+  private RequestSigner author(NodeInfo node) {
+    return new RequestSigner(key, options.signatureVersion(), node.peerId());
   }
 
   /** Runs signing and verifying on a worker thread, as they would block the event loop. */
@@ -466,7 +469,7 @@ public final class SignedRequests {
    */
   public long tsAfter(long replacedTs) {
     long ts = nextTs();
-    boolean isFromWrongClock = replacedTs > ts + Limits.MAX_STAMP_DISTANCE_MS + Limits.MAX_DRIFT_MS;
+    boolean isFromWrongClock = replacedTs > ts + Limits.MAX_HLC_DISTANCE_MS + Limits.MAX_DRIFT_MS;
     return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);
   }
 

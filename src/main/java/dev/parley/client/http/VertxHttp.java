@@ -4,7 +4,7 @@ import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.Malformed;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.HttpTransport.Answer;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
@@ -151,7 +151,7 @@ public final class VertxHttp implements HttpTransport.Http {
     response.handler(
         chunk -> {
           if (body.length() + chunk.length() > maxBytes) {
-            answer.tryFail(new UntrustedAnswerException("it is endless"));
+            answer.tryFail(new UntrustedResponseException("it is endless"));
             response.request().reset();
           } else {
             body.appendBuffer(chunk);

@@ -7,9 +7,9 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.groups.Change;
-import dev.parley.client.http.AnswerReader;
-import dev.parley.client.http.Author;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.client.network.LinkRefusedException.Reason;
@@ -61,9 +61,11 @@ final class Joining {
   /** Takes from the answer only what a link of this form can lead to, and checks the lead. */
   private LinkPreview preview(JsonObject json) {
     JsonObject roster = json.getJsonObject("network");
-    Destination network = NetworkAnswers.destination(roster);
+    Destination network = NetworkResponses.destination(roster);
     Destination group =
-        link.form() == Form.GROUP ? NetworkAnswers.destination(json.getJsonObject("group")) : null;
+        link.form() == Form.GROUP
+            ? NetworkResponses.destination(json.getJsonObject("group"))
+            : null;
     Inviter inviter = inviter(json);
     if ((link.form() == Form.GROUP ? group : network) == null) {
       throw new LinkRefusedException(Reason.ENDED, inviter);
@@ -83,14 +85,14 @@ final class Joining {
         network,
         group,
         inviter,
-        NetworkAnswers.replaces(json),
+        NetworkResponses.replaces(json),
         forNodes,
-        forNodes ? NetworkAnswers.nodes(json) : List.of());
+        forNodes ? NetworkResponses.nodes(json) : List.of());
   }
 
   /** A person's link names its maker, so no node can put another user in the maker's place. */
   private Inviter inviter(JsonObject json) {
-    Inviter reported = NetworkAnswers.inviter(json);
+    Inviter reported = NetworkResponses.inviter(json);
     if (link.form() != Form.PERSON) {
       return reported;
     }
@@ -139,8 +141,8 @@ final class Joining {
   }
 
   /** An op is signed for one node, so the link signs again for the node that gets the request. */
-  private JsonObject body(List<MemberOp> ops, Author request) {
-    Author author = new Author(linkKey, SigningString.PLAIN, request.node());
+  private JsonObject body(List<MemberOp> ops, RequestSigner request) {
+    RequestSigner author = new RequestSigner(linkKey, SigningString.PLAIN, request.node());
     JsonArray items = new JsonArray();
     for (MemberOp op : ops) {
       JsonObject item = RecordJson.op(author.record(op.signed().originTs(), op::signed));
@@ -152,8 +154,8 @@ final class Joining {
 
   /** The stamp of the last op; 0 if the newcomer was in already. */
   static long stamp(JsonObject json) {
-    AnswerReader.requireAccepted(json);
-    List<JsonObject> results = AnswerReader.objects(json, "results");
+    ResponseReader.requireAccepted(json);
+    List<JsonObject> results = ResponseReader.objects(json, "results");
     if (results.isEmpty()) {
       throw new Malformed("results", "must be one for each op");
     }
@@ -187,7 +189,7 @@ final class Joining {
     return switch (refusal.code()) {
       case "not_invited" -> new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
       case "invitation_ended" ->
-          AnswerReader.read(
+          ResponseReader.read(
               refusal.problem(),
               json -> new LinkRefusedException(reason(json.getString("reason")), inviter(json)));
       default -> refusal;

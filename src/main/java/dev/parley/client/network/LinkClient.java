@@ -31,8 +31,8 @@ public final class LinkClient {
 
   private final ParleyClientImpl client;
   private final Procedures procedures;
-  private final Lists lists;
-  private final LinkMaker maker;
+  private final ListReader lists;
+  private final LinkCreator maker;
   private final LinkRevoker revoker;
 
   private final BiConsumer<LinkPreview.Destination, JoinLink> onJoin;
@@ -42,8 +42,8 @@ public final class LinkClient {
     this.onJoin = onJoin;
     this.client = client;
     this.procedures = client.procedures();
-    this.lists = new Lists(client);
-    this.maker = new LinkMaker(client, lists);
+    this.lists = new ListReader(client);
+    this.maker = new LinkCreator(client, lists);
     this.revoker = new LinkRevoker(client, lists);
   }
 
@@ -192,12 +192,12 @@ public final class LinkClient {
    * Turns a link off, and removes all who came by it wherever the user is an admin. For an admin of
    * the network it reads the roster, and may fail with {@link ManyJoinsException}.
    */
-  public Future<Void> throwOut(Link link) {
+  public Future<Void> removeInvitees(Link link) {
     return procedures.run(
         () -> {
           Network network = lists.network().orElse(null);
           if (network != null && network.isAdmin()) {
-            new Removal(client, network, link.address()).throwOut(link);
+            new Removal(client, network, link.address()).removeInvitees(link);
           } else {
             revoker.revoke(link, true);
           }

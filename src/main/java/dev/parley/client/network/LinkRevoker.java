@@ -20,19 +20,19 @@ final class LinkRevoker {
   private static final Set<String> NOT_IN_GROUP = Set.of("not_member", "not_found");
 
   private final ParleyClientImpl client;
-  private final Lists lists;
+  private final ListReader lists;
 
-  LinkRevoker(ParleyClientImpl client, Lists lists) {
+  LinkRevoker(ParleyClientImpl client, ListReader lists) {
     this.client = client;
     this.lists = lists;
   }
 
   /**
-   * @param throwOut whether all who came by the link are removed too
+   * @param removeInvitees whether all who came by the link are removed too
    */
-  void revoke(Link link, boolean throwOut) {
-    asAdmin(link, throwOut);
-    revokeIn(otherChat(lists.network().orElse(null), link), link, throwOut);
+  void revoke(Link link, boolean removeInvitees) {
+    asAdmin(link, removeInvitees);
+    revokeIn(otherChat(lists.network().orElse(null), link), link, removeInvitees);
   }
 
   /** The link's group or its network, whichever does not list this entry; null for none. */
@@ -44,9 +44,9 @@ final class LinkRevoker {
   }
 
   /** Revokes the entries of a link in a chat, if that is not null. */
-  void revokeIn(Hash chat, Link link, boolean throwOut) {
+  void revokeIn(Hash chat, Link link, boolean removeInvitees) {
     if (chat != null) {
-      twins(chat, link).forEach(twin -> asAdmin(twin, throwOut));
+      twins(chat, link).forEach(twin -> asAdmin(twin, removeInvitees));
     }
   }
 
@@ -63,10 +63,10 @@ final class LinkRevoker {
   }
 
   /** Revokes a link in the chat of its list only. */
-  private void asAdmin(Link link, boolean throwOut) {
+  private void asAdmin(Link link, boolean removeInvitees) {
     OpSender sender = client.groups().sender();
     Hash chat = link.chat();
-    if (throwOut) {
+    if (removeInvitees) {
       ChatKind kind = await(client.groups().members(chat, 1, null)).kind();
       await(sender.sendAfter(chat, kind, prev(link, lists.ownAdds(chat)), removal(link), true));
     } else {

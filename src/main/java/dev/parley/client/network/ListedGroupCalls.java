@@ -31,9 +31,9 @@ final class ListedGroupCalls {
   private static final int MAX_FOR_EVERYONE = 16;
 
   private final ParleyClientImpl client;
-  private final Lists lists;
+  private final ListReader lists;
 
-  ListedGroupCalls(ParleyClientImpl client, Lists lists) {
+  ListedGroupCalls(ParleyClientImpl client, ListReader lists) {
     this.client = client;
     this.lists = lists;
   }
@@ -54,7 +54,7 @@ final class ListedGroupCalls {
           Base64.getEncoder().encodeToString(Terms.NONE.with(Term.HISTORY, 1).bytes().view()));
     }
     GroupListing made =
-        await(client.requests().query("/network/groups", body, NetworkAnswers::listedGroup));
+        await(client.requests().query("/network/groups", body, NetworkResponses::listedGroup));
     Joining.accept(client, made.chat(), 0);
     if (forEveryone) {
       setForEveryone(made.chat(), true);

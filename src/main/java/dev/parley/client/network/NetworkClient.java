@@ -45,13 +45,13 @@ public final class NetworkClient {
 
   private final ParleyClientImpl client;
   private final Procedures procedures;
-  private final Lists lists;
+  private final ListReader lists;
   private final ListedGroupCalls listed;
 
   private NetworkClient(ParleyClientImpl client) {
     this.client = client;
     this.procedures = client.procedures();
-    this.lists = new Lists(client);
+    this.lists = new ListReader(client);
     this.listed = new ListedGroupCalls(client, lists);
   }
 
@@ -80,7 +80,7 @@ public final class NetworkClient {
         lists
             .network()
             .map(Network::nodes)
-            .orElseGet(() -> NetworkAnswers.otherNodes(await(client.status())));
+            .orElseGet(() -> NetworkResponses.otherNodes(await(client.status())));
     NodeList own = client.requests().nodes();
     Map<URI, NodeId> usable = new LinkedHashMap<>();
     nodes.stream()
@@ -103,20 +103,20 @@ public final class NetworkClient {
   }
 
   /** All people of the network, with their names, ordered by address. */
-  public Future<List<Colleague>> colleagues() {
+  public Future<List<NetworkMember>> colleagues() {
     return procedures.call(() -> colleagues(lists.requireNetwork()));
   }
 
-  private List<Colleague> colleagues(Network network) {
+  private List<NetworkMember> colleagues(Network network) {
     List<Member> members = peopleOf(network);
     Map<Address, Identity> identities =
         await(client.identities(members.stream().map(Member::address).toList()));
     return members.stream()
         .map(
             member ->
-                new Colleague(
+                new NetworkMember(
                     member.address(),
-                    NetworkAnswers.name(identities.get(member.address())),
+                    NetworkResponses.name(identities.get(member.address())),
                     member.role(),
                     Hlc.physicalMs(member.since()),
                     member.invitedBy().equals(network.root()) ? null : member.invitedBy()))
@@ -145,7 +145,7 @@ public final class NetworkClient {
   private Map<Address, String> namesOf(Collection<Address> users) {
     Map<Address, String> names = new TreeMap<>();
     await(client.identities(users))
-        .forEach((user, one) -> names.put(user, NetworkAnswers.name(one)));
+        .forEach((user, one) -> names.put(user, NetworkResponses.name(one)));
     names.values().removeIf(String::isEmpty);
     return names;
   }
@@ -155,7 +155,7 @@ public final class NetworkClient {
     return procedures.call(
         () -> {
           String path = "/network/storage?limit=10000&standing=former";
-          StorageUsage usage = await(client.requests().get(path, NetworkAnswers::storage));
+          StorageUsage usage = await(client.requests().get(path, NetworkResponses::storage));
           return namesOf(usage.authors().stream().map(StorageUsage.Author::address).toList());
         });
   }
@@ -260,8 +260,8 @@ public final class NetworkClient {
   }
 
   /** What {@link #remove} would take along: the links of a person, or the other nodes of a node. */
-  public Future<List<Address>> takenAlong(Address address) {
-    return procedures.call(() -> removal(address).takenAlong());
+  public Future<List<Address>> alsoRemoved(Address address) {
+    return procedures.call(() -> removal(address).alsoRemoved());
   }
 
   private Removal removal(Address address) {
@@ -272,7 +272,7 @@ public final class NetworkClient {
    * Helps somebody whose key is lost or stolen; it is for admins. It removes the old key and the
    * keys that have followed it, which a thief may have made. Whoever joins by the link is announced
    * as the same person, on the word of this user. For the key of an admin it is a link as that of
-   * {@link LinkClient#forAdmin}. See {@link #letInBy} for whom a thief may have invited.
+   * {@link LinkClient#forAdmin}. See {@link #invitedBy} for whom a thief may have invited.
    */
   public Future<NewLink> replace(Address old) {
     return procedures.call(() -> removal(old).replace());
@@ -292,13 +292,13 @@ public final class NetworkClient {
    * The people whom an admin, a node or a link has let in, under the keys that they have now. The
    * user is left out.
    */
-  public Future<List<Address>> letInBy(Address address) {
+  public Future<List<Address>> invitedBy(Address address) {
     return procedures.call(() -> removal(address).letIn());
   }
 
-  /** Removes a person, node or link, and the people of {@link #letInBy}, whom it returns. */
-  public Future<List<Address>> throwOut(Address address) {
-    return procedures.call(() -> removal(address).throwOut());
+  /** Removes a person, node or link, and the people of {@link #invitedBy}, whom it returns. */
+  public Future<List<Address>> removeInvitees(Address address) {
+    return procedures.call(() -> removal(address).removeInvitees());
   }
 
   /** Gives the network another name. */
@@ -344,7 +344,7 @@ public final class NetworkClient {
    * @param authors how many of the largest authors to list, at most 10 000
    */
   public Future<StorageUsage> storage(int authors) {
-    return client.requests().get("/network/storage?limit=" + authors, NetworkAnswers::storage);
+    return client.requests().get("/network/storage?limit=" + authors, NetworkResponses::storage);
   }
 
   /**

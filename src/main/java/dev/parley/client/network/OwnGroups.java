@@ -14,11 +14,11 @@ import java.util.Set;
 public final class OwnGroups {
 
   private final ParleyClientImpl client;
-  private final Lists lists;
+  private final ListReader lists;
 
   public OwnGroups(ParleyClientImpl client) {
     this.client = client;
-    this.lists = new Lists(client);
+    this.lists = new ListReader(client);
   }
 
   /** Also those that the user has not accepted. */

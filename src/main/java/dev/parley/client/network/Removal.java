@@ -9,7 +9,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.OpSender;
@@ -48,7 +48,7 @@ final class Removal {
   private final ParleyClientImpl client;
   private final Network network;
   private final Address target;
-  private final Lists lists;
+  private final ListReader lists;
   private final LinkRevoker revoker;
   private final OpSender sender;
 
@@ -59,7 +59,7 @@ final class Removal {
     this.client = client;
     this.network = network;
     this.target = target;
-    this.lists = new Lists(client);
+    this.lists = new ListReader(client);
     this.revoker = new LinkRevoker(client, lists);
     this.sender = client.groups().sender();
   }
@@ -86,7 +86,7 @@ final class Removal {
     return receipt;
   }
 
-  List<Address> takenAlong() {
+  List<Address> alsoRemoved() {
     return network.hasNode(target) ? otherNodes() : ownLinks().stream().map(Link::address).toList();
   }
 
@@ -174,7 +174,7 @@ final class Removal {
         .forEach(link -> revoker.revoke(link, false));
     Terms terms = Terms.NONE.with(Term.REPLACES, target);
     Terms all = changes.wasAdmin(target) ? terms.with(Term.ADMIN) : terms;
-    return new LinkMaker(client, lists).forPerson(network, LinkOptions.PERSON, all);
+    return new LinkCreator(client, lists).forPerson(network, LinkOptions.PERSON, all);
   }
 
   /** A thief can name a successor between the reading and the removal, so it reads again. */
@@ -264,7 +264,7 @@ final class Removal {
    *
    * @return the people who were removed with the target
    */
-  List<Address> throwOut() {
+  List<Address> removeInvitees() {
     Optional<List<Address>> found = unlessFlooded(this::letIn);
     Set<Address> people = new LinkedHashSet<>(found.orElse(List.of()));
     boolean areFew = found.isPresent() && found.get().size() <= FEW;
@@ -286,19 +286,20 @@ final class Removal {
   }
 
   /** The target is this link. In its group all joins become void. */
-  void throwOut(Link link) {
+  void removeInvitees(Link link) {
     revoker.revokeIn(link.chat().equals(network.id()) ? link.group() : link.chat(), link, true);
-    throwOut();
+    removeInvitees();
   }
 
-  private void endLinks(boolean voidJoins) {
+  private void endLinks(boolean unauthorizedJoins) {
     revokeOwnLinks();
     if (network.hasNode(target)) {
       List<Address> others = otherNodes();
       voidNode(target);
       others.forEach(this::voidNode);
     }
-    links(this::isOfTarget).forEach(link -> revoker.revoke(link, voidJoins || link.forNodes()));
+    links(this::isOfTarget)
+        .forEach(link -> revoker.revoke(link, unauthorizedJoins || link.forNodes()));
   }
 
   private boolean isSelf() {
@@ -336,7 +337,7 @@ final class Removal {
   private static <T> Optional<T> unlessFlooded(Supplier<T> read) {
     try {
       return Optional.of(read.get());
-    } catch (UntrustedAnswerException e) {
+    } catch (UntrustedResponseException e) {
       return Optional.empty();
     } catch (ApiException e) {
       if (e.code().equals("group_frozen")) {

@@ -238,7 +238,7 @@ public final class History {
     Position end = new Position(settings.deletedUpTo(with), -1).next();
     database.change(
         () -> {
-          settings.deletedStamps(with).stream()
+          settings.deletedHlcs(with).stream()
               .flatMap(stamp -> rows.withStamp(chat, stamp).stream())
               .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
               .forEach(this::removeWithChanges);
@@ -464,8 +464,8 @@ public final class History {
   }
 
   /** The highest stamp of all stored messages; 0 if there are none. */
-  public long newestStamp() {
-    return rows.newestStamp();
+  public long newestHlc() {
+    return rows.newestHlc();
   }
 
   /** The next of the messages that were stored after a {@link #lastArrival}, the oldest first. */

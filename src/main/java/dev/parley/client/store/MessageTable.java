@@ -170,7 +170,7 @@ final class MessageTable {
     return database.number("SELECT max(arrival) FROM messages");
   }
 
-  long newestStamp() {
+  long newestHlc() {
     return database.number("SELECT max(stamp) FROM messages");
   }
 

@@ -69,7 +69,7 @@ public final class StoredChat {
    * Whether the device would have got a message with this signed time, if the node had listed it.
    */
   public boolean wouldHave(long ts) {
-    long marginMs = hasBeginning ? 0 : Limits.MAX_STAMP_DISTANCE_MS;
+    long marginMs = hasBeginning ? 0 : Limits.MAX_HLC_DISTANCE_MS;
     return completeTo != 0 && Hlc.physicalMs(completeFrom) <= ts - marginMs;
   }
 

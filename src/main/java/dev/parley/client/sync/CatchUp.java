@@ -2,7 +2,7 @@ package dev.parley.client.sync;
 
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.store.Inventory;
 import dev.parley.client.store.Position;
 import dev.parley.client.sync.ReplicaApi.Comparison;
@@ -105,7 +105,7 @@ public final class CatchUp {
     emptySteps =
         isDone() || !inventory.between(id, reached, before, 1).isEmpty() ? 0 : emptySteps + 1;
     if (emptySteps > MAX_EMPTY_STEPS) {
-      throw new UntrustedAnswerException("it sends pages without a new message; try again");
+      throw new UntrustedResponseException("it sends pages without a new message; try again");
     }
   }
 
@@ -198,7 +198,7 @@ public final class CatchUp {
     skipEqualParts();
 
     if (hasLost) {
-      sync.handBack.offer(chat);
+      sync.reupload.offer(chat);
     }
   }
 

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class DeviceSync {
 
   private static final int MAX_CHATS = 16_384;
-  private static final Backoff HAND_BACK_PAUSES = new Backoff(2_000, 600_000);
+  private static final Backoff REUPLOAD_BACKOFF = new Backoff(2_000, 600_000);
 
   /**
    * Behind a load balancer, the node that has confirmed a message can fail while the stream goes
@@ -55,7 +55,7 @@ public final class DeviceSync {
   final ChatStorageImpl storage;
   final ReplicaApi api;
   final Ingest ingest;
-  final HandBack handBack;
+  final Reupload reupload;
 
   private final ParleyClientImpl plain;
   private final Address self;
@@ -78,7 +78,7 @@ public final class DeviceSync {
     this.self = plain.address();
     this.api = new ReplicaApi(plain);
     this.ingest = new Ingest(client, storage);
-    this.handBack = new HandBack(this);
+    this.reupload = new Reupload(this);
     this.lostJoins = new LostJoins(client, api, storage);
   }
 
@@ -131,7 +131,7 @@ public final class DeviceSync {
         known == null || !known.membership(self).isMember() ? readGroup(chat) : known;
     long joined = state.membership(self).grants().stream().mapToLong(Grant::from).min().orElse(0);
     // A timestamp in the future does not say when the user joined.
-    boolean isInFuture = Hlc.physicalMs(joined) > plain.nowMs() + Limits.MAX_STAMP_DISTANCE_MS;
+    boolean isInFuture = Hlc.physicalMs(joined) > plain.nowMs() + Limits.MAX_HLC_DISTANCE_MS;
     return isInFuture || state.hasHistory(client.knownGroupOps(group.chat()))
         ? cutoff
         : cutoff.orLater(Position.atTime(Math.max(0, Hlc.physicalMs(joined) - Hlc.DAY_MS)));
@@ -171,9 +171,9 @@ public final class DeviceSync {
         setRemoved(chat, true);
         throw refusal;
       }
-      handBack.offer(chat);
+      reupload.offer(chat);
       if (lostJoins.tryLink(chat.chat(self))) {
-        planHandBack(0, 0);
+        scheduleReupload(0, 0);
       }
       return request.get();
     }
@@ -263,7 +263,7 @@ public final class DeviceSync {
           .onComplete(
               paused -> {
                 isCheckPlanned.set(false);
-                planHandBack(0, 0);
+                scheduleReupload(0, 0);
               });
     }
   }
@@ -294,7 +294,7 @@ public final class DeviceSync {
     }
     if (hasRefused) {
       // The op may make the node take what it has refused.
-      planHandBack(0, 0);
+      scheduleReupload(0, 0);
     }
   }
 
@@ -332,8 +332,8 @@ public final class DeviceSync {
   /**
    * Asks the node which records it lacks, and hands them back. Returns whether it has taken all.
    */
-  public boolean handBack() {
-    hasRefused = !handBack.offerAll();
+  public boolean reupload() {
+    hasRefused = !reupload.offerAll();
     return !hasRefused;
   }
 
@@ -342,10 +342,10 @@ public final class DeviceSync {
    * all.
    */
   public void connected() {
-    planHandBack(0, 0);
+    scheduleReupload(0, 0);
   }
 
-  private void planHandBack(long pauseMs, int failures) {
+  private void scheduleReupload(long pauseMs, int failures) {
     if (plain.isBlocking()) {
       return;
     }
@@ -353,7 +353,7 @@ public final class DeviceSync {
     plain
         .requests()
         .pause(pauseMs)
-        .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || handBack()))
+        .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || reupload()))
         .onComplete(
             result -> {
               if (plan == plans.get()
@@ -361,8 +361,8 @@ public final class DeviceSync {
                   && !(result.cause() instanceof ClosedException)) {
                 LoggerFactory.getLogger(DeviceSync.class)
                     .debug("The node still lacks records", result.cause());
-                planHandBack(
-                    HAND_BACK_PAUSES.jittered(failures, SharedRandom.INSTANCE), failures + 1);
+                scheduleReupload(
+                    REUPLOAD_BACKOFF.jittered(failures, SharedRandom.INSTANCE), failures + 1);
               }
             });
   }

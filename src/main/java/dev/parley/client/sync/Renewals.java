@@ -8,7 +8,7 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
@@ -108,7 +108,7 @@ final class Renewals {
     try {
       return Optional.of(renewal)
           .filter(one -> one.type() == TYPE)
-          .map(one -> AnswerReader.message(new JsonObject(one.text()), one.chat(), false));
+          .map(one -> ResponseReader.message(new JsonObject(one.text()), one.chat(), false));
     } catch (DecodeException | Malformed | ClassCastException junk) {
       return Optional.empty();
     }

@@ -8,8 +8,8 @@ import dev.parley.client.ConversationPage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.http.AnswerReader;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.Results.RejectedImpl;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.store.Position;
@@ -73,7 +73,7 @@ final class ReplicaApi {
     /** Null, and a line in {@code rejected}, unless its author has signed it for this chat. */
     Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
-        return AnswerReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
+        return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
       } catch (Malformed | ClassCastException | IllegalArgumentException | NullPointerException e) {
         rejected.add(
             new RejectedImpl(
@@ -98,12 +98,12 @@ final class ReplicaApi {
                 chat.path() + "/messages" + query,
                 json ->
                     new Page(
-                        atMost(2 * MAX_PAGE, AnswerReader.objects(json, "messages")).stream()
+                        atMost(2 * MAX_PAGE, ResponseReader.objects(json, "messages")).stream()
                             .map(Listed::new)
                             .toList(),
                         startOf(json, floor, before),
                         before,
-                        AnswerReader.read(json, "peer_read"))));
+                        ResponseReader.read(json, "peer_read"))));
   }
 
   private static String cursorOf(Position before) {
@@ -152,7 +152,7 @@ final class ReplicaApi {
                 body,
                 json -> {
                   List<JsonObject> answers =
-                      atMost(questions.size(), AnswerReader.objects(json, "chats"));
+                      atMost(questions.size(), ResponseReader.objects(json, "chats"));
                   if (answers.isEmpty()) {
                     throw new Malformed("chats", "must not be empty");
                   }
@@ -182,7 +182,7 @@ final class ReplicaApi {
     Position before = asked.before;
     for (JsonObject part :
         json.containsKey("parts")
-            ? atMost(MAX_PARTS, AnswerReader.objects(json, "parts"))
+            ? atMost(MAX_PARTS, ResponseReader.objects(json, "parts"))
             : List.<JsonObject>of()) {
       Position from = startOf(part, asked.floor, before);
       parts.add(
@@ -215,12 +215,12 @@ final class ReplicaApi {
                 json -> {
                   Map<Hash, Listed> newest = new HashMap<>();
                   for (JsonObject row :
-                      atMost(limit, AnswerReader.objects(json, "conversations"))) {
+                      atMost(limit, ResponseReader.objects(json, "conversations"))) {
                     if (row.remove("last") instanceof JsonObject last) {
                       newest.put(RecordJson.hash(row, "chat_id"), new Listed(last));
                     }
                   }
-                  return new Inbox(AnswerReader.conversations(json, client.address()), newest);
+                  return new Inbox(ResponseReader.conversations(json, client.address()), newest);
                 }));
   }
 
@@ -250,7 +250,7 @@ final class ReplicaApi {
    *
    * @param units the records of each go into the same request
    */
-  Map<Hash, String> handBack(String kind, List<List<JsonObject>> units) {
+  Map<Hash, String> reupload(String kind, List<List<JsonObject>> units) {
     Map<Hash, String> refused = new HashMap<>();
     JsonArray records = new JsonArray();
     int bytes = 0;
@@ -280,7 +280,7 @@ final class ReplicaApi {
                 "/records",
                 JsonObject.of(kind, records),
                 json ->
-                    atMost(records.size(), AnswerReader.objects(json, "results")).stream()
+                    atMost(records.size(), ResponseReader.objects(json, "results")).stream()
                         .filter(result -> "rejected".equals(result.getString("status")))
                         .collect(
                             Collectors.toMap(

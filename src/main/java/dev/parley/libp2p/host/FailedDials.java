@@ -26,15 +26,15 @@ final class FailedDials {
   private record Failures(int count, long last) {}
 
   private final Loop loop;
-  private final DialPauses<PeerId> peers;
-  private final DialPauses<Multiaddr> addresses;
+  private final DialBackoff<PeerId> peers;
+  private final DialBackoff<Multiaddr> addresses;
   private final Map<IpNetwork, Failures> machines = new BoundedMap<>(MAX_MACHINES);
 
   FailedDials(Loop loop, DialOptions options) {
     this.loop = loop;
     Backoff backoff = new Backoff(options.firstBackoffMillis(), options.longestBackoffMillis());
-    peers = new DialPauses<>(loop, backoff);
-    addresses = new DialPauses<>(loop, backoff);
+    peers = new DialBackoff<>(loop, backoff);
+    addresses = new DialBackoff<>(loop, backoff);
   }
 
   /** Milliseconds until a peer may be dialled again; 0 if it may be now. */

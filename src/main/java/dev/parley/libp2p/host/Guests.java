@@ -1,10 +1,10 @@
 package dev.parley.libp2p.host;
 
+import dev.parley.libp2p.AdmissionPolicy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.HostStats.Refusal;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.host.Upgrader.Upgraded;
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Turns upgraded links into connections: at once, or as guests if the host has a {@link Reception}.
- * Guests count against no limit of the peers, and a new one replaces the oldest of its kind.
+ * Turns upgraded links into connections: at once, or as guests if the host has a {@link
+ * AdmissionPolicy}. Guests count against no limit of the peers, and a new one replaces the oldest
+ * of its kind.
  */
 final class Guests {
 
@@ -33,7 +34,7 @@ final class Guests {
   /** The oldest comes first. */
   private final Set<GuestConnection> guests = new LinkedHashSet<>();
 
-  private Reception reception;
+  private AdmissionPolicy reception;
 
   Guests(HostContext context, Connections connections, ConnectionGater gater) {
     this.context = context;
@@ -41,7 +42,7 @@ final class Guests {
     this.gater = gater;
   }
 
-  void reception(Reception reception) {
+  void reception(AdmissionPolicy reception) {
     this.reception = reception;
   }
 

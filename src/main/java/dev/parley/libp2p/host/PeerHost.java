@@ -1,5 +1,6 @@
 package dev.parley.libp2p.host;
 
+import dev.parley.libp2p.AdmissionPolicy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
@@ -10,7 +11,6 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
-import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
@@ -303,7 +303,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   @Override
-  public void reception(Reception reception) {
+  public void reception(AdmissionPolicy reception) {
     guests.reception(reception);
   }
 

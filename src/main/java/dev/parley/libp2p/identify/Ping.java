@@ -33,7 +33,7 @@ public final class Ping {
   /** Registers the protocol handler; the host must be ready for that. */
   public Ping(Host host) {
     this.host = host;
-    host.handle(PROTOCOL, LIMITS, stream -> new PingAnswers(stream, host.loop()));
+    host.handle(PROTOCOL, LIMITS, stream -> new PingResponder(stream, host.loop()));
   }
 
   /** The round trip to a peer in milliseconds, connecting first where needed. */

@@ -10,7 +10,7 @@ import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.config.DataSettings;
-import dev.parley.node.membership.Founding;
+import dev.parley.node.membership.NetworkBootstrap;
 import dev.parley.node.membership.NetworkFile;
 import dev.parley.node.membership.RootKeyFile;
 import dev.parley.protocol.Hash;
@@ -53,7 +53,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
       """;
 
   public RecoveryKeys {
-    if (root != null && !Founding.networkOf(root.address()).equals(network)) {
+    if (root != null && !NetworkBootstrap.networkOf(root.address()).equals(network)) {
       throw new BackupException("this is not the root key of the node's network");
     }
   }
@@ -100,7 +100,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
     }
     SigningKey root = rootSecret == null ? null : SigningKey.of(rootSecret);
     return new RecoveryKeys(
-        id == null ? Founding.networkOf(root.address()) : Hash.of(id),
+        id == null ? NetworkBootstrap.networkOf(root.address()) : Hash.of(id),
         PrivateKey.of(KeyType.SECP256K1, nodeSecret),
         root);
   }

@@ -71,8 +71,8 @@ public sealed interface Query
    */
   record Conversations(Address user, InboxFilter only, int limit, Bytes after) implements Query {}
 
-  /** Which of a user's news deserve a notification, answered by {@link News.Notices}. */
-  record ShouldNotify(Address user, List<News> news) implements Query {}
+  /** Which of a user's news deserve a notification, answered by {@link Notification.Notices}. */
+  record ShouldNotify(Address user, List<Notification> news) implements Query {}
 
   /**
    * The members of a group by address, answered by {@link MembersPage}. Fails with {@link
@@ -132,7 +132,7 @@ public sealed interface Query
   /** The roster of the node's network, answered by {@link RosterSummary}. */
   record CurrentRoster() implements Query {}
 
-  /** What these keys are in the roster, answered by {@link Standing.Page}. */
+  /** What these keys are in the roster, answered by {@link RosterStatus.Page}. */
   record StandingsOf(List<Address> keys) implements Query {}
 
   /** Whether a key was a person of the roster and is none now, answered by a {@link Boolean}. */
@@ -162,7 +162,7 @@ public sealed interface Query
    *
    * @param only their standing in the roster; null for any
    */
-  record LargestAuthors(int limit, Standing only) implements Query {}
+  record LargestAuthors(int limit, RosterStatus only) implements Query {}
 
   /**
    * The groups that a key has created and that no other person of the network has used, by id,
@@ -172,14 +172,14 @@ public sealed interface Query
    */
   record UnusedGroups(Address creator, int limit, Hash after) implements Query {}
 
-  /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
+  /** A group's kind, answered by {@link OptionalReply.Kind}. */
   record KindOf(Hash chat) implements Query {}
 
-  /** A user's identity, answered by {@link OptionalAnswer.Profile}. */
+  /** A user's identity, answered by {@link OptionalReply.Profile}. */
   record IdentityOf(Address user) implements Query {}
 
   /**
-   * A live file, answered by {@link OptionalAnswer.File}.
+   * A live file, answered by {@link OptionalReply.File}.
    *
    * @param reader who asks: its author, or a user who may read its chat; null for the node itself
    */

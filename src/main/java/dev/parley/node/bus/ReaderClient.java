@@ -69,7 +69,7 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  public Future<News.Notices> shouldNotify(Query.ShouldNotify query) {
+  public Future<Notification.Notices> shouldNotify(Query.ShouldNotify query) {
     return ask(query);
   }
 
@@ -121,8 +121,9 @@ public final class ReaderClient {
   }
 
   /** What these keys are in the roster, in the same order. */
-  public Future<List<Standing>> standings(List<Address> keys) {
-    return this.<Standing.Page>ask(new Query.StandingsOf(keys)).map(Standing.Page::standings);
+  public Future<List<RosterStatus>> standings(List<Address> keys) {
+    return this.<RosterStatus.Page>ask(new Query.StandingsOf(keys))
+        .map(RosterStatus.Page::standings);
   }
 
   /** How many bytes a user stores, in records of all kinds and from all nodes. */
@@ -147,17 +148,17 @@ public final class ReaderClient {
 
   /** The kind of a group, null if there is no such group. */
   public Future<ChatKind> kindOf(Query.KindOf query) {
-    return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);
+    return this.<OptionalReply.Kind>ask(query).map(OptionalReply.Kind::kind);
   }
 
   /** A user's identity, null if none was published. */
   public Future<Identity> identityOf(Query.IdentityOf query) {
-    return this.<OptionalAnswer.Profile>ask(query).map(OptionalAnswer.Profile::identity);
+    return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
   }
 
   /** A live file, null if there is none that the reader may read. */
   public Future<LiveFile> fileOf(Query.FileOf query) {
-    return this.<OptionalAnswer.File>ask(query).map(OptionalAnswer.File::file);
+    return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
   }
 
   public Future<LiveFile.Page> liveFiles(Query.LiveFiles query) {
@@ -171,7 +172,7 @@ public final class ReaderClient {
 
   /** All records with these keys that the store has. The caller limits their number. */
   public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
-    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
+    return this.<SyncResponse.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
         .map(
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }

@@ -11,30 +11,30 @@ import java.util.List;
  *
  * @param <A> the type of the answer
  */
-public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
+public sealed interface SyncQuery<A extends SyncResponse> extends Query {
 
   /** The most records that a query by short keys looks at: a megabyte of keys. */
   int MAX_SCANNED = 131_072;
 
   /** The time before which the records of a domain are deleted; 0 if they never are. */
-  record Cutoff(Domain domain) implements SyncQuery<SyncAnswer.Cutoff> {}
+  record Cutoff(Domain domain) implements SyncQuery<SyncResponse.Cutoff> {}
 
   /** The roots and counts of all trees. */
-  record Roots() implements SyncQuery<SyncAnswer.Roots> {}
+  record Roots() implements SyncQuery<SyncResponse.Roots> {}
 
   /** The 256 inner nodes of a tree. */
-  record Level1(Domain domain) implements SyncQuery<SyncAnswer.Hashes> {}
+  record Level1(Domain domain) implements SyncQuery<SyncResponse.Hashes> {}
 
   /**
    * The 256 leaves below each of some inner nodes.
    *
    * @param parents numbers of the inner nodes, one byte each
    */
-  record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncAnswer.Hashes> {}
+  record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncResponse.Hashes> {}
 
   /** The items in some buckets, without records from before the cutoff or from the future. */
   record Items(Domain domain, List<Integer> buckets, long cutoffMs)
-      implements SyncQuery<SyncAnswer.Items> {
+      implements SyncQuery<SyncResponse.Items> {
 
     public Items {
       buckets = List.copyOf(buckets);
@@ -43,7 +43,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
 
   /** Records by key, as many as exist and fit into {@code maxBytes}. */
   record ByKey(Domain domain, List<Hash> keys, int maxBytes)
-      implements SyncQuery<SyncAnswer.Records> {
+      implements SyncQuery<SyncResponse.Records> {
 
     public ByKey {
       keys = List.copyOf(keys);
@@ -51,7 +51,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
   }
 
   /** The digest of each range. */
-  record Digests(Domain domain, List<Range> ranges) implements SyncQuery<SyncAnswer.Digests> {
+  record Digests(Domain domain, List<Range> ranges) implements SyncQuery<SyncResponse.Digests> {
     public Digests {
       ranges = List.copyOf(ranges);
     }
@@ -59,7 +59,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
 
   /** The salted short keys of the records in some ranges, up to {@link #MAX_SCANNED}. */
   record ShortKeys(Domain domain, List<Range> ranges, Bytes salt)
-      implements SyncQuery<SyncAnswer.ShortKeys> {
+      implements SyncQuery<SyncResponse.ShortKeys> {
     public ShortKeys {
       ranges = List.copyOf(ranges);
     }
@@ -70,12 +70,13 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
    * or after {@link #MAX_SCANNED} records were looked at.
    */
   record ByShortKey(Domain domain, List<Range> ranges, Bytes salt, long[] shortKeys, int maxBytes)
-      implements SyncQuery<SyncAnswer.Records> {
+      implements SyncQuery<SyncResponse.Records> {
     public ByShortKey {
       ranges = List.copyOf(ranges);
     }
   }
 
   /** The first records of a range, as many as fit into {@code maxBytes}. */
-  record Scan(Domain domain, Range range, int maxBytes) implements SyncQuery<SyncAnswer.Records> {}
+  record Scan(Domain domain, Range range, int maxBytes)
+      implements SyncQuery<SyncResponse.Records> {}
 }

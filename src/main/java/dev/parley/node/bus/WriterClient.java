@@ -57,7 +57,7 @@ public final class WriterClient {
   }
 
   /** Submits the records that a user hands back. They go together, since ops depend on others. */
-  public Future<List<Outcome>> handBack(Address caller, List<SignedRecord> records) {
+  public Future<List<Outcome>> reupload(Address caller, List<SignedRecord> records) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
     }

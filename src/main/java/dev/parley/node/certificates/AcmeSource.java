@@ -30,7 +30,7 @@ final class AcmeSource implements CertificateSource {
   private final Challenges challenges;
   private final InstantSource clock;
   private final Consumer<String> logFailure;
-  private Authority authority;
+  private AcmeClient authority;
   private OrderSchedule schedule;
 
   /** Null while there is no certificate of this authority. */
@@ -61,7 +61,7 @@ final class AcmeSource implements CertificateSource {
 
   @Override
   public void load() throws CertificateFailure {
-    authority = new Authority(options, roots(), challenges, clock);
+    authority = new AcmeClient(options, roots(), challenges, clock);
     schedule = files.schedule();
     AcmeFiles.Stored stored = files.certificate();
     if (stored != null) {

@@ -110,7 +110,7 @@ public final class CertificateVerticle extends VerticleBase {
                 listener.formerUrls(),
                 new Challenges(served, listener.port(), redirect, redirectPort),
                 clock)
-            : new OwnFiles(options, served, clock);
+            : new FileCertificateSource(options, served, clock);
     try {
       created.load();
       confirmUrl();

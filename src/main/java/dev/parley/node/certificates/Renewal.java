@@ -13,9 +13,9 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class Renewal {
 
-  private static final Duration SHORTEST_PAUSE = Duration.ofHours(1);
+  private static final Duration MIN_BACKOFF = Duration.ofHours(1);
   private static final Duration USUAL_PAUSE = Duration.ofHours(6);
-  private static final Duration LONGEST_PAUSE = Duration.ofHours(24);
+  private static final Duration MAX_BACKOFF = Duration.ofHours(24);
 
   /** When the authority would like a certificate to be renewed. */
   record Window(Instant start, Instant end) {}
@@ -31,7 +31,7 @@ final class Renewal {
     renewAt = end.minus(lifetime.dividedBy(3));
     // Whatever the authority suggests, time must remain to fix a failure.
     latest = end.minus(lifetime.dividedBy(5));
-    askAt = now.plus(SHORTEST_PAUSE);
+    askAt = now.plus(MIN_BACKOFF);
   }
 
   Instant renewAt() {
@@ -49,8 +49,8 @@ final class Renewal {
    */
   void answered(Window suggested, Duration retryAfter, Instant now) {
     Duration pause = retryAfter.isZero() ? USUAL_PAUSE : retryAfter;
-    pause = Collections.min(List.of(pause, LONGEST_PAUSE));
-    askAt = now.plus(Collections.max(List.of(pause, SHORTEST_PAUSE)));
+    pause = Collections.min(List.of(pause, MAX_BACKOFF));
+    askAt = now.plus(Collections.max(List.of(pause, MIN_BACKOFF)));
     if (suggested == null || suggested.equals(window) || !suggested.end.isAfter(suggested.start)) {
       return;
     }

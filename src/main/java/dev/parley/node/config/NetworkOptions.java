@@ -200,7 +200,8 @@ public record NetworkOptions(
    * except in the shared networks.
    */
   public PeerByteLimit byteLimit(Host host) {
-    return new PeerByteLimit(peerKibPerSecond, host.loop()::now, new Senders(host, sharedNetworks));
+    return new PeerByteLimit(
+        peerKibPerSecond, host.loop()::now, new PeerQuotaKeys(host, sharedNetworks));
   }
 
   /** Adds the networks that are exempt from the IP colocation penalty to gossip's score options. */

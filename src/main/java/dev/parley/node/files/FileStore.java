@@ -43,8 +43,8 @@ public final class FileStore {
   private final Durability durability;
   private final FreeSpace space;
   private final Shards shards;
-  private final Syncer syncer;
-  private final Collector collector;
+  private final FsyncQueue syncer;
+  private final FileGarbageCollector collector;
   private final LongAdder writtenBytes = new LongAdder();
   private final LongAdder readBytes = new LongAdder();
   private final LongAdder damaged = new LongAdder();
@@ -57,8 +57,8 @@ public final class FileStore {
     this.durability = durability;
     this.space = space;
     this.shards = new Shards(directory);
-    this.syncer = new Syncer(directory, shards);
-    this.collector = new Collector(directory, shards, syncer, liveness);
+    this.syncer = new FsyncQueue(directory, shards);
+    this.collector = new FileGarbageCollector(directory, shards, syncer, liveness);
   }
 
   /** Sets who learns that something damaged was dropped, and must be fetched again. */
@@ -66,11 +66,11 @@ public final class FileStore {
     dropped = listener;
   }
 
-  public Collector collector() {
+  public FileGarbageCollector collector() {
     return collector;
   }
 
-  Syncer syncer() {
+  FsyncQueue syncer() {
     return syncer;
   }
 

@@ -52,7 +52,7 @@ public final class FilesVerticle extends VerticleBase {
   private final Promise<Void> drained = Promise.promise();
   private WorkerExecutor workers;
   private WorkerExecutor background;
-  private CollectorSchedule collector;
+  private GarbageCollectionSchedule collector;
   private Waiters waiters;
   private Future<?> syncing = Future.succeededFuture();
   private boolean syncIsDue;
@@ -88,7 +88,7 @@ public final class FilesVerticle extends VerticleBase {
     background =
         vertx.createSharedWorkerExecutor(addresses.files() + ".background", 2, 1, TimeUnit.HOURS);
     waiters = new Waiters(vertx, waitMs);
-    collector = new CollectorSchedule(files.collector(), liveness, background);
+    collector = new GarbageCollectionSchedule(files.collector(), liveness, background);
     files.onDropped(this::want);
     return Future.all(
             vertx.eventBus().<FileRequest>consumer(addresses.files(), this::answer).completion(),

@@ -1,7 +1,7 @@
 package dev.parley.node.files;
 
 import dev.parley.node.bus.LiveFile;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.Store;
 import dev.parley.node.store.purge.PurgedFiles;
@@ -23,7 +23,7 @@ public final class StoreLiveness implements Liveness {
 
   @Override
   public LiveFile find(FileRef ref) {
-    return ((OptionalAnswer.File) store.reads().answer(new Query.FileOf(ref, null))).file();
+    return ((OptionalReply.File) store.reads().answer(new Query.FileOf(ref, null))).file();
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class RecordGossip {
   private final Map<String, Topic> topics = new LinkedHashMap<>();
 
   private final Topic responses;
-  private final Announcer announcer;
+  private final GossipPublisher announcer;
   private final MeshQueries queries;
   private final GossipCounters counters;
   private final SignalGossip signals;
@@ -75,9 +75,9 @@ public final class RecordGossip {
     Topic commands = topics.get(COMMANDS);
     responses = pubsub.join(RESPONSES, TOPIC);
     counters = new GossipCounters(loop);
-    announcer = new Announcer(loop, topics, counters);
+    announcer = new GossipPublisher(loop, topics, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
-    NeighbourAudiences audiences = new NeighbourAudiences(host, commands);
+    PeerAudiences audiences = new PeerAudiences(host, commands);
     RecordValidator validator =
         new RecordValidator(
             verifier,

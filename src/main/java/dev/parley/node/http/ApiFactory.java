@@ -14,18 +14,18 @@ import dev.parley.node.http.api.FileRecordsApi;
 import dev.parley.node.http.api.GroupKindCache;
 import dev.parley.node.http.api.GroupOpsApi;
 import dev.parley.node.http.api.GroupsApi;
-import dev.parley.node.http.api.HandBackApi;
 import dev.parley.node.http.api.MessagesApi;
 import dev.parley.node.http.api.NodeApi;
 import dev.parley.node.http.api.OpsBody;
 import dev.parley.node.http.api.OtherNode;
-import dev.parley.node.http.api.OwnWrites;
 import dev.parley.node.http.api.PiecesApi;
+import dev.parley.node.http.api.ReadYourWrites;
 import dev.parley.node.http.api.RecordSubmitter;
 import dev.parley.node.http.api.RecordsApi;
 import dev.parley.node.http.api.ReplayWaiter;
 import dev.parley.node.http.api.ReplicationMetrics;
 import dev.parley.node.http.api.ReplicationWaiter;
+import dev.parley.node.http.api.ReuploadApi;
 import dev.parley.node.http.api.SignalsApi;
 import dev.parley.node.http.api.Successors;
 import dev.parley.node.http.api.UsersApi;
@@ -36,7 +36,7 @@ import dev.parley.node.http.events.EventsApi;
 import dev.parley.node.http.events.NodeStatus;
 import dev.parley.node.http.events.StreamMetrics;
 import dev.parley.node.http.events.StreamQuota;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.membership.GuestMailboxes;
 import dev.parley.node.http.membership.GuestsApi;
 import dev.parley.node.http.membership.InvitationsApi;
@@ -46,7 +46,7 @@ import dev.parley.node.http.membership.Members;
 import dev.parley.node.http.membership.NetworkApi;
 import dev.parley.node.http.membership.NodeDirectory;
 import dev.parley.node.http.membership.NodeOrigins;
-import dev.parley.node.http.membership.PrivateEntrance;
+import dev.parley.node.http.membership.PrivateAccessControl;
 import dev.parley.node.http.membership.RosterVerticle;
 import dev.parley.node.http.membership.SuccessorsApi;
 import dev.parley.node.http.operator.AdminApi;
@@ -55,7 +55,7 @@ import dev.parley.node.http.operator.BlockedUsersApi;
 import dev.parley.node.http.operator.DataApi;
 import dev.parley.node.http.operator.HealthVerticle;
 import dev.parley.node.http.operator.LogLevel;
-import dev.parley.node.http.operator.OpenEntrance;
+import dev.parley.node.http.operator.OpenAccessControl;
 import dev.parley.node.http.operator.OperatorAccess;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.operator.Operators;
@@ -63,13 +63,13 @@ import dev.parley.node.http.operator.PeerAdminApi;
 import dev.parley.node.http.operator.StorageApi;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Siblings;
+import dev.parley.node.http.server.AccessControl;
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.Cors;
-import dev.parley.node.http.server.Entrance;
-import dev.parley.node.http.server.ForeignPages;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
+import dev.parley.node.http.server.OriginCheck;
 import dev.parley.node.http.server.PeerUpgrades;
 import dev.parley.node.http.server.RateLimiter;
 import dev.parley.node.http.server.RequestPipeline;
@@ -115,7 +115,7 @@ final class ApiFactory {
   private final HttpOptions options;
   private final HttpLimits limitsPerLoop;
   private final NodeDescription node;
-  private final EntranceOptions entranceOptions;
+  private final AccessControlOptions accessControlOptions;
   private final Addresses addresses;
   private final InstantSource clock;
   private final PrometheusMeterRegistry meters;
@@ -139,7 +139,7 @@ final class ApiFactory {
   private final boolean isPrivate;
   private final Address self;
   private final Siblings siblings;
-  private final OwnWrites.Settled settledWrites = new OwnWrites.Settled();
+  private final ReadYourWrites.Settled settledWrites = new ReadYourWrites.Settled();
   private final Members members;
   private final NodeOrigins nodeOrigins;
   private final GuestMailboxes guests;
@@ -157,13 +157,13 @@ final class ApiFactory {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operatorOptions,
-      EntranceOptions entranceOptions,
+      AccessControlOptions accessControlOptions,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     this.vertx = vertx;
     this.options = options;
     this.node = node;
-    this.entranceOptions = entranceOptions;
+    this.accessControlOptions = accessControlOptions;
     this.clock = clock;
     this.meters = meters;
     limitsPerLoop = options.limits().dividedBy(options.instances());
@@ -195,11 +195,11 @@ final class ApiFactory {
     logLevel = new LogLevel(vertx, operatorOptions.log());
     push = WebPush.load(options.push(), options.pool());
     sharedSubscriptions =
-        new SharedSubscriptions(push.subscriptions(), entranceOptions.pool(), clock);
+        new SharedSubscriptions(push.subscriptions(), accessControlOptions.pool(), clock);
     readiness = new Readiness(options.pool());
     pages = Pages.load(pageCode);
     nodeOrigins = new NodeOrigins(configured);
-    guests = new GuestMailboxes(vertx, addresses.guests(), entranceOptions.pool(), clock);
+    guests = new GuestMailboxes(vertx, addresses.guests(), accessControlOptions.pool(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
     writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
     tls =
@@ -246,7 +246,7 @@ final class ApiFactory {
           new PushVerticle(
               push,
               sharedSubscriptions,
-              entranceOptions.pool(),
+              accessControlOptions.pool(),
               addresses,
               clock,
               streamQuota::has,
@@ -321,13 +321,13 @@ final class ApiFactory {
     new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
     new StorageApi(authenticator, operators, reader, network).addTo(actions);
     new PagesApi(vertx, pages, redirectsLocalhost, node.url()).addTo(actions);
-    new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
+    new PeerUpgrades(accessControlOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
     Cors cors = new Cors(options.corsOrigins(), this::isOriginOfNode, request -> isLocal);
-    ForeignPages foreignPages = ForeignPages.ofApi(isLocal, cors, pageCode);
-    Entrance entrance =
-        new OwnWrites(
+    OriginCheck originCheck = OriginCheck.ofApi(isLocal, cors, pageCode);
+    AccessControl accessControl =
+        new ReadYourWrites(
             vertx,
             siblings,
             settledWrites,
@@ -336,21 +336,22 @@ final class ApiFactory {
             reader,
             network,
             user -> isPrivate ? members.isOutsider(reader, user) : Future.succeededFuture(false),
-            entrance(actions, reader));
-    return pipeline(cors, foreignPages, entrance, actions);
+            accessControl(actions, reader));
+    return pipeline(cors, originCheck, accessControl, actions);
   }
 
   private boolean isOriginOfNode(String origin) {
     return nodeOrigins.contains(origin) || node.formerUrls().hasOrigin(origin);
   }
 
-  private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
+  private AccessControl accessControl(
+      Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
     if (!isPrivate) {
-      return new OpenEntrance(blocked, operators, writeLimit, authenticator);
+      return new OpenAccessControl(blocked, operators, writeLimit, authenticator);
     }
     GuestsApi guestsApi = new GuestsApi(authenticator, guests);
     guestsApi.addTo(actions);
-    return new PrivateEntrance(members, operators, authenticator, reader, guestsApi);
+    return new PrivateAccessControl(members, operators, authenticator, reader, guestsApi);
   }
 
   private void disconnect(Address user) {
@@ -371,9 +372,8 @@ final class ApiFactory {
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
     Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
     // This server is not behind the API's proxy.
-    ForeignPages foreignPages =
-        new ForeignPages(request -> !options.exposesMetrics(), cors, pageCode);
-    return pipeline(cors, foreignPages, Entrance.OPEN, actions);
+    OriginCheck originCheck = new OriginCheck(request -> !options.exposesMetrics(), cors, pageCode);
+    return pipeline(cors, originCheck, AccessControl.OPEN, actions);
   }
 
   /** Adds the endpoints that read and write records. */
@@ -397,7 +397,7 @@ final class ApiFactory {
     if (isPrivate) {
       SuccessorsApi api =
           new SuccessorsApi(
-              authenticator, reader, writer, replays, entranceOptions.key(), node.id(), clock);
+              authenticator, reader, writer, replays, accessControlOptions.key(), node.id(), clock);
       api.addTo(actions);
       successors = api;
     }
@@ -407,11 +407,11 @@ final class ApiFactory {
     ops.addTo(actions);
     NodeDirectory nodes = new NodeDirectory(reader, network, self, clock);
     new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
-    new JoinApi(authenticator, reader, ops, members, entranceOptions.joins(), isPrivate)
+    new JoinApi(authenticator, reader, ops, members, accessControlOptions.joins(), isPrivate)
         .addTo(actions);
     if (isPrivate) {
       new NetworkApi(authenticator, reader, nodes).addTo(actions);
-      new ListedGroupsApi(authenticator, reader, ops, entranceOptions.key(), node.id(), clock)
+      new ListedGroupsApi(authenticator, reader, ops, accessControlOptions.key(), node.id(), clock)
           .addTo(actions);
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
@@ -420,15 +420,15 @@ final class ApiFactory {
     new PiecesApi(authenticator, reader, files, options.pool().isOn()).addTo(actions);
     new RecordsApi(authenticator, reader, files).addTo(actions);
     new CompareApi(authenticator, reader, node.id()).addTo(actions);
-    WriterClient handingBack = new WriterClient(vertx, addresses, Source.DEVICE, opRecords);
-    new HandBackApi(vertx.getOrCreateContext(), authenticator, handingBack, replays).addTo(actions);
+    WriterClient reuploading = new WriterClient(vertx, addresses, Source.DEVICE, opRecords);
+    new ReuploadApi(vertx.getOrCreateContext(), authenticator, reuploading, replays).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
   }
 
   private RequestPipeline pipeline(
       Cors cors,
-      ForeignPages allowed,
-      Entrance entrance,
+      OriginCheck allowed,
+      AccessControl accessControl,
       Map<Endpoint, Consumer<HttpCall>> actions) {
     return new RequestPipeline(
         vertx,
@@ -437,7 +437,7 @@ final class ApiFactory {
         clock,
         cors,
         allowed,
-        entrance,
+        accessControl,
         readiness,
         perIp,
         clientIp,

@@ -1,7 +1,7 @@
 package dev.parley.node.http;
 
 import dev.parley.base.netty.ReservedPorts;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.monitoring.NodeDescription;
@@ -70,12 +70,12 @@ public final class HttpService {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operators,
-      EntranceOptions entrance,
+      AccessControlOptions accessControl,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     return vertx
         .executeBlocking(
-            () -> new ApiFactory(vertx, options, node, operators, entrance, clock, meters))
+            () -> new ApiFactory(vertx, options, node, operators, accessControl, clock, meters))
         .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
   }
 

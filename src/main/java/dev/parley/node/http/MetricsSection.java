@@ -15,7 +15,7 @@ import dev.parley.node.http.tls.CertificateMetrics;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.monitoring.LoopDelay;
 import dev.parley.node.monitoring.NetworkMetrics;
-import dev.parley.node.monitoring.SurvivalMetrics;
+import dev.parley.node.monitoring.RecoveryMetrics;
 import dev.parley.node.pool.PoolOptions;
 import dev.parley.node.push.PushMetrics;
 import dev.parley.node.push.PushOptions;
@@ -102,7 +102,7 @@ public final class MetricsSection implements GeneratedSection {
     http.answered(Endpoint.NODE, 200, 0);
     new StreamMetrics(registry, new StreamQuota(options.streams(), options.limits().connections()));
     new ReplicationMetrics(registry);
-    new SurvivalMetrics(registry);
+    new RecoveryMetrics(registry);
     new NetworkMetrics(registry, InstantSource.system()).update(withOnePeer());
     new PushMetrics(registry, WebPush.load(PushOptions.DEFAULT, PoolOptions.NONE).subscriptions());
     LoopDelay.register(0, registry);

@@ -8,12 +8,12 @@ import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.ConnectionSettings;
 import dev.parley.node.http.server.Cors;
 import dev.parley.node.http.server.EndpointRouter;
-import dev.parley.node.http.server.ForeignPages;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpExchange;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.server.MissingStoreLog;
 import dev.parley.node.http.server.OpenConnections;
+import dev.parley.node.http.server.OriginCheck;
 import dev.parley.node.http.server.ResponseWriter;
 import dev.parley.node.http.server.RoutedRequest;
 import dev.parley.node.site.Pages;
@@ -49,7 +49,7 @@ public final class WebClientVerticle extends VerticleBase {
   private final Cors cors = new Cors(List.of(), origin -> false, request -> true);
   private final HttpMetrics metrics;
   private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
-  private ForeignPages foreignPages;
+  private OriginCheck originCheck;
   private ResponseWriter responses;
   private ApiProxy api;
   private HttpServer server;
@@ -67,7 +67,7 @@ public final class WebClientVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     String pageCode = UUID.randomUUID().toString();
-    foreignPages = new ForeignPages(request -> true, cors, pageCode);
+    originCheck = new OriginCheck(request -> true, cors, pageCode);
     responses = new ResponseWriter(vertx, cors, options.limits(), InstantSource.system());
     api = new ApiProxy(vertx, node, CONNECTIONS);
     OpenConnections connections = new OpenConnections(CONNECTIONS, CONNECTIONS, metrics);
@@ -107,7 +107,7 @@ public final class WebClientVerticle extends VerticleBase {
   private void answer(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
     Endpoint endpoint = routed.endpoint();
-    foreignPages.refuse(request, endpoint);
+    originCheck.refuse(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);

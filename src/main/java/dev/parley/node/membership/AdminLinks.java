@@ -42,7 +42,7 @@ final class AdminLinks {
 
   private static final Duration LIFETIME = Duration.ofDays(7);
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash network;
   private final ReaderClient reader;
   private NetworkFile file;
@@ -51,7 +51,7 @@ final class AdminLinks {
   private boolean isCheckWaiting;
   private volatile JoinLink link;
 
-  AdminLinks(ThisNode node, NetworkFile file) {
+  AdminLinks(LocalNode node, NetworkFile file) {
     this.node = node;
     this.network = file.membership().network();
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);

@@ -1,7 +1,7 @@
 package dev.parley.node.membership;
 
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -12,12 +12,12 @@ import java.util.List;
 /** Adds the users of an application to the roster, with the root key. For one context. */
 final class Admissions {
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash network;
   private final ReaderClient reader;
   private Future<Void> last = Future.succeededFuture();
 
-  Admissions(ThisNode node, Hash network) {
+  Admissions(LocalNode node, Hash network) {
     this.node = node;
     this.network = network;
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
@@ -32,11 +32,11 @@ final class Admissions {
   }
 
   /** Another add would make an admin an ordinary member. */
-  private Future<Void> addUnlessIn(Address user, Standing standing) {
+  private Future<Void> addUnlessIn(Address user, RosterStatus standing) {
     if (standing.isPerson()) {
       return Future.succeededFuture();
     }
-    if (standing == Standing.NODE) {
+    if (standing == RosterStatus.NODE) {
       throw new IllegalArgumentException(user + " is a node of the network, not a user");
     }
     return OpWriter.ofRoot(node, network)

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class DepartedAdmins {
   private static final Logger LOG = LoggerFactory.getLogger(DepartedAdmins.class);
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash network;
   private final ReaderClient reader;
 
@@ -33,7 +33,7 @@ final class DepartedAdmins {
   private boolean isRunning;
   private boolean runsAgain;
 
-  DepartedAdmins(ThisNode node, Hash network) {
+  DepartedAdmins(LocalNode node, Hash network) {
     this.node = node;
     this.network = network;
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);

@@ -28,13 +28,13 @@ final class EndedLinks {
   private static final long STATE_TIMEOUT_MS = 5_000;
   private static final int PAGE = 100;
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash network;
   private final ReaderClient reader;
   private final P2pClient peers;
   private final JoinBudget budget = new JoinBudget();
 
-  EndedLinks(ThisNode node, Hash network) {
+  EndedLinks(LocalNode node, Hash network) {
     this.node = node;
     this.network = network;
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);

@@ -18,17 +18,17 @@ public final class MembershipClient {
   private static final long ASK_EVERY_MS = 500;
   private static final long TIMEOUT_MS = 2_000;
 
-  private final ThisNode node;
+  private final LocalNode node;
 
-  public MembershipClient(ThisNode node) {
+  public MembershipClient(LocalNode node) {
     this.node = node;
   }
 
-  static String query(ThisNode node) {
+  static String query(LocalNode node) {
     return node.addresses().prefix() + "membership";
   }
 
-  static String joins(ThisNode node) {
+  static String joins(LocalNode node) {
     return node.addresses().prefix() + "joins";
   }
 
@@ -36,7 +36,7 @@ public final class MembershipClient {
    * Waits until the process with the store says who may use the node. Fails if this process must
    * not serve such a node.
    */
-  public Future<NodeMembership> await(MembershipOptions options, Exposure exposure) {
+  public Future<NodeMembership> await(MembershipOptions options, AccessPolicy exposure) {
     return ask()
         .recover(
             silent -> {

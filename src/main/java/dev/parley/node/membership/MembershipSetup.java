@@ -23,11 +23,11 @@ public final class MembershipSetup {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipSetup.class);
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final MembershipOptions options;
   private final StoreOptions store;
 
-  public MembershipSetup(ThisNode node, MembershipOptions options, StoreOptions store) {
+  public MembershipSetup(LocalNode node, MembershipOptions options, StoreOptions store) {
     this.node = node;
     this.options = options;
     this.store = store;
@@ -38,7 +38,7 @@ public final class MembershipSetup {
    *
    * @param key the node's own key
    */
-  public Future<NetworkFile> run(Exposure exposure, SigningKey key) {
+  public Future<NetworkFile> run(AccessPolicy exposure, SigningKey key) {
     return node.vertx()
         .executeBlocking(() -> decide(exposure, key))
         .compose(
@@ -48,7 +48,7 @@ public final class MembershipSetup {
                     : new NodeJoin(node, key, options.join()).run(file));
   }
 
-  private NetworkFile decide(Exposure exposure, SigningKey key) {
+  private NetworkFile decide(AccessPolicy exposure, SigningKey key) {
     NetworkFile saved = NetworkFile.read(node.data());
     requireSameNetwork(saved.membership().network());
     Access remembered = saved.membership().access();
@@ -99,9 +99,9 @@ public final class MembershipSetup {
     }
   }
 
-  private NetworkFile found(Exposure exposure, SigningKey key, boolean hasRecords) {
+  private NetworkFile found(AccessPolicy exposure, SigningKey key, boolean hasRecords) {
     SigningKey root = SigningKey.random();
-    NetworkFile file = Founding.of(root, key, node.id(), options, node.clock().millis());
+    NetworkFile file = NetworkBootstrap.of(root, key, node.id(), options, node.clock().millis());
     try {
       RootKeyFile.prepare(node.data(), root);
       file.write(node.data());

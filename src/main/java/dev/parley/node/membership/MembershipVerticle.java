@@ -26,19 +26,19 @@ public final class MembershipVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipVerticle.class);
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final NetworkFile file;
   private final SigningKey key;
   private final AdminLinks adminLinks;
   private final Admissions admissions;
   private DepartedAdmins departedAdmins;
-  private ListedGroupUpkeep upkeep;
+  private ListedGroupMaintenance upkeep;
   private RosterWatch watch;
 
   /**
    * @param key the node's own
    */
-  public MembershipVerticle(ThisNode node, NetworkFile file, SigningKey key) {
+  public MembershipVerticle(LocalNode node, NetworkFile file, SigningKey key) {
     this.key = key;
     this.node = node;
     this.file = file;
@@ -50,7 +50,7 @@ public final class MembershipVerticle extends VerticleBase {
   public Future<?> start() {
     if (file.membership().isPrivate()) {
       departedAdmins = new DepartedAdmins(node, file.membership().network());
-      upkeep = new ListedGroupUpkeep(node, file.membership().network(), key);
+      upkeep = new ListedGroupMaintenance(node, file.membership().network(), key);
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
     }

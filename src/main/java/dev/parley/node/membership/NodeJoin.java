@@ -38,11 +38,11 @@ final class NodeJoin {
       "This link is for a person, not for a node. An admin makes one for a node with `parley"
           + " network invite --for-node`.";
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final SigningKey key;
   private final JoinLink link;
 
-  NodeJoin(ThisNode node, SigningKey key, JoinLink link) {
+  NodeJoin(LocalNode node, SigningKey key, JoinLink link) {
     this.node = node;
     this.key = key;
     this.link = link;

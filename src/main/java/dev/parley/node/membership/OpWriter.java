@@ -3,7 +3,7 @@ package dev.parley.node.membership;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.OpAttempts;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
@@ -45,15 +45,15 @@ final class OpWriter implements OpAttempts.Target<Void> {
     }
   }
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash chat;
-  private final Author author;
+  private final RequestSigner author;
   private final ReaderClient reader;
 
-  OpWriter(ThisNode node, Hash chat, SigningKey key) {
+  OpWriter(LocalNode node, Hash chat, SigningKey key) {
     this.node = node;
     this.chat = chat;
-    author = new Author(key, SigningString.PLAIN, node.id());
+    author = new RequestSigner(key, SigningString.PLAIN, node.id());
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
@@ -61,7 +61,7 @@ final class OpWriter implements OpAttempts.Target<Void> {
    * For the roster, with the root key; null without that. It reads the key for each use, so that
    * moving its file takes effect at once.
    */
-  static Future<OpWriter> ofRoot(ThisNode node, Hash network) {
+  static Future<OpWriter> ofRoot(LocalNode node, Hash network) {
     return node.vertx()
         .executeBlocking(() -> RootKeyFile.read(node.data()))
         .map(key -> key == null ? null : new OpWriter(node, network, key));

@@ -19,7 +19,7 @@ public final class HealthMonitor {
   private final NodeDescription node;
   private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
-  private List<SurvivalFact> survival = List.of();
+  private List<RecoveryCheck> survival = List.of();
   private Observation now;
 
   /**
@@ -46,7 +46,7 @@ public final class HealthMonitor {
           finding.code(), new Problem(finding.code(), since, finding.reason(), finding.values()));
     }
     problems = found;
-    survival = Survival.facts(node, now.recovery(), now.network(), now.nowMs());
+    survival = RecoveryReadiness.facts(node, now.recovery(), now.network(), now.nowMs());
   }
 
   private List<Finding> findings() {
@@ -81,7 +81,7 @@ public final class HealthMonitor {
   }
 
   /** Whether the network would survive a loss; empty while the store does not answer. */
-  public List<SurvivalFact> survival() {
+  public List<RecoveryCheck> survival() {
     return survival;
   }
 
@@ -110,7 +110,7 @@ public final class HealthMonitor {
   }
 
   private boolean isAtRisk() {
-    return survival.stream().anyMatch(fact -> fact.risk() == SurvivalFact.Risk.WARNING);
+    return survival.stream().anyMatch(fact -> fact.risk() == RecoveryCheck.Risk.WARNING);
   }
 
   private Level worst() {

@@ -18,7 +18,7 @@ public final class MetricsScraper {
   private final HttpMetrics http;
   private final NetworkMetrics network;
   private final FileMetrics files;
-  private final SurvivalMetrics survival;
+  private final RecoveryMetrics survival;
   private final NodeDescription node;
   private final InstantSource clock;
 
@@ -29,7 +29,7 @@ public final class MetricsScraper {
       InstantSource clock) {
     this.node = node;
     this.clock = clock;
-    this.survival = new SurvivalMetrics(registry);
+    this.survival = new RecoveryMetrics(registry);
     this.registry = registry;
     this.http = http;
     this.network = new NetworkMetrics(registry, clock);
@@ -67,6 +67,6 @@ public final class MetricsScraper {
     http.network(state.discovery().warnings());
     files.update(ofFiles);
     network.update(state);
-    survival.update(recovery, Survival.facts(node, recovery, state, clock.millis()));
+    survival.update(recovery, RecoveryReadiness.facts(node, recovery, state, clock.millis()));
   }
 }

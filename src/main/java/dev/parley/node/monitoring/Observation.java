@@ -5,7 +5,7 @@ import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
-import dev.parley.node.http.server.Incidents;
+import dev.parley.node.http.server.ErrorCounters;
 
 /**
  * The state of a node at one time.
@@ -21,4 +21,4 @@ public record Observation(
     RecoveryState recovery,
     NetworkState network,
     boolean networkAnswers,
-    Incidents incidents) {}
+    ErrorCounters incidents) {}

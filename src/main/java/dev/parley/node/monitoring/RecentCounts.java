@@ -1,6 +1,6 @@
 package dev.parley.node.monitoring;
 
-import dev.parley.node.http.server.Incidents;
+import dev.parley.node.http.server.ErrorCounters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,7 @@ final class RecentCounts {
     }
   }
 
-  long incidents(ToLongFunction<Incidents> which) {
+  long incidents(ToLongFunction<ErrorCounters> which) {
     return grown(observation -> which.applyAsLong(observation.incidents()));
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.monitoring;
 import dev.parley.base.Sizes;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.http.server.Incidents;
+import dev.parley.node.http.server.ErrorCounters;
 import dev.parley.node.monitoring.Problem.Code;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ final class StoreChecks {
   }
 
   static void load(Observation now, RecentCounts counts, List<Finding> found) {
-    long overloaded = counts.incidents(Incidents::overloaded);
+    long overloaded = counts.incidents(ErrorCounters::overloaded);
     int queued = now.store() == null ? 0 : now.store().queued();
     if (overloaded > 0 || queued > MANY_QUEUED) {
       found.add(
@@ -70,7 +70,7 @@ final class StoreChecks {
                       HumanFormat.count(queued, "record") + (queued == 1 ? " waits" : " wait")),
               Map.of("requests", overloaded)));
     }
-    long internal = counts.incidents(Incidents::internal);
+    long internal = counts.incidents(ErrorCounters::internal);
     if (internal > 0) {
       found.add(
           new Finding(
@@ -78,8 +78,8 @@ final class StoreChecks {
               HumanFormat.count(internal, "request") + " failed in the last ten minutes.",
               Map.of("requests", internal)));
     }
-    long limited = counts.incidents(Incidents::limited);
-    long connections = counts.incidents(Incidents::connections);
+    long limited = counts.incidents(ErrorCounters::limited);
+    long connections = counts.incidents(ErrorCounters::connections);
     if (limited > MANY_LIMITED || connections > 0) {
       found.add(
           new Finding(

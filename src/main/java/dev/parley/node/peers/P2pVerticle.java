@@ -68,7 +68,7 @@ public final class P2pVerticle extends VerticleBase {
   private final NodeMembership membership;
   private final Future<URI> url;
   private final WebSocketAccess webSocket;
-  private final EqualTimesFile equalTimes;
+  private final LastSyncTimesFile equalTimes;
   private volatile WebSocketPeers webSocketPeers;
   private NodeWorkerPool workers;
   private OperatorPeers operatorPeers;
@@ -106,7 +106,7 @@ public final class P2pVerticle extends VerticleBase {
     this.key = key;
     this.addresses = addresses;
     this.webSocket = WebSocketAccess.of(options, membership.access());
-    this.equalTimes = new EqualTimesFile(options.data());
+    this.equalTimes = new LastSyncTimesFile(options.data());
   }
 
   @Override

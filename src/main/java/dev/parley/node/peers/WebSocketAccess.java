@@ -3,11 +3,11 @@ package dev.parley.node.peers;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.node.InvalidSetting;
+import dev.parley.node.config.Exposure;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.config.NetworkOptions.WebSocketMode;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
-import dev.parley.node.config.Outside;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
@@ -40,7 +40,7 @@ enum WebSocketAccess {
     if (access == Access.LOCAL) {
       return THIS_MACHINE;
     }
-    boolean isExposed = Outside.byHttpPort(options) != null;
+    boolean isExposed = Exposure.byHttpPort(options) != null;
     boolean isWanted =
         access == Access.PRIVATE
             || network.webSocket() == WebSocketMode.ON

@@ -1,6 +1,6 @@
 package dev.parley.node.push;
 
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.http.request.JsonReader;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -72,7 +72,7 @@ final class Mutes {
     return entries.capacity() / ENTRY_BYTES;
   }
 
-  boolean silences(News news, long nowMs) {
+  boolean silences(Notification news, long nowMs) {
     return has(news.chat(), nowMs) || has(news.author(), nowMs);
   }
 

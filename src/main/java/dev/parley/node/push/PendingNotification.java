@@ -1,6 +1,6 @@
 package dev.parley.node.push;
 
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ final class PendingNotification {
 
   final Address user;
 
-  private final Map<Hash, News> chats = new HashMap<>();
+  private final Map<Hash, Notification> chats = new HashMap<>();
   private final Set<Hash> waited = new HashSet<>();
 
   PendingNotification(Address user) {
@@ -27,14 +27,14 @@ final class PendingNotification {
   /**
    * @param hasWaited whether the user has had the time to read it
    */
-  void add(News news, boolean hasWaited) {
+  void add(Notification news, boolean hasWaited) {
     chats.merge(news.chat(), news, (old, next) -> old.hlc() > next.hlc() ? old : next);
     if (hasWaited) {
       waited.add(news.chat());
     }
   }
 
-  boolean hasWaited(News news) {
+  boolean hasWaited(Notification news) {
     return waited.contains(news.chat());
   }
 
@@ -42,7 +42,7 @@ final class PendingNotification {
     return chats.size() >= MAX_CHATS;
   }
 
-  List<News> news() {
+  List<Notification> news() {
     return List.copyOf(chats.values());
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.push;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -63,7 +63,7 @@ public final class PushApi {
     }
     json.endArray().name("news").array();
     Mutes mutes = push.subscriptions().mutes(user);
-    for (News news : push.subscriptions().news(user).list()) {
+    for (Notification news : push.subscriptions().news(user).list()) {
       if (!mutes.silences(news, clock.millis())) {
         write(news, json);
       }
@@ -71,7 +71,7 @@ public final class PushApi {
     call.answer(200, json.endArray().end());
   }
 
-  private static void write(News news, JsonWriter json) {
+  private static void write(Notification news, JsonWriter json) {
     json.object().field("chat_id", news.chat()).name("hlc").decimal(news.hlc());
     if (news.inDialog()) {
       json.field("peer", news.author());

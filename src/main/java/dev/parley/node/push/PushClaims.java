@@ -1,7 +1,7 @@
 package dev.parley.node.push;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.pool.Pool;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -39,7 +39,7 @@ final class PushClaims {
   /** Nodes may give one message different stamps, so only an invitation is known by its stamp. */
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
-    static Key of(Address user, News news) {
+    static Key of(Address user, Notification news) {
       return news.invites() ? new Key(user, news.chat(), news.hlc()) : new Key(user, news.id(), 0);
     }
   }
@@ -62,7 +62,7 @@ final class PushClaims {
   /**
    * @param hasWaited whether the user has had the time to read the message
    */
-  Future<Verdict> claim(Address user, News news, boolean hasWaited) {
+  Future<Verdict> claim(Address user, Notification news, boolean hasWaited) {
     Key key = Key.of(user, news);
     Claim earlier = pool == Pool.NONE ? Claim.SENT : begin(key);
     if (earlier != null) {
@@ -105,8 +105,8 @@ final class PushClaims {
       return new JsonObject().put("online", true);
     }
     String message = request.getString("id");
-    News news =
-        new News(
+    Notification news =
+        new Notification(
             Hash.parse(request.getString("chat")),
             request.getBoolean("dialog"),
             Address.parse(request.getString("author")),
@@ -120,7 +120,7 @@ final class PushClaims {
   }
 
   /** Whether the news is from before this node's start, so that it comes by catching up. */
-  private boolean isLate(News news) {
+  private boolean isLate(Notification news) {
     return Hlc.physicalMs(news.hlc()) < startedMs;
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.push;
 import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.events.Event;
@@ -58,7 +58,7 @@ public final class PushVerticle extends VerticleBase {
   private static final int TEXT = 0;
 
   /** News for a user with an event stream, who may read it until {@code dueMs}. */
-  private record Delayed(Address user, News news, long dueMs) {}
+  private record Delayed(Address user, Notification news, long dueMs) {}
 
   private final WebPush push;
   private final SharedSubscriptions shared;
@@ -185,7 +185,7 @@ public final class PushVerticle extends VerticleBase {
       }
     } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
       // An open page shows the new group, and its user may have joined there by a link.
-      consider(user, new News(op.chat(), false, op.author(), null, op.hlc()), false);
+      consider(user, new Notification(op.chat(), false, op.author(), null, op.hlc()), false);
     }
   }
 
@@ -194,7 +194,7 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void takeMessage(Address user, Message message) {
-    News news = newsOf(user, message);
+    Notification news = newsOf(user, message);
     // Sync can bring old messages.
     if (news == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
       return;
@@ -206,7 +206,7 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  private void delay(Address user, News news) {
+  private void delay(Address user, Notification news) {
     if (delayed.size() == MAX_DELAYED) {
       endOldestDelay();
     }
@@ -218,12 +218,13 @@ public final class PushVerticle extends VerticleBase {
    * A text is news. Any other message may delete or edit the text that a notification shows: if it
    * has the same author, that news is pushed again. Otherwise null.
    */
-  private News newsOf(Address user, Message message) {
+  private Notification newsOf(Address user, Message message) {
     if (message.type() == TEXT) {
       boolean inDialog = message.kind() == ChatKind.DM;
-      return new News(message.chat(), inDialog, message.author(), message.key(), message.hlc());
+      return new Notification(
+          message.chat(), inDialog, message.author(), message.key(), message.hlc());
     }
-    News shown = push.subscriptions().news(user).in(message.chat());
+    Notification shown = push.subscriptions().news(user).in(message.chat());
     return shown != null && !shown.invites() && shown.author().equals(message.author())
         ? shown
         : null;
@@ -234,7 +235,7 @@ public final class PushVerticle extends VerticleBase {
     consider(oldest.user(), oldest.news(), true);
   }
 
-  private void consider(Address user, News news, boolean hasWaited) {
+  private void consider(Address user, Notification news, boolean hasWaited) {
     if (push.subscriptions().mutes(user).silences(news, clock.millis())) {
       return;
     }
@@ -254,9 +255,9 @@ public final class PushVerticle extends VerticleBase {
             notices -> Future.all(notices.all().stream().map(one -> claim(batch, one)).toList()));
   }
 
-  private Future<?> claim(PendingNotification batch, News.Notice notice) {
+  private Future<?> claim(PendingNotification batch, Notification.Notice notice) {
     Address user = batch.user;
-    News news = notice.news();
+    Notification news = notice.news();
     Address starter = notice.starter();
     if (starter != null && push.subscriptions().mutes(user).has(starter, clock.millis())) {
       return Future.succeededFuture();
@@ -266,7 +267,7 @@ public final class PushVerticle extends VerticleBase {
         .onSuccess(verdict -> notify(user, news, verdict));
   }
 
-  private void notify(Address user, News news, PushClaims.Verdict verdict) {
+  private void notify(Address user, Notification news, PushClaims.Verdict verdict) {
     if (verdict == PushClaims.Verdict.ONLINE) {
       if (!news.invites()) {
         delay(user, news);

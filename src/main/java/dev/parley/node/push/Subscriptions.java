@@ -73,7 +73,7 @@ public final class Subscriptions {
 
   private static final class Owner {
     final Map<String, Browser> browsers = new HashMap<>();
-    final RecentNews news = new RecentNews();
+    final RecentNotifications news = new RecentNotifications();
     Mutes mutes = Mutes.NONE;
 
     Browser newest() {
@@ -253,9 +253,9 @@ public final class Subscriptions {
   }
 
   /** Nothing is kept for a user without a subscription. */
-  synchronized RecentNews news(Address user) {
+  synchronized RecentNotifications news(Address user) {
     Owner owner = owners.get(user);
-    return owner == null ? new RecentNews() : owner.news;
+    return owner == null ? new RecentNotifications() : owner.news;
   }
 
   synchronized void removeOld(long nowMs) {

@@ -25,7 +25,7 @@ public final class LimitsSection implements GeneratedSection {
         "signed time of a request, from the node's clock", seconds(Limits.REQUEST_WINDOW_MS));
     limits.put("HLC timestamp ahead of a node's clock", seconds(Limits.MAX_DRIFT_MS));
     limits.put(
-        "HLC timestamp of a record, from its signed time", seconds(Limits.MAX_STAMP_DISTANCE_MS));
+        "HLC timestamp of a record, from its signed time", seconds(Limits.MAX_HLC_DISTANCE_MS));
     StringBuilder table = new StringBuilder("| limit | at most |\n|---|---|\n");
     limits.forEach((what, most) -> table.append("| %s | %s |\n".formatted(what, most)));
     return table.toString();

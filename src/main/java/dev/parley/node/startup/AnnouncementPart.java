@@ -1,8 +1,8 @@
 package dev.parley.node.startup;
 
+import dev.parley.node.config.Exposure;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
-import dev.parley.node.config.Outside;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ record AnnouncementPart(
     boolean isKnown = http.port() > 0 || http.httpsPort() > 0 || options.membership().url() != null;
     int port = options.roles().contains(NodeRole.HTTP) ? http.port() : options.http().port();
     return vertx
-        .executeBlocking(() -> Outside.url(options, port, http.httpsPort()))
+        .executeBlocking(() -> Exposure.url(options, port, http.httpsPort()))
         .onSuccess(
             found -> http.urlWorks().onSuccess(works -> p2p.announce(isKnown ? found : null)))
         .compose(store::renewFirstLink);

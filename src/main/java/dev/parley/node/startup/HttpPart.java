@@ -16,7 +16,7 @@ import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
 import dev.parley.node.http.HttpsPortUnavailable;
 import dev.parley.node.http.events.StreamQuota;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.HttpsOptions;
@@ -182,7 +182,7 @@ public final class HttpPart implements NodePart {
             options.membership().url(),
             formerUrls),
         operators,
-        new EntranceOptions(
+        new AccessControlOptions(
             key.signingKey(),
             new MembershipClient(key.node())::joined,
             p2p.webSocketPeers(),

@@ -6,7 +6,7 @@ import dev.parley.node.InvalidSetting;
 import dev.parley.node.config.NodeFiles;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
-import dev.parley.node.membership.ThisNode;
+import dev.parley.node.membership.LocalNode;
 import dev.parley.node.store.db.OpenFiles;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
@@ -20,7 +20,7 @@ public final class KeyPart implements NodePart {
   private boolean hasLostRecords;
   private PrivateKey key;
   private SigningKey signingKey;
-  private ThisNode node;
+  private LocalNode node;
 
   KeyPart(Vertx vertx, NodeOptions options) {
     this.vertx = vertx;
@@ -44,7 +44,7 @@ public final class KeyPart implements NodePart {
     hasLostRecords = hasStore && NodeFiles.hasLostRecords(options);
     key = NodeFiles.key(options);
     signingKey = SigningKey.of(key.secret());
-    node = new ThisNode(vertx, NodeId.of(key.peerId().bytes()), options.data(), options.clock());
+    node = new LocalNode(vertx, NodeId.of(key.peerId().bytes()), options.data(), options.clock());
     return null;
   }
 
@@ -61,7 +61,7 @@ public final class KeyPart implements NodePart {
     return signingKey;
   }
 
-  public ThisNode node() {
+  public LocalNode node() {
     return node;
   }
 }

@@ -8,9 +8,9 @@ import dev.parley.node.backup.BackupSchedule;
 import dev.parley.node.backup.RecoveryNotes;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Query;
+import dev.parley.node.config.Exposure;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
-import dev.parley.node.config.Outside;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
 import dev.parley.node.membership.MembershipClient;
@@ -88,7 +88,7 @@ public final class StorePart implements NodePart {
     MembershipSetup setup = new MembershipSetup(key.node(), options.membership(), options.store());
     Addresses addresses = key.node().addresses();
     return requireNoOtherStore()
-        .compose(alone -> setup.run(Outside.exposure(options), key.signingKey()))
+        .compose(alone -> setup.run(Exposure.exposure(options), key.signingKey()))
         .compose(
             file -> {
               membership = file.membership();
@@ -164,7 +164,7 @@ public final class StorePart implements NodePart {
   private Future<?> follow(Closers closers) {
     MembershipClient client = new MembershipClient(key.node());
     return client
-        .await(options.membership(), Outside.exposure(options))
+        .await(options.membership(), Exposure.exposure(options))
         .map(
             learned -> {
               membership = learned;

@@ -13,26 +13,26 @@ import dev.parley.node.store.db.Workers;
 import dev.parley.node.store.events.EventVerticle;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.integrity.IntegrityVerticle;
+import dev.parley.node.store.purge.CompletedPurges;
 import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.purge.PurgedFiles;
 import dev.parley.node.store.purge.PurgedRows;
 import dev.parley.node.store.purge.Purger;
-import dev.parley.node.store.purge.Swept;
 import dev.parley.node.store.purge.UndoFiles;
 import dev.parley.node.store.read.ReaderVerticle;
 import dev.parley.node.store.read.StoreReads;
 import dev.parley.node.store.read.SyncReads;
 import dev.parley.node.store.retention.ExpiryClock;
+import dev.parley.node.store.retention.ReclaimableSpace;
 import dev.parley.node.store.retention.Retention;
-import dev.parley.node.store.retention.Waste;
 import dev.parley.node.store.rows.ArrivalLog;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MerkleTrees;
 import dev.parley.node.store.rows.RecentMessagesCache;
 import dev.parley.node.store.rows.SyncIndex;
-import dev.parley.node.store.write.ClientLimits;
-import dev.parley.node.store.write.RecordRescue;
+import dev.parley.node.store.write.ClientQuotas;
+import dev.parley.node.store.write.RecordSalvage;
 import dev.parley.node.store.write.RecordWrites;
 import dev.parley.node.store.write.WriterVerticle;
 import dev.parley.protocol.Limits;
@@ -148,16 +148,16 @@ public final class Store implements AutoCloseable {
     return new StoreCondition.Limits(
         retention.days(Domain.MESSAGES),
         retention.days(Domain.FILES),
-        ClientLimits.largestFile(roster.current(), options));
+        ClientQuotas.largestFile(roster.current(), options));
   }
 
   /** Recovers records from a damaged log, and logs warnings if some are missing. */
   private void recover() {
     LogRecovery recovery = database.recovery();
-    try (RecordRescue rescue = new RecordRescue(database, index, recent)) {
+    try (RecordSalvage rescue = new RecordSalvage(database, index, recent)) {
       if (recovery.each(batch -> rescue.batch(batch, database::family))) {
         rescue.write();
-        Swept.forget(database);
+        CompletedPurges.forget(database);
         recovery.finish();
         LOG.warn("recovered the readable part of the damaged log: {}", rescue.summary());
       }
@@ -272,7 +272,7 @@ public final class Store implements AutoCloseable {
    * @return whether a new database was built
    */
   public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
-    return Repair.database(options, Column.LAYOUT, RecordRescue::new, always, out);
+    return Repair.database(options, Column.LAYOUT, RecordSalvage::new, always, out);
   }
 
   /** The node's clock, which assigns timestamps to local records. */
@@ -312,8 +312,8 @@ public final class Store implements AutoCloseable {
    */
   public void compact(IntConsumer percent) {
     try {
-      Waste.freeAll(database, () -> false, percent);
-      Waste.add(database, -Waste.bytes(database));
+      ReclaimableSpace.freeAll(database, () -> false, percent);
+      ReclaimableSpace.add(database, -ReclaimableSpace.bytes(database));
       PurgedRows.add(database, -PurgedRows.count(database));
     } catch (RocksDBException e) {
       throw new StoreException("cannot compact: " + e.getMessage(), e);

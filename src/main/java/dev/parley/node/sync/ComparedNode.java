@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.Comparison.Copy;
 import dev.parley.node.sync.Comparison.Side;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -41,14 +41,14 @@ final class ComparedNode {
   record Pair<A>(A left, A right) {}
 
   /** Asks both nodes at the same time. */
-  static <A extends SyncAnswer> Future<Pair<A>> both(
+  static <A extends SyncResponse> Future<Pair<A>> both(
       ComparedNode left, ComparedNode right, SyncRequest<A> request) {
     Future<A> one = left.ask(request);
     Future<A> other = right.ask(request);
     return Future.all(one, other).map(done -> new Pair<>(one.result(), other.result()));
   }
 
-  <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+  <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
     return channel
         .ask(request)
         .recover(

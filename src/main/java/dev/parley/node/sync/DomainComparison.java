@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerDifferences.DayCounts;
 import dev.parley.node.sync.Comparison.Total;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -134,7 +134,7 @@ final class DomainComparison {
   }
 
   private static List<RangeDigest> checked(
-      ComparedNode node, SyncAnswer.Digests answer, List<Range> ranges) {
+      ComparedNode node, SyncResponse.Digests answer, List<Range> ranges) {
     if (answer.digests().size() != ranges.size()) {
       throw node.violation("it sends another number of digests than requested");
     }

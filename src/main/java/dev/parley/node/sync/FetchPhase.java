@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
@@ -50,7 +50,7 @@ final class FetchPhase implements RequestWindow.Source {
         .compose(this::received);
   }
 
-  private Future<Future<Void>> received(SyncAnswer.Records answer) {
+  private Future<Future<Void>> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.size() > requested.length) {
       throw new Malformed("records", "are more than were asked for");

@@ -33,7 +33,7 @@ final class PeerComparison {
   private PeerComparison() {}
 
   static Future<PeerDifferences> run(Host host, SyncServer own, PeerId peer) {
-    ComparedNode here = new ComparedNode("this node", new OwnChannel(own));
+    ComparedNode here = new ComparedNode("this node", new LoopbackChannel(own));
     return ComparedNode.open(host, new Side("the peer", peer))
         .compose(there -> new PeerComparison().run(host.loop(), here, there));
   }

@@ -3,8 +3,8 @@ package dev.parley.node.sync;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
@@ -44,7 +44,7 @@ record PeerReplica(
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return replica.ask(query);
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ final class PushPhase implements RequestWindow.Source {
   private final SyncContext context;
 
   /** The query for the next records in some ranges. */
-  private final Function<List<Range>, SyncQuery<SyncAnswer.Records>> query;
+  private final Function<List<Range>, SyncQuery<SyncResponse.Records>> query;
 
   /** The ranges whose records were not read yet. */
   private List<Range> unread;
@@ -31,7 +31,7 @@ final class PushPhase implements RequestWindow.Source {
   private PushPhase(
       SyncContext context,
       List<Range> ranges,
-      Function<List<Range>, SyncQuery<SyncAnswer.Records>> query) {
+      Function<List<Range>, SyncQuery<SyncResponse.Records>> query) {
     this.context = context;
     this.query = query;
     this.unread = context.stats().needsPush() ? ranges : List.of();
@@ -72,7 +72,7 @@ final class PushPhase implements RequestWindow.Source {
     return context.read(query.apply(unread)).map(this::send);
   }
 
-  private Future<Void> send(SyncAnswer.Records found) {
+  private Future<Void> send(SyncResponse.Records found) {
     List<byte[]> records = found.records();
     unread = found.more() && !records.isEmpty() ? context.after(unread, records) : List.of();
     if (records.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
@@ -72,7 +72,7 @@ final class RangeStream {
   }
 
   /** Ends when these records are stored. */
-  private Future<Void> received(SyncAnswer.Records answer) {
+  private Future<Void> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.isEmpty() && answer.more()) {
       throw new Malformed("records", "continue after an answer without any");

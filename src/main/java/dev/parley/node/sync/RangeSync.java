@@ -2,8 +2,8 @@ package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.RangeTask.Action;
@@ -72,8 +72,8 @@ final class RangeSync implements DomainSync {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
     // Both at once, to save a round trip: the peer cuts the range to the span of the session.
-    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
-    Future<SyncAnswer.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
+    Future<SyncResponse.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
+    Future<SyncResponse.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
     return hello
         .compose(greeted -> begin(cutoffMs, kept, greeted, all))
         .compose(
@@ -83,7 +83,7 @@ final class RangeSync implements DomainSync {
   }
 
   private Future<Void> begin(
-      long cutoffMs, Range kept, SyncAnswer.Hello greeted, Future<SyncAnswer.Digests> theirs) {
+      long cutoffMs, Range kept, SyncResponse.Hello greeted, Future<SyncResponse.Digests> theirs) {
     listener.peerClock(greeted.edgeMs() + Limits.LIVE_EDGE_MS);
     Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
     context = new SyncContext(replica, channel, workers, domain, salt, stats);
@@ -166,7 +166,7 @@ final class RangeSync implements DomainSync {
   }
 
   /** Both nodes compute their digests at the same time. */
-  private Future<Void> compare(List<RangeTask> batch, Future<SyncAnswer.Digests> theirs) {
+  private Future<Void> compare(List<RangeTask> batch, Future<SyncResponse.Digests> theirs) {
     return context
         .read(new SyncQuery.Digests(domain, ranges(batch)))
         .compose(

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.sync.sketch.Peeler;
+import dev.parley.node.bus.SyncResponse;
+import dev.parley.node.sync.sketch.PeelingDecoder;
 import dev.parley.node.sync.sketch.Sketch;
 import dev.parley.node.sync.sketch.SketchSize;
 import dev.parley.node.sync.sketch.Symbols;
@@ -25,7 +25,7 @@ final class SketchPhase {
   private final SyncContext context;
   private final List<Range> ranges;
   private final long maxSymbols;
-  private Peeler peeler;
+  private PeelingDecoder peeler;
 
   /**
    * @param ranges in ascending order
@@ -43,7 +43,7 @@ final class SketchPhase {
   Future<Void> run(long estimate) {
     int first = SketchSize.first(estimate);
     // Both nodes read their short keys at the same time.
-    Future<SyncAnswer.Sketch> symbols = ask(0, first);
+    Future<SyncResponse.Sketch> symbols = ask(0, first);
     return context
         .read(new SyncQuery.ShortKeys(context.domain(), ranges, context.salt()))
         .compose(
@@ -51,17 +51,17 @@ final class SketchPhase {
               if (own.more()) {
                 throw Unavailable.changed();
               }
-              peeler = new Peeler(new Sketch(own.shortKeys()));
+              peeler = new PeelingDecoder(new Sketch(own.shortKeys()));
               return symbols.compose(answer -> peel(answer, first));
             })
         .compose(done -> exchange());
   }
 
-  private Future<SyncAnswer.Sketch> ask(int from, int count) {
+  private Future<SyncResponse.Sketch> ask(int from, int count) {
     return context.channel().ask(new SyncRequest.Sketch(context.domain(), ranges, from, count));
   }
 
-  private Future<Void> peel(SyncAnswer.Sketch answer, int count) {
+  private Future<Void> peel(SyncResponse.Sketch answer, int count) {
     return context
         .workers()
         .run(() -> add(answer.symbols(), count))

@@ -8,7 +8,7 @@ import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
@@ -33,13 +33,13 @@ final class StreamChannel implements SyncChannel {
   /** The length in front of each frame. */
   private static final int PREFIX_BYTES = 4;
 
-  private record Pending<A extends SyncAnswer>(
+  private record Pending<A extends SyncResponse>(
       SyncRequest<A> request, Promise<A> promise, Loop.Timer timeout) {
 
     @SuppressWarnings("unchecked") // The codec decodes the type that belongs to the request.
-    void answer(SyncAnswer answer) {
+    void answer(SyncResponse answer) {
       timeout.cancel();
-      if (answer instanceof SyncAnswer.Error error) {
+      if (answer instanceof SyncResponse.Error error) {
         promise.fail(Unavailable.of(error));
       } else {
         promise.complete((A) answer);
@@ -81,7 +81,7 @@ final class StreamChannel implements SyncChannel {
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+  public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
     if (ended != null) {
       return Future.failedFuture(ended);
     }
@@ -111,7 +111,7 @@ final class StreamChannel implements SyncChannel {
       abort(new Libp2pException(Reason.VIOLATION, "the peer answers without a request"));
       return;
     }
-    SyncAnswer answer;
+    SyncResponse answer;
     try {
       answer = SyncCodec.decodeAnswer(next.request(), FramedStream.bytes(frame));
     } catch (Malformed e) {

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
@@ -8,7 +8,7 @@ import io.vertx.core.Future;
 interface SyncChannel {
 
   /** Sends a request; fails if the stream does, or if the peer answers by an error. */
-  <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request);
+  <A extends SyncResponse> Future<A> ask(SyncRequest<A> request);
 
   /** Bytes sent and received, with the lengths of the frames; 0 if they are not counted. */
   default long bytes() {

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.protocol.Bytes;
@@ -40,7 +40,7 @@ record SyncContext(
   }
 
   /** Reads from this node's store; a failure concerns only the ranges of this query. */
-  <A extends SyncAnswer> Future<A> read(SyncQuery<A> query) {
+  <A extends SyncResponse> Future<A> read(SyncQuery<A> query) {
     return replica.ask(query).recover(failure -> Future.failedFuture(Unavailable.here(failure)));
   }
 

@@ -3,8 +3,8 @@ package dev.parley.node.sync;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.node.replication.verification.WorkerPool;
@@ -35,8 +35,8 @@ final class SyncServer {
 
   private static final int FIRST_RECORD_BYTES = 256 << 10;
 
-  private static final SyncAnswer.Error TOO_MANY =
-      new SyncAnswer.Error(
+  private static final SyncResponse.Error TOO_MANY =
+      new SyncResponse.Error(
           "limit", "the ranges have more than %d records".formatted(SyncQuery.MAX_SCANNED));
 
   /**
@@ -119,22 +119,22 @@ final class SyncServer {
 
   private static byte[] error(Throwable failure) {
     if (failure instanceof UnknownDomain) {
-      return SyncCodec.encode(new SyncAnswer.Error(UnknownDomain.CODE, failure.getMessage()));
+      return SyncCodec.encode(new SyncResponse.Error(UnknownDomain.CODE, failure.getMessage()));
     }
     if (failure instanceof Libp2pException limit) {
-      return SyncCodec.encode(new SyncAnswer.Error("unavailable", limit.getMessage()));
+      return SyncCodec.encode(new SyncResponse.Error("unavailable", limit.getMessage()));
     }
     return SyncCodec.encode(
         failure instanceof Malformed
-            ? new SyncAnswer.Error(MALFORMED, failure.getMessage())
-            : new SyncAnswer.Error("unavailable", "the store cannot answer now"));
+            ? new SyncResponse.Error(MALFORMED, failure.getMessage())
+            : new SyncResponse.Error("unavailable", "the store cannot answer now"));
   }
 
   private Future<byte[]> encoded(SyncRequest<?> request) {
     return answer(request).map(answer -> SyncCodec.encode(request, answer));
   }
 
-  private Future<? extends SyncAnswer> answer(SyncRequest<?> request) {
+  private Future<? extends SyncResponse> answer(SyncRequest<?> request) {
     if (request instanceof SyncRequest.Roots) {
       return replica.ask(new SyncQuery.Roots());
     } else if (request instanceof SyncRequest.Level1 asked) {
@@ -151,14 +151,14 @@ final class SyncServer {
     } else if (request instanceof SyncRequest.Hello hello) {
       return Future.succeededFuture(greet(hello));
     } else if (request instanceof SyncRequest.Cutoff asked) {
-      return Future.succeededFuture(new SyncAnswer.Cutoff(replica.cutoffMs(asked.domain())));
+      return Future.succeededFuture(new SyncResponse.Cutoff(replica.cutoffMs(asked.domain())));
     } else if (span == null) {
-      return Future.succeededFuture(new SyncAnswer.Error("order", "Hello comes first"));
+      return Future.succeededFuture(new SyncResponse.Error("order", "Hello comes first"));
     }
     return answerInSession(request);
   }
 
-  private Future<SyncAnswer.Push> store(SyncRequest.Push pushed) {
+  private Future<SyncResponse.Push> store(SyncRequest.Push pushed) {
     int all = pushed.records().size();
     return ChunkedStore.store(
             replica,
@@ -167,11 +167,11 @@ final class SyncServer {
             chunk -> shared.received().accept(peer, chunk))
         .map(
             done ->
-                new SyncAnswer.Push(
+                new SyncResponse.Push(
                     done.stored(), done.known(), all - done.stored() - done.known()));
   }
 
-  private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
+  private SyncResponse.Hello greet(SyncRequest.Hello hello) {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - Limits.LIVE_EDGE_MS);
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
@@ -181,16 +181,16 @@ final class SyncServer {
     span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge, replica.isPrivate());
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());
-    return new SyncAnswer.Hello(nonce, cutoffMs, edge);
+    return new SyncResponse.Hello(nonce, cutoffMs, edge);
   }
 
   /** Answers requests that need a {@link SyncRequest.Hello} before them. */
-  private Future<? extends SyncAnswer> answerInSession(SyncRequest<?> request) {
+  private Future<? extends SyncResponse> answerInSession(SyncRequest<?> request) {
     if (request instanceof SyncRequest.Digests asked) {
       Bytes nonce = askerNonce;
       return replica
           .ask(new SyncQuery.Digests(asked.domain(), inSpan(asked.domain(), asked.ranges())))
-          .map(found -> new SyncAnswer.Digests(ShortDigests.of(found.digests(), nonce)));
+          .map(found -> new SyncResponse.Digests(ShortDigests.of(found.digests(), nonce)));
     } else if (request instanceof SyncRequest.Sketch asked) {
       return sketch(asked);
     } else if (request instanceof SyncRequest.Fetch asked) {
@@ -218,7 +218,7 @@ final class SyncServer {
     return bytes;
   }
 
-  private Future<SyncAnswer> sketch(SyncRequest.Sketch asked) {
+  private Future<SyncResponse> sketch(SyncRequest.Sketch asked) {
     Sketch cached = shared.sketches().get(session, asked.domain(), asked.ranges());
     if (cached != null) {
       return symbols(asked, cached);
@@ -242,9 +242,9 @@ final class SyncServer {
             });
   }
 
-  private Future<SyncAnswer> symbols(SyncRequest.Sketch asked, Sketch sketch) {
+  private Future<SyncResponse> symbols(SyncRequest.Sketch asked, Sketch sketch) {
     return shared
         .workers()
-        .run(() -> new SyncAnswer.Sketch(sketch.symbols(asked.from(), asked.count()).encode()));
+        .run(() -> new SyncResponse.Sketch(sketch.symbols(asked.from(), asked.count()).encode()));
   }
 }

@@ -4,8 +4,8 @@ import dev.parley.base.Malformed;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.node.sync.wire.UnknownDomain;
@@ -70,7 +70,7 @@ final class TreeSync implements DomainSync {
         .compose(done -> stats.result());
   }
 
-  private Future<Void> compareRoots(SyncAnswer.Roots own, SyncAnswer.Roots theirs) {
+  private Future<Void> compareRoots(SyncResponse.Roots own, SyncResponse.Roots theirs) {
     cutoffMs =
         domain == Domain.MESSAGES
             ? Math.max(own.cutoffMs(), theirs.cutoffMs())
@@ -132,7 +132,7 @@ final class TreeSync implements DomainSync {
 
   /** Returns the indices of the hashes that differ. */
   private static List<Integer> differing(
-      SyncAnswer.Hashes own, SyncAnswer.Hashes theirs, int count) {
+      SyncResponse.Hashes own, SyncResponse.Hashes theirs, int count) {
     byte[] one = own.hashes();
     byte[] other = theirs.hashes();
     if (other.length != count * HASH) {
@@ -161,7 +161,7 @@ final class TreeSync implements DomainSync {
   }
 
   private Future<Void> compareItems(
-      List<Integer> some, SyncAnswer.Items own, SyncAnswer.Items theirs) {
+      List<Integer> some, SyncResponse.Items own, SyncResponse.Items theirs) {
     if (theirs.more() || own.more()) {
       if (some.size() > 1) {
         step = some.size() / 2;
@@ -229,7 +229,8 @@ final class TreeSync implements DomainSync {
   }
 
   /** Records are in the order of their keys. An answer without any is the last for these keys. */
-  private static void removeAnswered(Deque<Hash> keys, List<Hash> some, SyncAnswer.Records answer) {
+  private static void removeAnswered(
+      Deque<Hash> keys, List<Hash> some, SyncResponse.Records answer) {
     boolean cut = answer.more() && !answer.records().isEmpty();
     for (int done = cut ? answer.records().size() : some.size(); done > 0; done--) {
       keys.remove();

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.UnknownDomain;
 import io.vertx.core.eventbus.ReplyException;
 
@@ -26,7 +26,7 @@ final class Unavailable extends RuntimeException {
   }
 
   /** The failure for an error answer: of this class, unless the peer did not understand. */
-  static RuntimeException of(SyncAnswer.Error error) {
+  static RuntimeException of(SyncResponse.Error error) {
     String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
     return switch (error.code()) {
       case SyncServer.MALFORMED -> new Libp2pException(Reason.UNSUPPORTED, message);

@@ -21,7 +21,7 @@ final class Bans {
 
   private final GroupGraph graph;
   private final boolean isListed;
-  private final Pasts pasts;
+  private final AncestorSets ancestorSets;
 
   /** The bans in force for each user, the earliest first. */
   private final Map<Address, List<Integer>> byTarget;
@@ -30,7 +30,7 @@ final class Bans {
     GroupOp create = graph.op(0);
     this.graph = graph;
     isListed = Group.of(create, "").isListed();
-    pasts = new Pasts(graph);
+    ancestorSets = new AncestorSets(graph);
     byTarget =
         byAdmins.stream()
             .boxed()
@@ -57,12 +57,12 @@ final class Bans {
       return Map.of();
     }
     Map<Integer, Integer> revokers = new HashMap<>();
-    for (List<Integer> joins : Chunks.of(addsOfBannedUsers(limitedOps), Pasts.AT_ONCE)) {
-      pasts.mark(joins, 0);
+    for (List<Integer> joins : Chunks.of(addsOfBannedUsers(limitedOps), AncestorSets.AT_ONCE)) {
+      ancestorSets.mark(joins, 0);
       for (int i = 0; i < joins.size(); i++) {
         for (int ban : bansOfTarget(joins.get(i))) {
           // A join names only its link, so it is after a ban exactly if its link is.
-          if (isListed || !pasts.isBefore(ban, i)) {
+          if (isListed || !ancestorSets.isBefore(ban, i)) {
             revokers.put(joins.get(i), ban);
             break;
           }
@@ -74,10 +74,10 @@ final class Bans {
 
   /** The link of a listed group is public, so only an admin's later add lifts a ban there. */
   private void liftBy(List<Integer> adminsAdds) {
-    for (List<Integer> adds : Chunks.of(adminsAdds, Pasts.AT_ONCE)) {
-      pasts.mark(adds, 0);
+    for (List<Integer> adds : Chunks.of(adminsAdds, AncestorSets.AT_ONCE)) {
+      ancestorSets.mark(adds, 0);
       IntStream.range(0, adds.size())
-          .forEach(i -> bansOfTarget(adds.get(i)).removeIf(ban -> pasts.isBefore(ban, i)));
+          .forEach(i -> bansOfTarget(adds.get(i)).removeIf(ban -> ancestorSets.isBefore(ban, i)));
     }
   }
 

@@ -58,14 +58,14 @@ final class GroupResolver {
   private final BitSet ended = new BitSet();
 
   private final byte[] known;
-  private final Pasts pasts;
+  private final AncestorSets ancestorSets;
 
   GroupResolver(GroupGraph graph) {
     this.graph = graph;
     size = graph.size();
     power = new int[size];
     known = new byte[size];
-    pasts = new Pasts(graph);
+    ancestorSets = new AncestorSets(graph);
     Arrays.fill(power, NONE);
     int creates = 0;
     while (creates < size && graph.op(creates).isCreate()) {
@@ -95,17 +95,17 @@ final class GroupResolver {
     counting.or(limited.counting());
     Bans bans = new Bans(graph, byAdmins);
     Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited, bans);
-    Set<Hash> countingIds = ids(counting);
+    Set<Hash> authorizedIds = ids(counting);
     Map<Hash, Hash> revokers = new HashMap<>();
     revoked.forEach((add, revoker) -> revokers.put(graph.op(add).id(), revoker.op().id()));
     Set<Hash> leaves = new HashSet<>(revokers.values());
-    leaves.removeIf(countingIds::contains);
+    leaves.removeIf(authorizedIds::contains);
     int titled = titled();
     return new GroupState(
         Group.of(graph.op(CREATE), graph.op(titled).title()),
         graph.place(titled),
         heads(byAdmins),
-        countingIds,
+        authorizedIds,
         ids(limited.counting()),
         revokers,
         leaves,
@@ -130,12 +130,12 @@ final class GroupResolver {
     }
     List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
     own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
-    for (List<Integer> some : Chunks.of(ends, Pasts.AT_ONCE)) {
+    for (List<Integer> some : Chunks.of(ends, AncestorSets.AT_ONCE)) {
       if (own.isEmpty()) {
         break;
       }
-      pasts.mark(some, add);
-      own.removeIf(op -> !pasts.isBeforeAll(op));
+      ancestorSets.mark(some, add);
+      own.removeIf(op -> !ancestorSets.isBeforeAll(op));
     }
     if (!ends.isEmpty()) {
       ended.set(add);

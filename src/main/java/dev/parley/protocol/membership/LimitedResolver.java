@@ -21,7 +21,7 @@ final class LimitedResolver {
 
   private final GroupGraph graph;
   private final BitSet byAdmins;
-  private final Pasts pasts;
+  private final AncestorSets ancestorSets;
 
   /** All Adds in a limited role; in the end only those that count. */
   private final SortedMap<Integer, LimitedAdd> adds = new TreeMap<>();
@@ -43,12 +43,12 @@ final class LimitedResolver {
   LimitedResolver(GroupGraph graph, BitSet byAdmins) {
     this.graph = graph;
     this.byAdmins = byAdmins;
-    this.pasts = new Pasts(graph);
+    this.ancestorSets = new AncestorSets(graph);
     for (int op = 0; op < graph.size(); op++) {
       index(op);
     }
     List<Integer> ends = byAdmins.stream().filter(op -> !endedBy(op).isEmpty()).boxed().toList();
-    Chunks.of(ends, Pasts.AT_ONCE).forEach(this::end);
+    Chunks.of(ends, AncestorSets.AT_ONCE).forEach(this::end);
     count();
   }
 
@@ -94,13 +94,13 @@ final class LimitedResolver {
 
   private void end(List<Integer> ends) {
     List<List<Integer>> ended = ends.stream().map(this::endedBy).toList();
-    pasts.mark(ends, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
+    ancestorSets.mark(ends, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
     for (int i = 0; i < ends.size(); i++) {
       for (int add : ended.get(i)) {
-        if (pasts.isBefore(add, i)) {
+        if (ancestorSets.isBefore(add, i)) {
           firstEnds.merge(add, ends.get(i), this::earlier);
           for (int op : permitted.getOrDefault(add, List.of())) {
-            voided.set(op, voided.get(op) || !pasts.isBefore(op, i));
+            voided.set(op, voided.get(op) || !ancestorSets.isBefore(op, i));
           }
         }
       }

@@ -87,7 +87,7 @@ final class Revocations {
   void find(BitSet adds, Rule rule) {
     List<Integer> some =
         adds.stream().filter(add -> byTarget.containsKey(target(add))).boxed().toList();
-    Chunks.of(some, Pasts.AT_ONCE).forEach(chunk -> find(chunk, rule));
+    Chunks.of(some, AncestorSets.AT_ONCE).forEach(chunk -> find(chunk, rule));
   }
 
   private void find(List<Integer> adds, Rule rule) {

@@ -36,7 +36,7 @@ public enum Admission {
   /** Applies the rules. Nodes agree, since the result depends on the arguments alone. */
   public static Admission of(SignedRecord record, long nowMs, long cutoffMs, boolean isPrivate) {
     long physical = Hlc.physicalMs(record.hlc());
-    if (Math.abs(physical - record.signed().originTs()) > Limits.MAX_STAMP_DISTANCE_MS) {
+    if (Math.abs(physical - record.signed().originTs()) > Limits.MAX_HLC_DISTANCE_MS) {
       return RESTAMPED;
     }
     if (record instanceof ReadMark mark && !mark.isWithin(physical)) {

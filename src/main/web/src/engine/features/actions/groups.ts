@@ -20,7 +20,7 @@ import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
 import type { Message } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
-import type { KeyGiver } from '../../sync/e2ee/key-giver';
+import type { KeySharer } from '../../sync/e2ee/key-sharer';
 import { GroupWriter } from '../../sync/group-writer';
 import { problemOf } from '../../sync/node/problems';
 import type { Change } from '../../sync/op-sender';
@@ -36,7 +36,7 @@ function requireRoom(members: Iterable<Address>): void {
 
 export interface GroupParts extends HousekeepingParts {
   readonly people: People;
-  readonly keyGiver: KeyGiver;
+  readonly keySharer: KeySharer;
 }
 
 /** The user's actions in groups and channels. The node checks the permissions. */
@@ -111,9 +111,9 @@ export class GroupActions implements Model {
       if (newcomers.length > 0) requireRoom([...members.keys(), ...newcomers]);
       return people.map(target => ({ op: 'add', target, role, kind }));
     });
-    const { session, keyGiver } = this.present;
+    const { session, keySharer } = this.present;
     const stored = session.store.tables.chat.at(chat).peek();
-    if (stored?.history) session.background(keyGiver.welcome(stored, newcomers));
+    if (stored?.history) session.background(keySharer.welcome(stored, newcomers));
   }
 
   setRole(chat: ChatId, member: Address, role: Role): Promise<void> {

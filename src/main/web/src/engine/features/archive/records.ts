@@ -152,7 +152,7 @@ type Unchecked = { readonly [name: string]: any };
 const isTime = (value: unknown): value is Time =>
   Number.isInteger(value) && (value as number) >= 0 && (value as number) <= LATEST;
 
-const isStamp = (value: unknown): value is string => isHlc(value) && BigInt(value) < 2n ** 63n;
+const isHlcTimestamp = (value: unknown): value is string => isHlc(value) && BigInt(value) < 2n ** 63n;
 
 const isBytes = (value: unknown): value is string =>
   isBase64(value) && value.length % 4 === 0 && value.length <= 4 * Math.ceil(MAX_FIELD_BYTES / 3);
@@ -243,10 +243,10 @@ function readPerson({ address, blob, ts }: Unchecked): ArchivedPerson {
 
 function readChat(chat: Unchecked): ArchivedChat {
   const { chat_id: id, kind, peer, accepted, read_position: position = '0', reads = [] } = chat;
-  require(isHash(id) && KINDS.slice(0, 3).includes(kind) && isStamp(position), 'a chat');
+  require(isHash(id) && KINDS.slice(0, 3).includes(kind) && isHlcTimestamp(position), 'a chat');
   require(kind === 'dm' ? isAddress(peer) : peer === undefined, 'a chat');
   const readReading = ({ user, position, ts }: Unchecked) => {
-    require(isAddress(user) && isStamp(position) && isTime(ts), 'a read position');
+    require(isAddress(user) && isHlcTimestamp(position) && isTime(ts), 'a read position');
     return [user, { position, time: ts }] as const;
   };
   return {
@@ -266,14 +266,14 @@ function readDraft({ text, mentions }: Unchecked): ArchivedChat['unsent'] {
 }
 
 function readOp(op: Op, chat: ChatId): Op {
-  require(isTime(op.ts) && isStamp(op.hlc) && (op.terms === undefined || isBytes(op.terms)), 'an op');
+  require(isTime(op.ts) && isHlcTimestamp(op.hlc) && (op.terms === undefined || isBytes(op.terms)), 'an op');
   checkedContent(op, chat);
   return opOf(op);
 }
 
 function readMessage(message: Unchecked): Message {
   const { msg_id: id, author, ts, hlc, msg_type: type, text = '', control = '', deleted_by: deleter } = message;
-  require(isHash(id) && isAddress(author) && isTime(ts) && isStamp(hlc) && type === (type & 255), 'a message');
+  require(isHash(id) && isAddress(author) && isTime(ts) && isHlcTimestamp(hlc) && type === (type & 255), 'a message');
   require(isText(text) && text.length <= MAX_FIELD_BYTES && isBytes(control), 'a message');
   require(deleter === undefined || (isAddress(deleter) && type === TEXT && !text && !control), 'a deleted message');
   const { shared, until, encrypted, disappears } = message;

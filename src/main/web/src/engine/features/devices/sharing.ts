@@ -30,7 +30,7 @@ import { sendEntries } from './send';
 /** Changes within this time share a message. */
 const BATCH_MS = 500;
 const CHECK_MS = 10 * 60_000;
-const LONGEST_PAUSE_MS = 60_000;
+const MAX_BACKOFF_MS = 60_000;
 /** A message is signed after its latest entry, and nodes refuse one that is far ahead of their clock. */
 const SIGN_AHEAD_MS = 2_000;
 const PAGE = 500;
@@ -148,7 +148,7 @@ export class Sharing {
       this.parts.session.background(running);
       await running.then(
         () => void (failures = 0),
-        () => ask(Math.min(LONGEST_PAUSE_MS, 1_000 * 2 ** failures++)),
+        () => ask(Math.min(MAX_BACKOFF_MS, 1_000 * 2 ** failures++)),
       );
     };
     const ask = (ms = delayMs): void => {

@@ -13,7 +13,7 @@ import { idOf } from '../../store/messages/stored';
 import type { Status } from '../../store/status';
 import type { Written } from '../../store/store';
 import type { Sealer } from '../../sync/e2ee/sealer';
-import type { UploadAgain } from '../../sync/hand-back';
+import type { UploadAgain } from '../../sync/reupload';
 import type { Session } from '../../sync/session';
 import { Budget } from './budget';
 import { Connections } from './connections';

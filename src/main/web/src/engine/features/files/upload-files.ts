@@ -7,7 +7,7 @@ import type { EncryptedFile } from '../../protocol/files/item';
 import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
 import type { ChatAddress } from '../../store/documents';
 import { LIST } from '../../store/held';
-import type { OwnFile, UploadAgain } from '../../sync/hand-back';
+import type { OwnFile, UploadAgain } from '../../sync/reupload';
 import { Unreachable } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
 import { MAX_BULK_REQUESTS, MAX_SMALL_REQUESTS } from './connections';

@@ -280,7 +280,7 @@ export class AdminActions implements Admin {
     const listed = members.filter(({ added_by: by, inviter }) => by === key || inviter === key || own.has(by));
     const nodes = verified?.nodesWith(key) ?? [];
     const letIn = await directory.removable(
-      verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address),
+      verified ? [key, ...nodes].flatMap(one => verified.invitedBy(one)) : listed.map(({ address }) => address),
     );
     const used = verified?.linksUsedBy(key) ?? [];
     const isUsed = ({ address, joined }: Invitation): boolean =>
@@ -303,9 +303,9 @@ export class AdminActions implements Admin {
     return this.expel(removal(person), options);
   }
 
-  revokeLink(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
+  revokeLink(link: Link, { removeInvitees, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
     const removeAll = (key: Address) => this.remove(key, { withLetIn: true });
-    return new LinkActions(this.parts).revoke(link, confirmed, throwOut ? removeAll : undefined);
+    return new LinkActions(this.parts).revoke(link, confirmed, removeInvitees ? removeAll : undefined);
   }
 
   removeNode(node: Address, options: RemoveOptions = {}): Promise<string[]> {

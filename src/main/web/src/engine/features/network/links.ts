@@ -284,8 +284,8 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       .find(link => link.address === address);
   }
 
-  /** @param throwOut removes those who came by a link from the network; without it they stay everywhere */
-  revoke(link: Link, confirmed?: boolean, throwOut?: (link: Address) => Promise<unknown>): Promise<void> {
+  /** @param removeInvitees removes those who came by a link from the network; without it they stay everywhere */
+  revoke(link: Link, confirmed?: boolean, removeInvitees?: (link: Address) => Promise<unknown>): Promise<void> {
     return explained(this.session.env, async () => {
       const { session } = this;
       const roster = await this.freshRoster();
@@ -300,9 +300,9 @@ export class LinkActions implements Omit<Links, 'revoke'> {
         if (!invitation) continue;
         // A void join would not keep its key from joining the network again. But a flood is too large to be named.
         const removesEach = place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_NAMED_UNASKED;
-        if (throwOut && !removesEach) await voidLink(session, place, invitation);
-        else await endLink(session, place, link.id, confirmed || throwOut !== undefined);
-        if (throwOut && removesEach) await throwOut(link.id);
+        if (removeInvitees && !removesEach) await voidLink(session, place, invitation);
+        else await endLink(session, place, link.id, confirmed || removeInvitees !== undefined);
+        if (removeInvitees && removesEach) await removeInvitees(link.id);
       }
       if (group) await this.parts.groups.refresh(group.id);
     });

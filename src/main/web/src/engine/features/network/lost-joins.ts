@@ -13,8 +13,8 @@ import { hasCode } from '../../sync/node/api';
 import { isRemoval } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 
-const FIRST_PAUSE_MS = 2_000;
-const LONGEST_PAUSE_MS = 10 * MINUTE;
+const INITIAL_BACKOFF_MS = 2_000;
+const MAX_BACKOFF_MS = 10 * MINUTE;
 
 /**
  * Tries to get the user back in, with growing pauses. Returns how to stop.
@@ -35,7 +35,7 @@ export function watchLostJoins(
     if (status.value.state !== 'live' || status.value.catchingUp) return [];
     return chat.ids.value.filter(id => chat.get(id)!.joinLost);
   });
-  let pauseMs = FIRST_PAUSE_MS;
+  let pauseMs = INITIAL_BACKOFF_MS;
   const repair = async (id: ChatId): Promise<void> => {
     const { rejoin } = await import('./rejoin');
     if (!chat.at(id).peek()) return void ((await rejoin(session, id)) && admitted());
@@ -48,13 +48,13 @@ export function watchLostJoins(
     }
   };
   const stops = [
-    lost.subscribe(() => (pauseMs = FIRST_PAUSE_MS)),
+    lost.subscribe(() => (pauseMs = INITIAL_BACKOFF_MS)),
     whileDue(
       session,
       computed(() => lost.value.length > 0),
       async () => {
         for (const id of lost.peek()) await repair(id).catch(tolerate(session.env));
-        return (pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs));
+        return (pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs));
       },
     ),
     // Somebody who was removed must not come back because a later restore has forgotten that.

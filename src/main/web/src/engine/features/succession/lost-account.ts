@@ -24,7 +24,7 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
   for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))
     earlier.add(old);
   const keys = [key, ...changes.followersOf(key)];
-  const others = keys.flatMap(one => changes.letInBy(one)).filter(one => !keys.includes(one));
+  const others = keys.flatMap(one => changes.invitedBy(one)).filter(one => !keys.includes(one));
   const { log } = (await parts.session.store.tables.group.read(parts.roster.id!)) ?? {};
   const admitted = new Map(log?.access.map(({ user, received }) => [user, received]));
   const letIn = (await Directory.of(parts).removable(others))

@@ -6,8 +6,8 @@ import { Sender } from './sender';
 import type { TransferParts } from './side';
 
 /** The pause between two looks at the other device's notes doubles each time. */
-const FIRST_PAUSE_MS = 250;
-const LONGEST_PAUSE_MS = 4_000;
+const INITIAL_BACKOFF_MS = 250;
+const MAX_BACKOFF_MS = 4_000;
 
 /** Works on a transfer whenever the device is connected and has room, until it is over or until `end`. */
 export function runTransfer(parts: TransferParts, id: string, end: AbortSignal): void {
@@ -22,7 +22,7 @@ export function runTransfer(parts: TransferParts, id: string, end: AbortSignal):
   });
   let idle = 0;
   const stop = whileDue(parts.session, isDue, async signal => {
-    if (!(await side.step(signal))) return Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** idle++);
+    if (!(await side.step(signal))) return Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** idle++);
     idle = 0;
     return true;
   });

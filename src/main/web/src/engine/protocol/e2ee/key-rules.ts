@@ -54,7 +54,12 @@ export function chooseKey(keys: Iterable<HeldKey>, shared: boolean, audience: Au
 }
 
 /** @param noted the readers that this device has seen while the key did fit; undefined if it never did */
-export function mayGive(key: HeldKey, noted: readonly Address[] | undefined, to: Address, audience: Audience): boolean {
+export function mayShare(
+  key: HeldKey,
+  noted: readonly Address[] | undefined,
+  to: Address,
+  audience: Audience,
+): boolean {
   if (!audience.readers.has(to) || !key.writers?.length) return false;
   if (noted?.includes(to)) return true;
   // A device that knows less than the key's writers could give it to somebody whose removal it has missed.

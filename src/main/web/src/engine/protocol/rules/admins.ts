@@ -19,7 +19,7 @@ export type Powers = readonly (number | undefined)[];
  */
 export function countAdminOps(graph: Graph): Powers {
   const { ops } = graph;
-  const countsBy: (number | undefined)[] = ops.map((_, i) => (i === 0 ? -1 : undefined));
+  const authorizedBy: (number | undefined)[] = ops.map((_, i) => (i === 0 ? -1 : undefined));
   /** The ops that don't count yet, by author. */
   const undecided = new Map<Address, number[]>();
   const lowering = new Map<Address, number[]>();
@@ -29,27 +29,27 @@ export function countAdminOps(graph: Graph): Powers {
   });
   ops.forEach((op, add) => {
     const own = undecided.get(op.target);
-    if (!(add === 0 || isAdd(op, 'admin')) || countsBy[add] === undefined || !own?.length) return;
-    const countsByOlder = (i: number): boolean => (countsBy[i] ?? add) < add;
+    if (!(add === 0 || isAdd(op, 'admin')) || authorizedBy[add] === undefined || !own?.length) return;
+    const isAuthorizedByOlder = (i: number): boolean => (authorizedBy[i] ?? add) < add;
     const about = (lowering.get(op.target) ?? []).filter(i => graph.isAfter(i, add));
-    const removals = about.filter(countsByOlder);
+    const removals = about.filter(isAuthorizedByOlder);
     const resignations = about.filter(i => ops[i]!.author === op.target);
     /** Whether all ends that follow a resignation are after an op. */
     const precedesEnds = (i: number, resignation: number): boolean =>
       i === resignation ||
       graph.isAfter(resignation, i) ||
-      ops.every((_, end) => !graph.isAfter(end, resignation) || !countsByOlder(end) || graph.isAfter(end, i));
+      ops.every((_, end) => !graph.isAfter(end, resignation) || !isAuthorizedByOlder(end) || graph.isAfter(end, i));
     for (const i of own) {
       const hasPower =
         graph.isAfter(i, add) &&
         removals.every(end => graph.isAfter(end, i)) &&
         !resignations.some(one => graph.isAfter(i, one));
-      if (hasPower && resignations.every(one => precedesEnds(i, one))) countsBy[i] = add;
+      if (hasPower && resignations.every(one => precedesEnds(i, one))) authorizedBy[i] = add;
     }
     undecided.set(
       op.target,
-      own.filter(i => countsBy[i] === undefined),
+      own.filter(i => authorizedBy[i] === undefined),
     );
   });
-  return countsBy;
+  return authorizedBy;
 }

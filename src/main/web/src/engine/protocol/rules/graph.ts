@@ -33,7 +33,7 @@ export class Graph {
   readonly ops: readonly Op[];
   readonly indexOf = new Map<string, number>();
   readonly depths = new Map<string, number>();
-  private readonly pasts: Bits[] = [];
+  private readonly ancestorSets: Bits[] = [];
   private checks = 0;
 
   constructor(all: readonly Op[]) {
@@ -43,10 +43,10 @@ export class Graph {
       if (i > 0) past.add(0);
       for (const named of this.named(op)) {
         past.add(named);
-        past.addAll(this.pasts[named]!);
+        past.addAll(this.ancestorSets[named]!);
       }
       this.indexOf.set(op.op_id, i);
-      this.pasts.push(past);
+      this.ancestorSets.push(past);
     });
   }
 
@@ -58,7 +58,7 @@ export class Graph {
   /** Whether an op has another one as an ancestor. Throws {@link TooComplex} when it is called too often. */
   isAfter(op: number, ancestor: number): boolean {
     this.countCheck();
-    return this.pasts[op]!.has(ancestor);
+    return this.ancestorSets[op]!.has(ancestor);
   }
 
   countCheck(): void {
@@ -66,9 +66,9 @@ export class Graph {
   }
 
   /** The ancestors of all these ops. */
-  pastOf(ops: readonly number[]): Bits {
+  ancestorsOf(ops: readonly number[]): Bits {
     const past = new Bits(this.ops.length);
-    ops.forEach(i => past.addAll(this.pasts[i]!));
+    ops.forEach(i => past.addAll(this.ancestorSets[i]!));
     return past;
   }
 }

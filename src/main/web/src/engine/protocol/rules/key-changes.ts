@@ -196,7 +196,7 @@ export class KeyChanges {
   }
 
   /** Whom a key has let in, by its own adds or by its links, and the keys that have followed those. */
-  letInBy(key: Address): Address[] {
+  invitedBy(key: Address): Address[] {
     return this.state.grants
       .filter(({ signer, addedBy }) => signer === key || addedBy === key)
       .flatMap(grant => (grant.role === 'invitation' ? (this.joins.get(grant.add) ?? []) : grant))

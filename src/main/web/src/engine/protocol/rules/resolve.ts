@@ -37,7 +37,7 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const counting = [...ops.keys()].filter(i => powers[i] !== undefined || limited.ops.has(i));
   const listed = ops[0]!.kind !== 'network' && hasFlag(ops[0]!, Term.listed);
   const node = listed ? ops[0]!.author : undefined;
-  const covered = graph.pastOf(byAdmins);
+  const covered = graph.ancestorsOf(byAdmins);
   // The node of a listed group manages its members, but changes none of its settings.
   const settings = byAdmins.map(i => ops[i]!).filter(({ op, author }) => op === 'create' || author !== node);
   const titled = settings.findLast(({ op }) => op === 'set_title') ?? ops[0]!;
@@ -84,7 +84,7 @@ function takes(op: Op, role: OpRole): boolean {
 
 /** The adds that count, each with the time at which it was taken back. */
 function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: Powers, limited: Limited): Grant[] {
-  const trunk = graph.pastOf(counting);
+  const trunk = graph.ancestorsOf(counting);
   counting.forEach(i => trunk.add(i));
   const mayTake = (op: Op): boolean => op.op === 'remove' || isAdd(op, 'member');
 

@@ -5,19 +5,19 @@ import { computedFor } from '../../base/signals';
 import type { Status } from '../../store/status';
 import { ChatJobs } from '../chat-jobs';
 import { roundOf } from '../history-state';
-import { type AskerParts, KeyAsker } from './key-asker';
-import type { KeyGiver } from './key-giver';
+import { type AskerParts, KeyRequester } from './key-requester';
+import type { KeySharer } from './key-sharer';
 import { announcedSecret } from './own-key';
 
 interface ExchangeParts extends AskerParts {
   readonly status: ReadonlySignal<Status>;
-  readonly keyGiver: KeyGiver;
+  readonly keySharer: KeySharer;
   readonly isAccepted: (chat: ChatId) => boolean;
 }
 
 /** Runs until `end`. */
 export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Promise<void> {
-  const { session, status, isAccepted, keyGiver } = parts;
+  const { session, status, isAccepted, keySharer } = parts;
   const { store } = session;
   const { chat, keyRequests, outgoing, group, keys } = store.tables;
   await keyRequests.load();
@@ -34,10 +34,10 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
   const renewed = computedFor(id => chat.get(id)!.pinCheck?.renewed.join());
   const opCount = computedFor(id => group.get(id)?.ops.length);
 
-  const asker = new KeyAsker(parts);
+  const asker = new KeyRequester(parts);
   const asking = new ChatJobs(session, end, async id => (isReady.value ? asker.run(id, mayPost(id)) : undefined));
   const answering = new ChatJobs(session, end, async id =>
-    isReady.value && mayPost(id) ? keyGiver.answerDue(chat.at(id).peek()!, isWriting(id).value) : undefined,
+    isReady.value && mayPost(id) ? keySharer.answerDue(chat.at(id).peek()!, isWriting(id).value) : undefined,
   );
 
   const watched = new Set<ChatId>();

@@ -36,7 +36,7 @@ export class Undecrypted {
     const index = new Map<MessageId, Waiting>();
     this.indexes.set(chat, index);
     try {
-      for (const message of await this.session.store.closedMessages(chat)) note(index, message);
+      for (const message of await this.session.store.undecryptableMessages(chat)) note(index, message);
     } catch (e) {
       this.loading.delete(chat);
       throw e;

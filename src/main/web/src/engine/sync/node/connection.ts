@@ -2,10 +2,10 @@
 import { type Environment, withJitter } from '../../base/environment';
 import { reportIfUnexpected } from '../../base/errors';
 
-const FIRST_PAUSE_MS = 1_000;
-const LONGEST_PAUSE_MS = 30_000;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 30_000;
 /** For a user whom the node does not let in. That ends only when an admin adds the user. */
-export const LONGEST_REFUSED_PAUSE_MS = 300_000;
+export const MAX_REFUSED_BACKOFF_MS = 300_000;
 /** The idle timeout. The node sends something every 30 seconds. */
 const SILENCE_MS = 40_000;
 
@@ -27,18 +27,18 @@ export class Connection {
 
   /** Stays connected until `end`. */
   async run(end: AbortSignal): Promise<void> {
-    let pause = FIRST_PAUSE_MS;
+    let pause = INITIAL_BACKOFF_MS;
     while (!end.aborted) {
       const began = this.env.now();
       this.hurried = false;
-      let longest = LONGEST_PAUSE_MS;
+      let longest = MAX_BACKOFF_MS;
       try {
         await this.once(end);
       } catch (e) {
         if (end.aborted) reportIfUnexpected(this.env, e);
         else longest = this.lost(e) ?? longest;
       }
-      pause = this.env.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
+      pause = this.env.now() - began > SILENCE_MS ? INITIAL_BACKOFF_MS : Math.min(longest, 2 * pause);
       if (!this.hurried) await this.wait(withJitter(pause, this.env.random), end);
     }
   }

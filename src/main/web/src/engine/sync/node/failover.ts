@@ -14,7 +14,7 @@ import { Api, ApiError, type NodeInfo, Unreachable } from './api';
 import { Siblings } from './siblings';
 
 /** The page's own node is tried again after a quarter of the time for which it has been gone, within these limits. */
-const [SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS] = [15_000, 300_000];
+const [MIN_BACKOFF_MS, MAX_BACKOFF_MS] = [15_000, 300_000];
 /** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
 const HEAD_START_MS = 1_500;
 const PROBE_MS = 10_000;
@@ -170,7 +170,7 @@ export class Failover {
   private async tryHome(): Promise<number> {
     const { env } = this.session;
     const goneMs = this.triedHome - (this.list?.switched ?? 0);
-    const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(SHORTEST_PAUSE_MS, goneMs / 4));
+    const pauseMs = Math.min(MAX_BACKOFF_MS, Math.max(MIN_BACKOFF_MS, goneMs / 4));
     const waitedMs = Math.abs(env.now() - this.triedHome);
     if (waitedMs < pauseMs) return pauseMs - waitedMs;
     this.triedHome = env.now();

@@ -64,7 +64,7 @@ class SendQueueTest {
   private void run(URI node, Consumer<SendQueue> work) {
     ParleyClientImpl plain =
         ParleyClientImpl.create(vertx, ClientOptions.of(node, key).withClock(club.clock));
-    work.accept(new SendQueue(ChatClientImpl.of(plain, storage), root, new Numbers(root, key)));
+    work.accept(new SendQueue(ChatClientImpl.of(plain, storage), root, new TelegramIds(root, key)));
     await(plain.close());
   }
 
@@ -191,7 +191,7 @@ class SendQueueTest {
 
   @Test
   void the_jobs_that_the_first_release_candidate_has_queued_are_sent() {
-    Numbers numbers = new Numbers(root, key);
+    TelegramIds numbers = new TelegramIds(root, key);
     Document queue = root.child("queue");
     JsonObject job =
         JsonObject.of(
@@ -207,10 +207,10 @@ class SendQueueTest {
             false,
             "file",
             "a.txt");
-    queue.child(numbers.next(new Numbers.Target(toAda, null, true))).set(job);
+    queue.child(numbers.next(new TelegramIds.Target(toAda, null, true))).set(job);
     queue.child(1).child("file").setBytes(new byte[] {7});
     queue
-        .child(numbers.next(new Numbers.Target(toAda, null, true)))
+        .child(numbers.next(new TelegramIds.Target(toAda, null, true)))
         .set(job.put("kind", "EDIT").put("target", 1).put("text", "typo").putNull("file"));
     queue.set(JsonObject.of("1", 5, "2", 4));
 

@@ -75,10 +75,10 @@ class BackfillTest {
 
   @Test
   void accepted_chats_and_those_of_fellow_members_are_fetched_but_no_requests() {
-    User fellow = all.user();
-    Recipient group = ada.createsGroup(fellow);
-    fellow.says(group, "boat of the group");
-    fellow.says(ada.dialog, "boat of a fellow");
+    User coMember = all.user();
+    Recipient group = ada.createsGroup(coMember);
+    coMember.says(group, "boat of the group");
+    coMember.says(ada.dialog, "boat of a fellow");
     ben.says(ada.dialog, "boat of Ben");
     all.user().says(ada.dialog, "boat of a stranger");
     assertThat(ada.storage.coverage().progress().isComplete()).isFalse();

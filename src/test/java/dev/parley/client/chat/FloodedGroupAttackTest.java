@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.groups.Change;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.store.ChatStorageImpl;
@@ -53,7 +53,7 @@ class FloodedGroupAttackTest {
   }
 
   private MemberOp forge(SigningKey author, long ts, List<Hash> prev, Change change) {
-    return new Author(author, SigningString.PLAIN, chatters.node.peerId())
+    return new RequestSigner(author, SigningString.PLAIN, chatters.node.peerId())
         .record(ts, signed -> change.toOp(group, ChatKind.GROUP, prev, signed))
         .stamped(Hlc.of(ts, 0));
   }
@@ -106,7 +106,7 @@ class FloodedGroupAttackTest {
         .hasMessageContaining("at most 1200");
     assertThat(await(ada.chat.group(group)).members()).hasSize(10_001);
 
-    await(ada.chat.links().throwOut(link));
+    await(ada.chat.links().removeInvitees(link));
 
     assertThat(await(ada.chat.send(chat, "alone again")).isEncrypted()).isTrue();
     assertThat(opsOf(ada.chat)).hasSize(3);

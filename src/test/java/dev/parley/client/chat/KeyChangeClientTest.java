@@ -163,7 +163,7 @@ class KeyChangeClientTest {
 
     lockOut();
 
-    assertThat(await(ben.fromFellowMembers(List.of(eight)))).containsExactly(eight);
+    assertThat(await(ben.fromCoMembers(List.of(eight)))).containsExactly(eight);
   }
 
   @Test

@@ -56,7 +56,7 @@ class OfflineReadingTest {
   void without_a_node_the_stored_messages_come_with_the_error() {
     ann.reads(bob.dialog);
 
-    Answer<ChatPage> answer = await(offline().messages(bob.dialog, MessageFilter.latest(10)));
+    ReadResult<ChatPage> answer = await(offline().messages(bob.dialog, MessageFilter.latest(10)));
 
     assertThat(answer.page().messages())
         .extracting(ChatMessage::text)
@@ -75,7 +75,7 @@ class OfflineReadingTest {
   void the_list_of_conversations_is_the_same_without_a_node() {
     List<Conversation> listed = ann.inbox();
 
-    Answer<ConversationPage> answer = await(offline().conversations(InboxFilter.ALL, 10, null));
+    ReadResult<ConversationPage> answer = await(offline().conversations(InboxFilter.ALL, 10, null));
 
     assertThat(answer.isLocal()).isTrue();
     assertThat(answer.page().conversations()).isEqualTo(listed);
@@ -88,7 +88,7 @@ class OfflineReadingTest {
     bob.says(ann.dialog, "long ".repeat(1_500));
     TestStorage.fillDisk(ann.storage);
 
-    Answer<ChatPage> answer = await(ann.chat.messages(bob.dialog, MessageFilter.latest(10)));
+    ReadResult<ChatPage> answer = await(ann.chat.messages(bob.dialog, MessageFilter.latest(10)));
     TestStorage.freeDisk(ann.storage);
 
     assertThat(answer.page().messages()).hasSize(3);

@@ -11,7 +11,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.e2ee.TestSealer;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.TestStorage;
 import dev.parley.protocol.Hash;
@@ -50,7 +50,8 @@ public final class OpenChatBenchmark {
       author.says(reader.dialog, "The end.");
       UnaryOperator<Draft> seal =
           TestSealer.toPeer(author.address, author.storage.keys(), reader.address);
-      Author signer = new Author(author.key, SigningString.PLAIN, chatters.node.peerId());
+      RequestSigner signer =
+          new RequestSigner(author.key, SigningString.PLAIN, chatters.node.peerId());
       List<Message> records = new ArrayList<>();
       long start = System.currentTimeMillis() - 1_000L * (TEXTS + 60);
       Content.Previous previous = null;
@@ -68,7 +69,7 @@ public final class OpenChatBenchmark {
       chatters.node.receive(records);
     }
 
-    private Message sign(Author signer, Draft draft, long ts) {
+    private Message sign(RequestSigner signer, Draft draft, long ts) {
       return signer
           .record(
               ts,

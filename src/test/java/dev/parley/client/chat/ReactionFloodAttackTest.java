@@ -10,7 +10,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.conversation.ReactionsImpl.CountImpl;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
@@ -40,7 +40,8 @@ class ReactionFloodAttackTest {
       Hash target = await(alice.chat.send(crew, plain)).receipt().key();
       await(alice.chat.edit(crew, typo, "the plan", Markup.NONE));
       long start = chatters.clock.millis();
-      Author author = new Author(mallory.key, SigningString.PLAIN, chatters.node.peerId());
+      RequestSigner author =
+          new RequestSigner(mallory.key, SigningString.PLAIN, chatters.node.peerId());
       chatters.node.receive(
           IntStream.range(0, 10_000)
               .mapToObj(

@@ -111,9 +111,9 @@ class StolenDeviceAttackTest {
     assertThat(claimed).isEqualTo(new NewKey(dora.address(), thief.address(), null));
 
     JoinLink link = await(ada.network().replace(dora.address())).link();
-    assertThat(await(ada.network().letInBy(dora.address())))
+    assertThat(await(ada.network().invitedBy(dora.address())))
         .containsExactlyInAnyOrder(helper.address(), secondHelper.address());
-    await(ada.network().throwOut(dora.address()));
+    await(ada.network().removeInvitees(dora.address()));
     await(next.join(link));
 
     assertThat(club.people())

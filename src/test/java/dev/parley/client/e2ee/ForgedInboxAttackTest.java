@@ -9,9 +9,9 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
-import dev.parley.client.UntrustedAnswerException;
-import dev.parley.client.http.Author;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -183,7 +183,7 @@ class ForgedInboxAttackTest {
     assertThatThrownBy(
             () ->
                 await(alice.client().plain().identities(List.of(bob.address(), mallory.address()))))
-        .hasCauseInstanceOf(UntrustedAnswerException.class);
+        .hasCauseInstanceOf(UntrustedResponseException.class);
   }
 
   /** A group of Alice and Bob. */
@@ -204,7 +204,7 @@ class ForgedInboxAttackTest {
 
   private JsonObject signed(TestDevice by, Function<Signed, Message> content) {
     long ts = clock.millis();
-    Author author = new Author(by.key(), SigningString.PLAIN, honest.peerId());
+    RequestSigner author = new RequestSigner(by.key(), SigningString.PLAIN, honest.peerId());
     return RecordJson.message(author.record(ts, content).stamped(Hlc.of(ts, 0)));
   }
 

@@ -93,7 +93,7 @@ class FormerMemberAttackTest {
     await(
         leaves
             ? xaver.groups().leave(group).<Void>mapEmpty()
-            : links.throwOut(await(links.list(group)).get(0)));
+            : links.removeInvitees(await(links.list(group)).get(0)));
     ben.send(group, "after");
 
     assertThat(xaver.canOpen(group, ada)).containsExactly("before");

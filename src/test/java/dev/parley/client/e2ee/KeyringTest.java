@@ -30,10 +30,10 @@ class KeyringTest {
 
     assertThat(table.getJsonArray("cases").stream().map(JsonObject.class::cast))
         .isNotEmpty()
-        .allSatisfy(row -> assertThat(mayGive(table, row)).isEqualTo(row.getBoolean("may_give")));
+        .allSatisfy(row -> assertThat(mayShare(table, row)).isEqualTo(row.getBoolean("may_give")));
   }
 
-  private static boolean mayGive(JsonObject table, JsonObject row) {
+  private static boolean mayShare(JsonObject table, JsonObject row) {
     Keyring ring = new Keyring(CHAT);
     ChatKey key = ChatKey.random(STATE, 0, row.getBoolean("shared"));
     JsonArray awaits = row.getJsonArray("awaits");
@@ -43,7 +43,7 @@ class KeyringTest {
     if (noted != null) {
       users(noted).forEach(user -> stored.readers.set(ring.number(user)));
     }
-    return ring.mayGive(stored, user(table.getString("to")), 0, audience(table, row));
+    return ring.mayShare(stored, user(table.getString("to")), 0, audience(table, row));
   }
 
   private static Audience audience(JsonObject table, JsonObject row) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.GroupClientImpl.History;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
@@ -52,8 +52,8 @@ class ListedAudienceAttackTest {
   private final Hash chat = group.get(0).chat();
   private Hash head = roster.get(0).key();
 
-  private Author author(SigningKey key) {
-    return new Author(key, SigningString.PLAIN, origin);
+  private RequestSigner author(SigningKey key) {
+    return new RequestSigner(key, SigningString.PLAIN, origin);
   }
 
   private Hash inRoster(SigningKey signer, Hash prev, Change change) {

@@ -9,12 +9,12 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
 import dev.parley.client.groups.GroupClientImpl;
-import dev.parley.client.http.Author;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -107,7 +107,7 @@ class LyingNodeAttackTest {
         });
 
     assertThatThrownBy(() -> alice.send(group, "secret"))
-        .hasCauseInstanceOf(UntrustedAnswerException.class);
+        .hasCauseInstanceOf(UntrustedResponseException.class);
   }
 
   @Test
@@ -288,7 +288,7 @@ class LyingNodeAttackTest {
     Hash chat = with.chat(alice.address());
     long ts = clock.millis();
     Message foreign =
-        new Author(mallory.key(), SigningString.PLAIN, honest.peerId())
+        new RequestSigner(mallory.key(), SigningString.PLAIN, honest.peerId())
             .record(ts, it -> Message.group(chat, kind, 0, "false", Bytes.EMPTY, it))
             .stamped(Hlc.of(ts, 0));
     node.change(

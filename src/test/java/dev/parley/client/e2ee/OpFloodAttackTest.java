@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ApiNode;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.groups.Change;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -81,7 +81,7 @@ class OpFloodAttackTest {
     EncryptedClient client = startBob();
     List<Hash> heads = await(client.readGroup(group)).heads();
     MemberOp create = client.knownGroupOps(group).get(0);
-    Author author = new Author(mallory.key(), 1, create.signed().origin());
+    RequestSigner author = new RequestSigner(mallory.key(), 1, create.signed().origin());
     long opBytes = 0;
 
     for (int i = 1; i <= RENAMES; i++) {

@@ -3,7 +3,7 @@ package dev.parley.client.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.events.SseParser.Event;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ class SseParserTest {
     String largest = "x".repeat(SseParser.MAX_EVENT_BYTES - 10);
     assertThat(parse("data: " + largest + "\n\n")).hasSize(1);
     assertThatThrownBy(() -> parse("data: " + largest + "and more"))
-        .isInstanceOf(UntrustedAnswerException.class);
+        .isInstanceOf(UntrustedResponseException.class);
     assertThatThrownBy(() -> parse(("data: " + "x".repeat(1_000) + "\n").repeat(1_000)))
-        .isInstanceOf(UntrustedAnswerException.class);
+        .isInstanceOf(UntrustedResponseException.class);
   }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.parley.client.ApiNode;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.content.Attachment;
@@ -95,7 +95,7 @@ class HostileFileAttackTest {
     liar.changeBytes(path + "/pieces/0", piece -> new byte[piece.length]);
 
     assertThat(failure(ben.files().save(download(), downloads)))
-        .isInstanceOf(UntrustedAnswerException.class);
+        .isInstanceOf(UntrustedResponseException.class);
     assertThat(downloads).isEmptyDirectory();
     assertThat(await(ben.at(liar.url(), node.url()).files().read(download()))).isEqualTo(CONTENT);
   }
@@ -106,7 +106,8 @@ class HostileFileAttackTest {
     byte[] forged = new PieceCipher(file.key(), chat, ada.key().address()).seal(1, new byte[REST]);
     liar.changeBytes(path + "/pieces/1", piece -> forged);
 
-    assertThat(failure(ben.files().read(download()))).isInstanceOf(UntrustedAnswerException.class);
+    assertThat(failure(ben.files().read(download())))
+        .isInstanceOf(UntrustedResponseException.class);
 
     liar.changeBytes(
         path + "/list",
@@ -114,7 +115,8 @@ class HostileFileAttackTest {
           System.arraycopy(Blake3.hash(forged), 0, list, Hash.LENGTH, Hash.LENGTH);
           return list;
         });
-    assertThat(failure(ben.files().read(download()))).isInstanceOf(UntrustedAnswerException.class);
+    assertThat(failure(ben.files().read(download())))
+        .isInstanceOf(UntrustedResponseException.class);
   }
 
   @Test

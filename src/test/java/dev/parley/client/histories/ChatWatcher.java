@@ -8,9 +8,9 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatEvent;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -122,7 +122,7 @@ final class ChatWatcher {
   }
 
   /** On a thread of the client, a direct call would block while it holds the lock. */
-  private Future<Answer<ConversationPage>> listInBackground() {
+  private Future<ReadResult<ConversationPage>> listInBackground() {
     return plain.procedures().spawn(() -> await(list()));
   }
 
@@ -141,7 +141,7 @@ final class ChatWatcher {
     connection = "offline";
   }
 
-  Future<Answer<ConversationPage>> list() {
+  Future<ReadResult<ConversationPage>> list() {
     int listing = listings.incrementAndGet();
     return client
         .conversations(MAX_CHATS, null)

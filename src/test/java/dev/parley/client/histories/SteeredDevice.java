@@ -12,7 +12,6 @@ import dev.parley.client.RefusedException;
 import dev.parley.client.SteeredHttp;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
-import dev.parley.client.chat.Answer;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
@@ -20,6 +19,7 @@ import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.Outbox;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.chat.ReadResult;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Poll;
@@ -312,7 +312,7 @@ final class SteeredDevice implements Outbox.Listener {
     List<ChatMessage> messages = new ArrayList<>();
     String cursor = null;
     do {
-      Answer<ChatPage> answer =
+      ReadResult<ChatPage> answer =
           await(
               client
                   .messages(chat, MessageFilter.latest(PAGE_SIZE).next(cursor))

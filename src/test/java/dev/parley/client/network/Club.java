@@ -104,7 +104,7 @@ public final class Club implements AutoCloseable {
 
   public List<Address> people() {
     return await(NetworkClient.of(connections).colleagues()).stream()
-        .map(Colleague::address)
+        .map(NetworkMember::address)
         .toList();
   }
 

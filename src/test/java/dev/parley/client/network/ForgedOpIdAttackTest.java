@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
-import dev.parley.client.http.AnswerReader;
+import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -78,7 +78,7 @@ class ForgedOpIdAttackTest {
     Link link = await(LinkClient.of(ada).list(group)).get(0);
     liar.change(path + "/invitations", page -> page.put("own_adds", FORGED));
 
-    assertNotSigned(LinkClient.of(ada).throwOut(link));
+    assertNotSigned(LinkClient.of(ada).removeInvitees(link));
     assertNotSigned(ada.groups().leave(group));
   }
 
@@ -90,7 +90,7 @@ class ForgedOpIdAttackTest {
             page.put(
                 "ops",
                 new JsonArray(
-                    AnswerReader.objects(page, "ops").stream()
+                    ResponseReader.objects(page, "ops").stream()
                         .filter(op -> op.getString("op").equals("add"))
                         .toList())));
 
@@ -106,11 +106,11 @@ class ForgedOpIdAttackTest {
     liar.change(
         path + "/ops",
         page -> {
-          AnswerReader.objects(page, "ops").forEach(op -> authors.add(op.getString("author")));
+          ResponseReader.objects(page, "ops").forEach(op -> authors.add(op.getString("author")));
           return page;
         });
 
-    await(LinkClient.of(ada.signedBy(key)).throwOut(link));
+    await(LinkClient.of(ada.signedBy(key)).removeInvitees(link));
 
     assertThat(authors).containsExactly(key.address().toString());
     assertThat(await(ada.groups().members(group, 10, null)).members()).hasSize(2);
@@ -128,6 +128,6 @@ class ForgedOpIdAttackTest {
   }
 
   private static void assertNotSigned(Future<?> change) {
-    assertThatThrownBy(() -> await(change)).hasCauseInstanceOf(UntrustedAnswerException.class);
+    assertThatThrownBy(() -> await(change)).hasCauseInstanceOf(UntrustedResponseException.class);
   }
 }

@@ -119,9 +119,9 @@ class JunkGroupsAttackTest {
     JsonObject first = unused(club.root(), eve.address(), "?limit=2");
     JsonObject last = unused(club.root(), eve.address(), "?after=" + first.getString("next"));
 
-    List<Hash> listed = new ArrayList<>(NetworkAnswers.groupsOf(first, eve.address()));
+    List<Hash> listed = new ArrayList<>(NetworkResponses.groupsOf(first, eve.address()));
     assertThat(listed).hasSize(2);
-    listed.addAll(NetworkAnswers.groupsOf(last, eve.address()));
+    listed.addAll(NetworkResponses.groupsOf(last, eve.address()));
     assertThat(listed).containsExactlyInAnyOrderElementsOf(groups);
     assertThat(last.getString("next")).isNull();
     assertThat(unused(club.root(), club.root().address(), "").getJsonArray("groups")).isEmpty();
@@ -135,6 +135,6 @@ class JunkGroupsAttackTest {
     Hash ofBen = create(ben);
     JsonObject lie = unused(club.root(), ben.address(), "");
 
-    assertThat(NetworkAnswers.groupsOf(lie, eve.address())).doesNotContain(ofBen);
+    assertThat(NetworkResponses.groupsOf(lie, eve.address())).doesNotContain(ofBen);
   }
 }

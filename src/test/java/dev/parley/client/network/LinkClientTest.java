@@ -80,7 +80,7 @@ class LinkClientTest {
     await(mara.links().join(groupLink(LinkOptions.GROUP)));
     Recipient chat = new Recipient.Group(group);
 
-    assertThat(await(mara.fromFellowMembers(List.of(chat)))).containsOnly(chat);
+    assertThat(await(mara.fromCoMembers(List.of(chat)))).containsOnly(chat);
   }
 
   @Test
@@ -122,7 +122,7 @@ class LinkClientTest {
         .hasMessage("This link has been used up. Ask Ben (" + ben.address() + ") for a new one.");
     assertThat(await(mara.network().colleagues()))
         .filteredOn(person -> person.address().equals(mara.address()))
-        .extracting(Colleague::invitedBy)
+        .extracting(NetworkMember::invitedBy)
         .containsExactly(ben.address());
   }
 
@@ -189,7 +189,7 @@ class LinkClientTest {
     ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
 
-    await(ada.links().throwOut(listed(ada, club.network.id(), leaked)));
+    await(ada.links().removeInvitees(listed(ada, club.network.id(), leaked)));
 
     assertThat(refusal(eve, groupLink(LinkOptions.GROUP)).reason()).isEqualTo(Reason.REMOVED);
     assertThat(members()).containsExactlyInAnyOrder(ada.address(), stays);

@@ -13,7 +13,7 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.client.network.GroupListing.State;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.crypto.JoinLink;
@@ -189,7 +189,7 @@ class ListedGroupsClientTest {
     Bytes blob = await(club.root().identity(waiting.address())).orElseThrow().blob();
     long nowMs = club.clock.millis();
     replicate(
-        new Author(stranger, SigningString.PLAIN, club.network.first().peerId())
+        new RequestSigner(stranger, SigningString.PLAIN, club.network.first().peerId())
             .record(nowMs, signed -> Identity.of(blob, signed))
             .stamped(Hlc.of(nowMs, 0)));
     assertThat(await(club.root().identity(stranger.address()))).isPresent();
@@ -218,7 +218,7 @@ class ListedGroupsClientTest {
 
     smuggle(mara.address(), general);
 
-    assertThat(await(mara.fromFellowMembers(List.of(group)))).containsExactly(group);
+    assertThat(await(mara.fromCoMembers(List.of(group)))).containsExactly(group);
   }
 
   @Test
@@ -233,7 +233,7 @@ class ListedGroupsClientTest {
     ops.forEach(op -> replicate(op.stamped(Hlc.of(nowMs, 0))));
 
     assertThat(members(ben, fake)).containsOnlyKeys(ben.address());
-    assertThat(await(ben.fromFellowMembers(List.of(new Recipient.Group(fake))))).isEmpty();
+    assertThat(await(ben.fromCoMembers(List.of(new Recipient.Group(fake))))).isEmpty();
   }
 
   @Test
@@ -397,7 +397,7 @@ class ListedGroupsClientTest {
 
     List<Address> next = club.join(link, 1);
     assertThat(await(ada.network().get()).waiting()).isEqualTo(next);
-    assertThat(await(ada.network().throwOut(link.key().address()))).isEqualTo(next);
+    assertThat(await(ada.network().removeInvitees(link.key().address()))).isEqualTo(next);
     assertThat(await(ada.network().get()).waiting()).isEmpty();
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.groups.Change;
 import dev.parley.crypto.JoinLink;
@@ -80,7 +80,7 @@ class MisleadingLinkAttackTest {
     liar.answer("/invitation", answer);
 
     assertThatThrownBy(() -> await(LinkClient.of(mara).join(link)))
-        .hasCauseInstanceOf(UntrustedAnswerException.class);
+        .hasCauseInstanceOf(UntrustedResponseException.class);
     assertThat(await(eve.groups().members(trap, 10, null)).members()).hasSize(1);
   }
 

@@ -62,9 +62,9 @@ class NetworkClientTest {
     Recipient colleague = new Recipient.Peer(ben.address());
     Recipient outsider = new Recipient.Peer(SigningKey.random().address());
 
-    assertThat(await(ada.fromFellowMembers(List.of(colleague, outsider)))).containsOnly(colleague);
-    assertThat(await(ada.fromFellowMembers(List.of(colleague)))).containsOnly(colleague);
-    assertThat(await(ada.fromFellowMembers(List.of(outsider)))).isEmpty();
+    assertThat(await(ada.fromCoMembers(List.of(colleague, outsider)))).containsOnly(colleague);
+    assertThat(await(ada.fromCoMembers(List.of(colleague)))).containsOnly(colleague);
+    assertThat(await(ada.fromCoMembers(List.of(outsider)))).isEmpty();
   }
 
   @Test
@@ -81,7 +81,7 @@ class NetworkClientTest {
     await(admin.add(ben.address(), Role.ADMIN));
 
     assertThat(await(ben.network().colleagues()))
-        .extracting(Colleague::name, Colleague::role, Colleague::invitedBy)
+        .extracting(NetworkMember::name, NetworkMember::role, NetworkMember::invitedBy)
         .containsExactlyInAnyOrder(
             tuple("Ada", Role.ADMIN, null), tuple("Ben", Role.ADMIN, ada.address()));
   }
@@ -97,7 +97,7 @@ class NetworkClientTest {
     await(admin.remove(ben.address()));
 
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), guest);
-    assertThat(await(admin.letInBy(ben.address()))).containsExactly(guest);
+    assertThat(await(admin.invitedBy(ben.address()))).containsExactly(guest);
     assertThat(await(ended))
         .hasMessageContaining("Ask one of its admins")
         .matches(failure -> !Retries.isTemporary(failure));
@@ -109,7 +109,7 @@ class NetworkClientTest {
     await(ada.links().revoke(await(ben.links().list(club.network.id())).get(0)));
     guestOfBen();
 
-    await(admin.throwOut(ben.address()));
+    await(admin.removeInvitees(ben.address()));
 
     assertThat(club.people()).containsExactly(ada.address());
   }
@@ -133,7 +133,7 @@ class NetworkClientTest {
     ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
 
-    await(admin.throwOut(leaked.key().address()));
+    await(admin.removeInvitees(leaked.key().address()));
 
     JoinLink other = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("were removed");
@@ -146,7 +146,7 @@ class NetworkClientTest {
     await(eve.links().join(await(ben.links().forPerson(LinkOptions.PERSON)).link()));
     await(admin.remove(eve.address()));
 
-    await(admin.throwOut(ben.address()));
+    await(admin.removeInvitees(ben.address()));
 
     JoinLink other = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("were removed");
@@ -160,8 +160,8 @@ class NetworkClientTest {
     SigningKey next = SigningKey.random();
     club.succeed(eve, next);
 
-    assertThat(await(admin.takenAlong(next.address()))).containsExactly(link.key().address());
-    await(admin.throwOut(link.key().address()));
+    assertThat(await(admin.alsoRemoved(next.address()))).containsExactly(link.key().address());
+    await(admin.removeInvitees(link.key().address()));
 
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address());
   }
@@ -174,7 +174,7 @@ class NetworkClientTest {
     Address newBen = club.join(await(root.replace(ben.address())).link(), 1).get(0);
 
     assertThat(await(root.colleagues()))
-        .extracting(Colleague::address, Colleague::role)
+        .extracting(NetworkMember::address, NetworkMember::role)
         .containsExactlyInAnyOrder(tuple(newAda, Role.ADMIN), tuple(newBen, Role.MEMBER));
   }
 
@@ -194,14 +194,17 @@ class NetworkClientTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_removed_node_takes_along_the_nodes_that_came_by_its_link(boolean throwOut) {
+  void a_removed_node_takes_along_the_nodes_that_came_by_its_link(boolean removeInvitees) {
     JoinLink link = await(ada.links().forNode(LinkOptions.NODE.withUses(3))).link();
     Address[] nodes = {joinAsNode(link), joinAsNode(link), joinAsNode(link)};
     Address other = joinAsNode(await(ada.links().forNode(LinkOptions.NODE)).link());
     await(admin.add(nodes[2], Role.NODE));
     await(ada.links().list(club.network.id())).forEach(one -> await(ada.links().revoke(one)));
 
-    await(throwOut ? admin.throwOut(nodes[0]).mapEmpty() : admin.remove(nodes[0]).mapEmpty());
+    await(
+        removeInvitees
+            ? admin.removeInvitees(nodes[0]).mapEmpty()
+            : admin.remove(nodes[0]).mapEmpty());
 
     assertThat(await(admin.get()).nodes())
         .extracting(NetworkNode::address)
@@ -220,7 +223,7 @@ class NetworkClientTest {
     ChatClientImpl eve = club.person("Eve", Role.ADMIN);
     await(eve.network().add(ben.address(), Role.MEMBER));
 
-    assertThat(await(admin.letInBy(eve.address()))).isEmpty();
+    assertThat(await(admin.invitedBy(eve.address()))).isEmpty();
   }
 
   @Test
@@ -228,7 +231,7 @@ class NetworkClientTest {
     Address guest = guestOfBen();
     Address node = Signatures.addressOf(club.network.addNode("second").peerId());
 
-    await(admin.throwOut(node));
+    await(admin.removeInvitees(node));
 
     assertThat(await(admin.get()).hasNode(node)).isFalse();
     assertThat(club.people()).contains(guest);

@@ -37,7 +37,7 @@ class PingFloodAttackTest {
     cluster.run(SECONDS * 1_000);
 
     // A chunk that has arrived is answered whole, so a second has at most a window more.
-    long most = (SECONDS + 1) * (PingAnswers.MAX_PER_SECOND * Ping.LENGTH + (256L << 10));
+    long most = (SECONDS + 1) * (PingResponder.MAX_PER_SECOND * Ping.LENGTH + (256L << 10));
     assertThat(echoed).isBetween((SECONDS - 1L) * 1_000 * Ping.LENGTH, most);
     assertThat(stream.writeQueueFull()).isTrue();
   }
@@ -80,7 +80,7 @@ class PingFloodAttackTest {
     cluster.run(1_000);
     assertThat(host.connection(mallory.peerId()).streams()).hasSize(1);
 
-    cluster.run(2 * PingAnswers.IDLE_MILLIS);
+    cluster.run(2 * PingResponder.IDLE_MILLIS);
     assertThat(host.connection(mallory.peerId()).streams()).isEmpty();
   }
 

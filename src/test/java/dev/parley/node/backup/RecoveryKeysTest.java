@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
-import dev.parley.node.membership.Founding;
+import dev.parley.node.membership.NetworkBootstrap;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +17,7 @@ class RecoveryKeysTest {
   private final SigningKey root = SigningKey.random();
   private final PrivateKey node = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
   private final RecoveryKeys keys =
-      new RecoveryKeys(Founding.networkOf(root.address()), node, root);
+      new RecoveryKeys(NetworkBootstrap.networkOf(root.address()), node, root);
 
   @Test
   void the_words_may_be_typed_without_the_rest() {

@@ -54,7 +54,7 @@ class BusCodecTest {
     Outcome known = Outcome.known(random.hash(), random.number());
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
-    News news = new News(random.hash(), true, random.address(), random.hash(), 7);
+    Notification news = new Notification(random.hash(), true, random.address(), random.hash(), 7);
     LiveFile uploaded =
         new LiveFile(
             new FileRef(random.address(), random.hash()), 7, random.message().signed().origin(), 8);
@@ -101,9 +101,10 @@ class BusCodecTest {
         new Query.Members(random.address(), random.hash(), 50, null),
         new Query.ShouldNotify(
             random.address(),
-            List.of(news, new News(random.hash(), false, random.address(), null, 7))),
-        new News.Notices(
-            List.of(new News.Notice(news, null), new News.Notice(news, news.author()))),
+            List.of(news, new Notification(random.hash(), false, random.address(), null, 7))),
+        new Notification.Notices(
+            List.of(
+                new Notification.Notice(news, null), new Notification.Notice(news, news.author()))),
         new Submission(records, Source.DEVICE, false, records.get(0).author()),
         new Compare(
             List.of(
@@ -131,7 +132,7 @@ class BusCodecTest {
         new Query.Arrivals("7-00112233"),
         new Query.Arrivals.Page(records, "9-44556677", true),
         new Query.LargestAuthors(50, null),
-        new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, Standing.FORMER))),
+        new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, RosterStatus.FORMER))),
         new Query.UnusedGroups(random.address(), 50, null),
         new Storage.Groups(
             List.of(new Storage.Group(random.hash(), ChatKind.GROUP, cursor)), random.hash()),
@@ -225,10 +226,10 @@ class BusCodecTest {
                     new Event("1.a", random.message(), ChatKind.DM, random.address(), null, true),
                     List.of(1L, 1L << 40))),
             List.of(3L)),
-        new OptionalAnswer.Kind(ChatKind.CHANNEL),
-        new OptionalAnswer.Kind(null),
-        new OptionalAnswer.Profile(random.identity()),
-        new OptionalAnswer.Profile(null),
+        new OptionalReply.Kind(ChatKind.CHANNEL),
+        new OptionalReply.Kind(null),
+        new OptionalReply.Profile(random.identity()),
+        new OptionalReply.Profile(null),
         new StoreStats(
             List.of(1L, 2L, 3L, 4L),
             1L << 40,
@@ -315,7 +316,7 @@ class BusCodecTest {
   @Test
   void the_wrong_type_fails() {
     Buffer wire = Buffer.buffer();
-    encode(new OptionalAnswer.Kind(ChatKind.GROUP), wire);
+    encode(new OptionalReply.Kind(ChatKind.GROUP), wire);
     assertThatThrownBy(() -> decode(Outcomes.class, 0, wire)).isInstanceOf(RuntimeException.class);
   }
 

@@ -119,10 +119,10 @@ class ClientsTest {
     Future<ChatKind> first = onContext(() -> client.kindOf(query));
     Future<ChatKind> second = onContext(() -> client.kindOf(query));
     assertThat(Refusal.of(failure(second))).isEqualTo(Refusal.OVERLOADED);
-    next(asked).reply(new OptionalAnswer.Kind(ChatKind.GROUP));
+    next(asked).reply(new OptionalReply.Kind(ChatKind.GROUP));
     assertThat(await(first)).isEqualTo(ChatKind.GROUP);
     Future<ChatKind> third = onContext(() -> client.kindOf(query));
-    next(asked).reply(new OptionalAnswer.Kind(null));
+    next(asked).reply(new OptionalReply.Kind(null));
     assertThat(await(third)).isNull();
   }
 

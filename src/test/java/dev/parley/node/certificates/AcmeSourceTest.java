@@ -138,7 +138,7 @@ class AcmeSourceTest {
 
   @Test
   void a_huge_response_is_refused() throws Exception {
-    answer = request -> request.response().end(" ".repeat(AuthorityHttp.MAX_RESPONSE_BYTES + 1));
+    answer = request -> request.response().end(" ".repeat(AcmeHttp.MAX_RESPONSE_BYTES + 1));
 
     assertThat(failure()).contains("too large");
   }

@@ -43,7 +43,7 @@ final class Pebble implements AutoCloseable {
   }
 
   static HttpClient trusting(String pem) {
-    return new AuthorityHttp(Pem.certificates(pem), InstantSource.system()).createHttpClient(null);
+    return new AcmeHttp(Pem.certificates(pem), InstantSource.system()).createHttpClient(null);
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.parley.node.export;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.store.Records;
 import dev.parley.protocol.Address;
@@ -48,7 +48,7 @@ public final class SampleRecords {
     Terms terms = Terms.NONE.with(Term.USES, 3);
     Message hello = message("hello, \"wörld\" 👋\n\u0000\u007f\u2028\\");
     Bytes control = Bytes.of(new byte[] {0, -1, 7});
-    Author wallet = new Author(key, SigningString.PERSONAL_SIGN, Records.node(0));
+    RequestSigner wallet = new RequestSigner(key, SigningString.PERSONAL_SIGN, Records.node(0));
     return List.of(
         create,
         add(create, friend, Role.MEMBER, Terms.NONE),
@@ -127,7 +127,7 @@ public final class SampleRecords {
   }
 
   private <R extends SignedRecord> R sign(long time, Function<Signed, R> content) {
-    return new Author(key, SigningString.PLAIN, Records.node(0)).record(time, content);
+    return new RequestSigner(key, SigningString.PLAIN, Records.node(0)).record(time, content);
   }
 
   /**

@@ -46,14 +46,14 @@ class FalseAudienceAttackTest {
     behind = Stream.generate(network::start).limit(4).toList();
     for (Peer peer : behind) {
       network.connect(peer.host(), hub);
-      audience.appendLong(NeighbourAudiences.shortId(peer.host().peerId()));
+      audience.appendLong(PeerAudiences.shortId(peer.host().peerId()));
     }
     Host stranger = network.stranger();
     own = new Author(1, NodeId.of(stranger.peerId().bytes()));
     commands = PeerNetwork.tattle(stranger, RecordGossip.COMMANDS).get(0);
     Requests.serve(
         stranger,
-        NeighbourAudiences.PROTOCOL,
+        PeerAudiences.PROTOCOL,
         StreamLimits.DEFAULT,
         RequestOptions.DEFAULT,
         any -> {
@@ -89,7 +89,7 @@ class FalseAudienceAttackTest {
 
   @Test
   void an_audience_that_is_too_long_is_not_used() {
-    audience.appendBytes(new byte[NeighbourAudiences.MAX_PEERS * Long.BYTES]);
+    audience.appendBytes(new byte[PeerAudiences.MAX_PEERS * Long.BYTES]);
     for (int sent = 1; sent <= 10; sent++) {
       send(own, FEW_LINKS_MILLIS);
       assertAllHave(sent);

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * How often nodes send a record and how late it arrives, with and without {@link
- * NeighbourAudiences}.
+ * How often nodes send a record and how late it arrives, with and without {@link PeerAudiences}.
  */
 @Tag("slow")
 class GossipCopiesTest {
@@ -95,7 +94,7 @@ class GossipCopiesTest {
       for (int i = 0; i < 20; i++) {
         assertThat(send(network, 0, 6)).allMatch(delay -> delay < 1_000 + 5 * LINK_MILLIS);
       }
-      network.run(NeighbourAudiences.REFRESH_MILLIS);
+      network.run(PeerAudiences.REFRESH_MILLIS);
       send(network, 0, 6);
       for (int i = 0; i < 20; i++) {
         assertThat(send(network, 0, 6)).allMatch(delay -> delay < 3 * LINK_MILLIS);
@@ -107,7 +106,7 @@ class GossipCopiesTest {
     Figures standard;
     try (PeerNetwork network = start("standard", nodes, links)) {
       IntStream.range(0, nodes)
-          .forEach(i -> network.peer(i).host().unhandle(NeighbourAudiences.PROTOCOL));
+          .forEach(i -> network.peer(i).host().unhandle(PeerAudiences.PROTOCOL));
       wire.accept(network);
       standard = measure(network, nodes);
     }

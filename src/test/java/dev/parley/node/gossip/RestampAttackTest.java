@@ -34,8 +34,8 @@ class RestampAttackTest {
   @Test
   void a_stamp_far_from_the_signed_time_is_refused() {
     Message message = attack.message("hello");
-    attack.tell(moved(message, Limits.MAX_STAMP_DISTANCE_MS + 1));
-    attack.tell(moved(message, -Limits.MAX_STAMP_DISTANCE_MS - 1));
+    attack.tell(moved(message, Limits.MAX_HLC_DISTANCE_MS + 1));
+    attack.tell(moved(message, -Limits.MAX_HLC_DISTANCE_MS - 1));
     assertThat(attack.heldByVictim()).isZero();
     assertThat(attack.passedOn()).isZero();
     assertThat(attack.state().rejected()).isEqualTo(2);

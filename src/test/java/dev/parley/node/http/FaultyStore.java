@@ -1,7 +1,7 @@
 package dev.parley.node.http;
 
 import dev.parley.node.bus.Addresses;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
@@ -11,8 +11,8 @@ import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreCondition.TableCheck;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.Submission;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.Warning;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.SignedRecord;
@@ -111,11 +111,11 @@ public final class FaultyStore {
     } else if (message.body() instanceof Query.Members) {
       reply(() -> fail(message, Refusal.NOT_MEMBER));
     } else if (message.body() instanceof Query.IdentityOf) {
-      reply(() -> message.reply(new OptionalAnswer.Profile(null)));
+      reply(() -> message.reply(new OptionalReply.Profile(null)));
     } else if (message.body() instanceof SyncQuery.ByKey) {
-      reply(() -> message.reply(new SyncAnswer.Records(List.of(), false)));
+      reply(() -> message.reply(new SyncResponse.Records(List.of(), false)));
     } else {
-      reply(() -> message.reply(new OptionalAnswer.Kind(null)));
+      reply(() -> message.reply(new OptionalReply.Kind(null)));
     }
   }
 

@@ -8,7 +8,7 @@ import dev.parley.FreePort;
 import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.BusCodec;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.protocol.NodeId;
@@ -87,7 +87,7 @@ class HttpServiceTest {
             options,
             new NodeDescription(node, "test", Map.of()),
             OperatorOptions.NONE,
-            EntranceOptions.NONE,
+            AccessControlOptions.NONE,
             InstantSource.system(),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
   }

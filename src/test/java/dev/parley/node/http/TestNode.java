@@ -15,7 +15,7 @@ import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.node.files.FileDirectory;
 import dev.parley.node.files.FilesVerticle;
-import dev.parley.node.http.membership.EntranceOptions;
+import dev.parley.node.http.membership.AccessControlOptions;
 import dev.parley.node.http.membership.JoinListener;
 import dev.parley.node.http.operator.OperatorOptions;
 import dev.parley.node.http.server.PeerAcceptor;
@@ -247,9 +247,9 @@ public final class TestNode implements AutoCloseable {
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> time.instant().plus(later.get());
-    EntranceOptions entrance =
-        new EntranceOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
-    return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
+    AccessControlOptions accessControl =
+        new AccessControlOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
+    return await(HttpService.open(vertx, options, node, operators, accessControl, clock, registry));
   }
 
   /** With the first requests, event loops load the classes that they run. */

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
@@ -15,8 +15,8 @@ import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.MeshQuery;
 import dev.parley.node.bus.network.NetworkQuery;
 import dev.parley.node.bus.network.NetworkState;
@@ -96,7 +96,7 @@ final class JavaNode implements AutoCloseable {
   /** A record as if it had been written here at that time. It is not stored. */
   SignedRecord written(
       SigningKey author, long ts, Function<Signed, ? extends SignedRecord> content) {
-    return new Author(author, SigningString.PLAIN, parley.peerId())
+    return new RequestSigner(author, SigningString.PLAIN, parley.peerId())
         .record(ts, content::apply)
         .stamped(Hlc.of(ts, 0));
   }
@@ -112,10 +112,10 @@ final class JavaNode implements AutoCloseable {
   /** The encodings of all records of a domain, by their keys. */
   List<String> records(Domain domain) {
     List<Integer> buckets = IntStream.range(0, BUCKETS).boxed().toList();
-    SyncAnswer.Items found = ask(new SyncQuery.Items(domain, buckets, 0));
+    SyncResponse.Items found = ask(new SyncQuery.Items(domain, buckets, 0));
     List<Hash> keys =
         found.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-    SyncAnswer.Records records = ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
+    SyncResponse.Records records = ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
     return records.records().stream().map(record -> Bytes.of(record).toHex()).toList();
   }
 

@@ -73,7 +73,7 @@ class EndedLinksTest {
 
   private List<Address> linksAfter(Duration time) {
     ahead = time;
-    ThisNode node = new ThisNode(vertx, network.first().peerId(), network.data("first"), clock);
+    LocalNode node = new LocalNode(vertx, network.first().peerId(), network.data("first"), clock);
     await(new EndedLinks(node, network.id()).revoke());
     Query.Invitations all = new Query.Invitations(network.root().address(), network.id(), 99, null);
     return await(new ReaderClient(vertx, node.addresses(), 1).invitations(all))

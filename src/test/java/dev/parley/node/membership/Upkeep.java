@@ -9,11 +9,11 @@ import io.vertx.core.VerticleBase;
 /** Runs the upkeep of listed groups beside a store that has no whole node around it. */
 public final class Upkeep extends VerticleBase {
 
-  private final ThisNode node;
+  private final LocalNode node;
   private final Hash network;
   private final SigningKey key;
 
-  public Upkeep(ThisNode node, Hash network, SigningKey key) {
+  public Upkeep(LocalNode node, Hash network, SigningKey key) {
     this.node = node;
     this.network = network;
     this.key = key;
@@ -21,7 +21,7 @@ public final class Upkeep extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    ListedGroupUpkeep upkeep = new ListedGroupUpkeep(node, network, key);
+    ListedGroupMaintenance upkeep = new ListedGroupMaintenance(node, network, key);
     return upkeep
         .start()
         .compose(

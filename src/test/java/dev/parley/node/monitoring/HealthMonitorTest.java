@@ -10,7 +10,7 @@ import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.NetworkState.Peer;
-import dev.parley.node.http.server.Incidents;
+import dev.parley.node.http.server.ErrorCounters;
 import dev.parley.node.monitoring.Problem.Code;
 import dev.parley.protocol.records.Domain;
 import java.util.List;
@@ -24,7 +24,7 @@ class HealthMonitorTest {
   private static final long MINUTE = TimeUnit.MINUTES.toMillis(1);
   private static final long HOUR = 60 * MINUTE;
 
-  private final HealthMonitor monitor = new HealthMonitor(SurvivalTest.NODE, () -> false);
+  private final HealthMonitor monitor = new HealthMonitor(RecoveryReadinessTest.NODE, () -> false);
   private String address = "/ip4/192.0.2.1/tcp/4001/p2p/x";
   private boolean openToStrangers;
   private long now = 1_767_225_600_000L;
@@ -32,7 +32,7 @@ class HealthMonitorTest {
   private long free = 38 * GB;
   private long messages;
   private List<Warning> warnings = List.of();
-  private Incidents incidents = new Incidents(0, 0, 0, 0);
+  private ErrorCounters incidents = new ErrorCounters(0, 0, 0, 0);
   private boolean catchingUp;
   private List<Peer> peers = List.of();
   private long silentMs;
@@ -147,7 +147,7 @@ class HealthMonitorTest {
   void incidents_count_for_ten_minutes() {
     observe();
     now += MINUTE;
-    incidents = new Incidents(3, 0, 1, 0);
+    incidents = new ErrorCounters(3, 0, 1, 0);
     observe();
     assertThat(codes()).containsExactly(Code.OVERLOADED, Code.INTERNAL_ERRORS);
     for (int minute = 0; minute < 11; minute++) {

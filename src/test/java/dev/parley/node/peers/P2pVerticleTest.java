@@ -10,8 +10,8 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.config.NodeRole;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -95,7 +95,7 @@ class P2pVerticleTest {
   }
 
   private boolean readerHasAny() {
-    Future<io.vertx.core.eventbus.Message<SyncAnswer.Roots>> roots =
+    Future<io.vertx.core.eventbus.Message<SyncResponse.Roots>> roots =
         vertx.eventBus().request(Addresses.of(reader.peerId()).reader(), new SyncQuery.Roots());
     return await(roots).body().counts().get(Domain.MESSAGES.ordinal()) > 0;
   }

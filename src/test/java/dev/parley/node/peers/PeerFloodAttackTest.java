@@ -3,8 +3,8 @@ package dev.parley.node.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.Author;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -48,7 +48,7 @@ class PeerFloodAttackTest {
   }
 
   private long stored() {
-    return node.<SyncAnswer.Roots>answer(new SyncQuery.Roots())
+    return node.<SyncResponse.Roots>answer(new SyncQuery.Roots())
         .counts()
         .get(Domain.MESSAGES.ordinal());
   }

@@ -16,8 +16,8 @@ import dev.parley.node.Author;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.config.NetworkOptions;
 import dev.parley.node.gossip.RecordGossip;
@@ -240,10 +240,10 @@ public final class PeerNetwork implements AutoCloseable {
     /** All records of a domain as they are encoded; equal replicas are equal here. */
     public List<Bytes> export(Domain domain) {
       List<Integer> buckets = Buckets.inUse(store, domain);
-      SyncAnswer.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
+      SyncResponse.Items items = answer(new SyncQuery.Items(domain, buckets, 0));
       List<Hash> keys =
           items.items().stream().map(item -> Hash.of(Arrays.copyOf(item, Hash.LENGTH))).toList();
-      SyncAnswer.Records found = answer(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
+      SyncResponse.Records found = answer(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE));
       return found.records().stream().map(Bytes::of).toList();
     }
 
@@ -260,7 +260,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked")
-    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
       try {
         return Future.succeededFuture((A) store.answer(query));
       } catch (RuntimeException e) {
@@ -280,7 +280,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     @Override
     public long cutoffMs(Domain domain) {
-      return this.<SyncAnswer.Cutoff>answer(new SyncQuery.Cutoff(domain)).cutoffMs();
+      return this.<SyncResponse.Cutoff>answer(new SyncQuery.Cutoff(domain)).cutoffMs();
     }
 
     @Override

@@ -9,7 +9,7 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.StoreOptions;
@@ -187,12 +187,12 @@ class QuotaAttackTest {
     assertThat(all.total()).isEqualTo(bytesOfAll());
     assertThat(all.strangers()).isEqualTo(3_000);
     assertThat(all.authors()).singleElement().returns(mallory, Storage.Author::address);
-    assertThat(largest(1, Standing.STRANGER).authors())
-        .containsExactly(new Storage.Author(user(50), 2_000, Standing.STRANGER));
-    assertThat(largest(9, Standing.FORMER).authors())
-        .containsExactly(new Storage.Author(ben, 600, Standing.FORMER));
-    assertThat(largest(9, Standing.NODE).authors())
-        .containsExactly(new Storage.Author(user(9), 700, Standing.NODE));
+    assertThat(largest(1, RosterStatus.STRANGER).authors())
+        .containsExactly(new Storage.Author(user(50), 2_000, RosterStatus.STRANGER));
+    assertThat(largest(9, RosterStatus.FORMER).authors())
+        .containsExactly(new Storage.Author(ben, 600, RosterStatus.FORMER));
+    assertThat(largest(9, RosterStatus.NODE).authors())
+        .containsExactly(new Storage.Author(user(9), 700, RosterStatus.NODE));
   }
 
   /** Uses up the quota and all but 20 kB of a day's bytes, then sends until a record is refused. */
@@ -219,7 +219,7 @@ class QuotaAttackTest {
     }
   }
 
-  private Storage largest(int limit, Standing only) {
+  private Storage largest(int limit, RosterStatus only) {
     return (Storage) store.reads.answer(new Query.LargestAuthors(limit, only));
   }
 

@@ -6,7 +6,7 @@ import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.MessagesPage;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
@@ -216,7 +216,7 @@ public final class TestStore implements AutoCloseable {
 
   /** A live file as a reader finds it, or null. */
   public LiveFile file(FileRef ref, Address reader) {
-    return ((OptionalAnswer.File) reads.answer(new Query.FileOf(ref, reader))).file();
+    return ((OptionalReply.File) reads.answer(new Query.FileOf(ref, reader))).file();
   }
 
   public long bytesOf(Address author) {

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Store;
@@ -45,7 +45,7 @@ public final class BootstrapBenchmark {
     }
 
     @Override
-    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
       long before = cpuNanos();
       Future<A> answer = replica.ask(query);
       nanos += cpuNanos() - before;

@@ -6,7 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.sim.Cluster;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.Comparison.Difference;
 import dev.parley.node.sync.Comparison.Result;
 import dev.parley.node.sync.Comparison.Side;
@@ -162,7 +162,7 @@ class ComparisonTest {
                 "bob",
                 new SyncChannel() {
                   @Override
-                  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> asked) {
+                  public <A extends SyncResponse> Future<A> ask(SyncRequest<A> asked) {
                     if (asked instanceof SyncRequest.Scan scan
                         && scan.domain() == Domain.IDENTITY) {
                       bob.put(after);
@@ -268,10 +268,10 @@ class ComparisonTest {
           if (!(request instanceof SyncRequest.Scan)) {
             return answer;
           }
-          SyncAnswer.Records day = (SyncAnswer.Records) answer;
+          SyncResponse.Records day = (SyncResponse.Records) answer;
           List<byte[]> twice = new ArrayList<>(day.records());
           twice.addAll(day.records());
-          return new SyncAnswer.Records(twice, day.more());
+          return new SyncResponse.Records(twice, day.more());
         });
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.peers.TestPeers;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -33,7 +33,7 @@ class CostlyReadsAttackTest {
   private final Replica busy =
       new Replica() {
         @Override
-        public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+        public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
           Promise<A> promise = Promise.promise();
           reading.add(promise);
           return promise.future();

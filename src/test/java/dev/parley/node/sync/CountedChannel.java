@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
@@ -26,7 +26,7 @@ final class CountedChannel implements SyncChannel {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+  public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
     byte[] asked = SyncCodec.encode(request);
     requests++;
     overhead += FRAME_HEAD + asked.length;
@@ -42,8 +42,8 @@ final class CountedChannel implements SyncChannel {
         .map(
             answered -> {
               overhead += FRAME_HEAD + answered.length;
-              SyncAnswer answer = SyncCodec.decodeAnswer(request, answered);
-              if (answer instanceof SyncAnswer.Error error) {
+              SyncResponse answer = SyncCodec.decodeAnswer(request, answered);
+              if (answer instanceof SyncResponse.Error error) {
                 throw Unavailable.of(error);
               }
               overhead -= recordBytes(answer);
@@ -58,8 +58,8 @@ final class CountedChannel implements SyncChannel {
         || request instanceof SyncRequest.Scan;
   }
 
-  private static long recordBytes(SyncAnswer answer) {
-    return answer instanceof SyncAnswer.Records found
+  private static long recordBytes(SyncResponse answer) {
+    return answer instanceof SyncResponse.Records found
         ? found.records().stream().mapToLong(record -> record.length).sum()
         : 0;
   }

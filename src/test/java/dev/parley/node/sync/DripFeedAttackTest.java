@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.ShortDigests;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
@@ -80,11 +80,11 @@ class DripFeedAttackTest {
   }
 
   /** Claims many messages in every range, and sends a few of them every three seconds. */
-  private Future<SyncAnswer> drip(SyncRequest<?> request, SyncAnswer truth) {
+  private Future<SyncResponse> drip(SyncRequest<?> request, SyncResponse truth) {
     if (request instanceof SyncRequest.Digests asked && asked.domain() == Domain.MESSAGES) {
       RangeDigest many = new RangeDigest(100_000, Bytes.of(new byte[ShortDigests.LENGTH]));
       return Future.succeededFuture(
-          new SyncAnswer.Digests(Collections.nCopies(asked.ranges().size(), many)));
+          new SyncResponse.Digests(Collections.nCopies(asked.ranges().size(), many)));
     }
     if (!(request instanceof SyncRequest.Scan scan)) {
       return Future.succeededFuture(truth);
@@ -94,13 +94,13 @@ class DripFeedAttackTest {
     for (int i = 0; i < DRIP; i++) {
       records.add(RecordCodec.encode(attack.message("drip " + dripped++, first + i)));
     }
-    Promise<SyncAnswer> later = Promise.promise();
+    Promise<SyncResponse> later = Promise.promise();
     attack
         .victim
         .host()
         .loop()
         .schedule(
-            3 * SyncAttack.SECOND, () -> later.complete(new SyncAnswer.Records(records, true)));
+            3 * SyncAttack.SECOND, () -> later.complete(new SyncResponse.Records(records, true)));
     return later.future();
   }
 }

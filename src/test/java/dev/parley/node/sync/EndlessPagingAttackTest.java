@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -51,8 +51,8 @@ class EndlessPagingAttackTest {
     meet(
         SyncProtocol.TREES,
         (request, truth) ->
-            truth instanceof SyncAnswer.Items found
-                ? new SyncAnswer.Items(found.items(), true)
+            truth instanceof SyncResponse.Items found
+                ? new SyncResponse.Items(found.items(), true)
                 : truth);
     theSessionsEnd();
   }
@@ -68,7 +68,7 @@ class EndlessPagingAttackTest {
     meet(
         SyncProtocol.TREES,
         (request, truth) ->
-            truth instanceof SyncAnswer.Items ? new SyncAnswer.Items(strange, false) : truth);
+            truth instanceof SyncResponse.Items ? new SyncResponse.Items(strange, false) : truth);
     attack.network.run(10 * SyncAttack.SECOND);
     assertThat(lastSession()).contains("of other buckets");
     theHonestPeerIsAsked();
@@ -79,7 +79,9 @@ class EndlessPagingAttackTest {
     meet(
         SyncProtocol.TREES,
         (request, truth) ->
-            truth instanceof SyncAnswer.Records ? new SyncAnswer.Records(List.of(), true) : truth);
+            truth instanceof SyncResponse.Records
+                ? new SyncResponse.Records(List.of(), true)
+                : truth);
     theSessionsEnd();
   }
 
@@ -134,21 +136,21 @@ class EndlessPagingAttackTest {
     theSessionsEnd();
   }
 
-  private static SyncAnswer more(SyncAnswer truth, List<byte[]> records) {
-    return truth instanceof SyncAnswer.Records found && !found.records().isEmpty()
-        ? new SyncAnswer.Records(records, true)
+  private static SyncResponse more(SyncResponse truth, List<byte[]> records) {
+    return truth instanceof SyncResponse.Records found && !found.records().isEmpty()
+        ? new SyncResponse.Records(records, true)
         : truth;
   }
 
-  private static SyncAnswer unsolvable(SyncRequest.Sketch asked) {
+  private static SyncResponse unsolvable(SyncRequest.Sketch asked) {
     Symbols symbols = new Symbols(asked.count());
     for (int i = 0; i < asked.count(); i++) {
       symbols.add(i, asked.from() + i, 0, 1_000_000);
     }
-    return new SyncAnswer.Sketch(symbols.encode());
+    return new SyncResponse.Sketch(symbols.encode());
   }
 
-  private void meet(String version, BiFunction<SyncRequest<?>, SyncAnswer, SyncAnswer> lie) {
+  private void meet(String version, BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> lie) {
     liar = attack.impostor(version, Impostor.Lie.of(lie));
   }
 

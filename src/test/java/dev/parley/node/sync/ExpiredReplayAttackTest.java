@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.Author;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.records.Message;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -52,8 +52,8 @@ class ExpiredReplayAttackTest {
             dated(-35 * DAY),
             Impostor.Lie.of(
                 (request, truth) ->
-                    truth instanceof SyncAnswer.Hello hello
-                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edgeMs())
+                    truth instanceof SyncResponse.Hello hello
+                        ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs())
                         : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();
@@ -68,8 +68,8 @@ class ExpiredReplayAttackTest {
             dated(DAY),
             Impostor.Lie.of(
                 (request, truth) ->
-                    truth instanceof SyncAnswer.Hello hello
-                        ? new SyncAnswer.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
+                    truth instanceof SyncResponse.Hello hello
+                        ? new SyncResponse.Hello(hello.nonce(), 0, hello.edgeMs() + 10 * DAY)
                         : truth));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(attack.held()).isZero();

@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -44,19 +44,19 @@ class FailingDomainTest {
   @ParameterizedTest
   @ValueSource(strings = {"malformed", "unavailable"})
   void messages_arrive_although_ops_get_an_error(String code) {
-    breakOps(() -> Future.succeededFuture(new SyncAnswer.Error(code, "no ops here")));
+    breakOps(() -> Future.succeededFuture(new SyncResponse.Error(code, "no ops here")));
     attack.until("the messages arrive", SyncAttack.MINUTE, MESSAGES);
   }
 
   @Test
   void messages_arrive_although_the_answer_about_ops_is_malformed() {
-    breakOps(() -> Future.succeededFuture(new SyncAnswer.Push(0, 0, 0)));
+    breakOps(() -> Future.succeededFuture(new SyncResponse.Push(0, 0, 0)));
     attack.until("the messages arrive", 5 * SyncAttack.SECOND, MESSAGES);
   }
 
   @Test
   void messages_arrive_although_ops_are_never_answered() {
-    breakOps(() -> Promise.<SyncAnswer>promise().future());
+    breakOps(() -> Promise.<SyncResponse>promise().future());
     attack.until("the messages arrive", 2 * SyncAttack.MINUTE, MESSAGES);
   }
 
@@ -65,7 +65,7 @@ class FailingDomainTest {
     MemoryReplica replica = new MemoryReplica(attack.network.nowMs());
     attack.messages.forEach(replica::add);
     Host host = attack.network.stranger();
-    SyncAnswer unknown = new SyncAnswer.Error("malformed", "unknown request");
+    SyncResponse unknown = new SyncResponse.Error("malformed", "unknown request");
     new Impostor(host, SyncProtocol.TREES, replica, Impostor.Lie.NONE);
     new Impostor(
         host,
@@ -79,7 +79,7 @@ class FailingDomainTest {
 
   @Test
   void a_lasting_failure_is_a_warning_until_it_ends() {
-    breakOps(() -> Future.succeededFuture(new SyncAnswer.Error("malformed", "no ops here")));
+    breakOps(() -> Future.succeededFuture(new SyncResponse.Error("malformed", "no ops here")));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(warnings()).extracting(Warning::code).containsExactly(Warning.Code.SYNC_FAILING);
     assertThat(warnings().get(0).detail()).contains(Domain.MEMBERS.kind(), "no ops here");
@@ -90,13 +90,13 @@ class FailingDomainTest {
 
   @Test
   void one_broken_peer_causes_no_warning_while_another_works() {
-    breakOps(() -> Future.succeededFuture(new SyncAnswer.Error("malformed", "no ops here")));
+    breakOps(() -> Future.succeededFuture(new SyncResponse.Error("malformed", "no ops here")));
     attack.meetHonest();
     attack.network.run(2 * SyncAttack.MINUTE);
     assertThat(warnings()).isEmpty();
   }
 
-  private void breakOps(Supplier<Future<SyncAnswer>> answer) {
+  private void breakOps(Supplier<Future<SyncResponse>> answer) {
     attack.impostor(
         SyncProtocol.RANGES,
         (request, truth) ->

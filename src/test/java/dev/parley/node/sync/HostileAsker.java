@@ -10,7 +10,7 @@ import dev.parley.libp2p.keys.KeyType;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
@@ -81,7 +81,7 @@ public final class HostileAsker {
                 new StreamChannel(stream, host.loop())
                     .ask(new SyncRequest.Push(domain, records))
                     .eventually(stream::end))
-        .map(SyncAnswer.Push::stored);
+        .map(SyncResponse.Push::stored);
   }
 
   private static List<SyncRequest<?>> requests() {

@@ -7,7 +7,7 @@ import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.MessageBudget;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
@@ -23,11 +23,11 @@ final class Impostor {
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 600_000, 64);
 
   /** What is answered instead of the truth, at once or late. */
-  interface Lie extends BiFunction<SyncRequest<?>, SyncAnswer, Future<SyncAnswer>> {
+  interface Lie extends BiFunction<SyncRequest<?>, SyncResponse, Future<SyncResponse>> {
 
     Lie NONE = (request, truth) -> Future.succeededFuture(truth);
 
-    static Lie of(BiFunction<SyncRequest<?>, SyncAnswer, SyncAnswer> lie) {
+    static Lie of(BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> lie) {
       return (request, truth) -> Future.succeededFuture(lie.apply(request, truth));
     }
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.node.Author;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -44,7 +44,7 @@ class ManyDaysAttackTest {
       List<byte[]> ops =
           IntStream.rangeClosed(1, DAYS).mapToObj(day -> create(attack.alice, day)).toList();
       StreamChannel channel = new StreamChannel(stream, stranger.loop());
-      SyncAnswer.Push pushed =
+      SyncResponse.Push pushed =
           attack.network.cluster().await(channel.ask(new SyncRequest.Push(Domain.MEMBERS, ops)));
       assertThat(pushed.stored()).isEqualTo(DAYS);
 

@@ -2,8 +2,8 @@ package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SipHash;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -144,12 +144,12 @@ final class MemoryReplica implements Replica {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     Object answer = answer(query);
     Entry damaged = unreadable == null ? null : byKey.get(unreadable);
     boolean hit =
         damaged != null
-            && answer instanceof SyncAnswer.Records found
+            && answer instanceof SyncResponse.Records found
             && found.records().contains(damaged.encoded());
     return failing || hit
         ? Future.failedFuture("cannot read the database")
@@ -161,11 +161,11 @@ final class MemoryReplica implements Replica {
       NavigableMap<BigInteger, byte[]> items = new TreeMap<>();
       within(asked.domain(), asked.ranges())
           .forEach(entry -> items.put(entry.position(), entry.item()));
-      return new SyncAnswer.Digests(
+      return new SyncResponse.Digests(
           asked.ranges().stream().map(range -> ReferenceDigest.of(items, range)).toList());
     } else if (query instanceof SyncQuery.ShortKeys asked) {
       SipHash hash = new SipHash(asked.salt().view());
-      return new SyncAnswer.ShortKeys(
+      return new SyncResponse.ShortKeys(
           within(asked.domain(), asked.ranges()).stream()
               .mapToLong(entry -> hash.hash(entry.item()))
               .toArray(),
@@ -186,16 +186,16 @@ final class MemoryReplica implements Replica {
 
   private Object answerFromTree(SyncQuery<?> query) {
     if (query instanceof SyncQuery.Level1 asked) {
-      return new SyncAnswer.Hashes(level1(leaves(asked.domain())));
+      return new SyncResponse.Hashes(level1(leaves(asked.domain())));
     } else if (query instanceof SyncQuery.Leaves asked) {
       byte[] all = leaves(asked.domain());
       ByteArrayOutputStream some = new ByteArrayOutputStream();
       for (byte parent : asked.parents().view()) {
         some.write(all, (parent & 0xff) * FAMILY, FAMILY);
       }
-      return new SyncAnswer.Hashes(some.toByteArray());
+      return new SyncResponse.Hashes(some.toByteArray());
     } else if (query instanceof SyncQuery.Items asked) {
-      return new SyncAnswer.Items(
+      return new SyncResponse.Items(
           entries.get(asked.domain()).values().stream()
               .filter(entry -> asked.buckets().contains(entry.bucket()))
               .filter(entry -> Hlc.physicalMs(entry.hlc()) >= asked.cutoffMs())
@@ -210,14 +210,14 @@ final class MemoryReplica implements Replica {
     throw new UnsupportedOperationException(query.toString());
   }
 
-  private SyncAnswer.Roots roots() {
+  private SyncResponse.Roots roots() {
     List<Bytes> roots = new ArrayList<>();
     List<Long> counts = new ArrayList<>();
     for (Domain domain : Domain.values()) {
       roots.add(Bytes.of(Blake3.hash(level1(leaves(domain)))));
       counts.add((long) entries.get(domain).size());
     }
-    return new SyncAnswer.Roots(roots, counts, cutoffMs);
+    return new SyncResponse.Roots(roots, counts, cutoffMs);
   }
 
   private byte[] leaves(Domain domain) {
@@ -250,16 +250,16 @@ final class MemoryReplica implements Replica {
         .toList();
   }
 
-  private static SyncAnswer.Records cut(List<Entry> found, int maxBytes) {
+  private static SyncResponse.Records cut(List<Entry> found, int maxBytes) {
     List<byte[]> records = new ArrayList<>();
     int bytes = 0;
     for (Entry entry : found) {
       bytes += entry.encoded().length;
       if (!records.isEmpty() && bytes > maxBytes) {
-        return new SyncAnswer.Records(records, true);
+        return new SyncResponse.Records(records, true);
       }
       records.add(entry.encoded());
     }
-    return new SyncAnswer.Records(records, false);
+    return new SyncResponse.Records(records, false);
   }
 }

@@ -6,7 +6,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
@@ -40,14 +40,14 @@ class OtherDomainsTest {
   private static final Impostor.Lie WITHOUT_LAST =
       Impostor.Lie.of(
           (request, truth) -> {
-            if (truth instanceof SyncAnswer.Roots all) {
-              return new SyncAnswer.Roots(
+            if (truth instanceof SyncResponse.Roots all) {
+              return new SyncResponse.Roots(
                   all.roots().subList(0, NEXT - 1),
                   all.counts().subList(0, NEXT - 1),
                   all.cutoffMs());
             }
             return request instanceof SyncRequest.Digests asked && asked.domain() == LAST
-                ? new SyncAnswer.Error("unknown_domain", "")
+                ? new SyncResponse.Error("unknown_domain", "")
                 : truth;
           });
 
@@ -78,7 +78,7 @@ class OtherDomainsTest {
             .cluster()
             .await(peer.open(attack.victim.host().peerId(), SyncProtocol.RANGES));
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
-    List<SyncAnswer> answers = new ArrayList<>();
+    List<SyncResponse> answers = new ArrayList<>();
     frames.handler(frame -> answers.add(SyncCodecTest.decodeAnswer(frame.getBytes())));
     byte[] all = new RawCbor(8).array(2).bytes(new byte[0]).bytes(new byte[] {-128}).toArray();
     List<RawCbor> unknown =
@@ -105,9 +105,9 @@ class OtherDomainsTest {
     frames.write(Buffer.buffer(SyncCodec.encode(new SyncRequest.Push(Domain.MESSAGES, messages))));
     attack.network.run(SyncAttack.SECOND);
 
-    assertThat(answers).hasSize(unknown.size() + 2).endsWith(new SyncAnswer.Push(MESSAGES, 0, 0));
+    assertThat(answers).hasSize(unknown.size() + 2).endsWith(new SyncResponse.Push(MESSAGES, 0, 0));
     assertThat(answers.subList(1, 1 + unknown.size()))
-        .extracting(answer -> ((SyncAnswer.Error) answer).code())
+        .extracting(answer -> ((SyncResponse.Error) answer).code())
         .containsOnly("unknown_domain");
     assertThat(sync.score(peer.peerId())).isZero();
   }
@@ -119,7 +119,7 @@ class OtherDomainsTest {
             SyncProtocol.TREES,
             Impostor.Lie.of(
                 (request, truth) ->
-                    truth instanceof SyncAnswer.Roots roots ? oneMore(roots) : truth));
+                    truth instanceof SyncResponse.Roots roots ? oneMore(roots) : truth));
     assertInSync(newer, List.of(Domain.values()));
   }
 
@@ -142,7 +142,7 @@ class OtherDomainsTest {
 
   @Test
   void a_peer_without_any_domain_does_not_count_as_equal() {
-    SyncAnswer unknown = new SyncAnswer.Error("unknown_domain", "");
+    SyncResponse unknown = new SyncResponse.Error("unknown_domain", "");
     connect(SyncProtocol.RANGES, Impostor.Lie.of((request, truth) -> unknown));
     attack.network.run(SyncAttack.MINUTE);
     assertThat(sync.isCatchingUp()).isTrue();
@@ -175,11 +175,11 @@ class OtherDomainsTest {
     return new RawCbor(64).map(1).text(request).map(fields).text("domain").uint(NEXT);
   }
 
-  private static SyncAnswer.Roots oneMore(SyncAnswer.Roots known) {
+  private static SyncResponse.Roots oneMore(SyncResponse.Roots known) {
     List<Bytes> roots = new ArrayList<>(known.roots());
     List<Long> counts = new ArrayList<>(known.counts());
     roots.add(Bytes.of(new byte[32]));
     counts.add(7L);
-    return new SyncAnswer.Roots(roots, counts, known.cutoffMs());
+    return new SyncResponse.Roots(roots, counts, known.cutoffMs());
   }
 }

@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.Author;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.node.sync.wire.ShortDigests;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -134,7 +134,7 @@ class PoisonedAnswerAttackTest {
             SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) ->
-                    truth instanceof SyncAnswer.Digests found ? lie(found) : truth));
+                    truth instanceof SyncResponse.Digests found ? lie(found) : truth));
     attack.network.run(10 * SyncAttack.MINUTE);
     assertThat(attack.held()).isEqualTo(MESSAGES);
     assertThat(liar.sessions()).hasSizeLessThan(SyncAttack.SESSIONS_IN_TEN_MINUTES);
@@ -148,8 +148,8 @@ class PoisonedAnswerAttackTest {
         SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
-                truth instanceof SyncAnswer.Digests found
-                    ? new SyncAnswer.Digests(
+                truth instanceof SyncResponse.Digests found
+                    ? new SyncResponse.Digests(
                         Collections.nCopies(
                             found.digests().size(), new RangeDigest(count, digest())))
                     : truth));
@@ -164,8 +164,8 @@ class PoisonedAnswerAttackTest {
         SyncProtocol.RANGES,
         Impostor.Lie.of(
             (request, truth) ->
-                truth instanceof SyncAnswer.Hello hello
-                    ? new SyncAnswer.Hello(hello.nonce(), moment, moment)
+                truth instanceof SyncResponse.Hello hello
+                    ? new SyncResponse.Hello(hello.nonce(), moment, moment)
                     : truth));
     attack.network.run(SyncAttack.MINUTE);
     theHonestPeerIsStillAsked();
@@ -182,9 +182,9 @@ class PoisonedAnswerAttackTest {
     return Impostor.Lie.of((request, truth) -> poisoned(truth, poison));
   }
 
-  private static SyncAnswer poisoned(SyncAnswer truth, UnaryOperator<List<byte[]>> poison) {
-    return truth instanceof SyncAnswer.Records found && !found.records().isEmpty()
-        ? new SyncAnswer.Records(poison.apply(found.records()), found.more())
+  private static SyncResponse poisoned(SyncResponse truth, UnaryOperator<List<byte[]>> poison) {
+    return truth instanceof SyncResponse.Records found && !found.records().isEmpty()
+        ? new SyncResponse.Records(poison.apply(found.records()), found.more())
         : truth;
   }
 
@@ -194,16 +194,16 @@ class PoisonedAnswerAttackTest {
     return all;
   }
 
-  private SyncAnswer.Sketch noise(int count) {
+  private SyncResponse.Sketch noise(int count) {
     Symbols symbols = new Symbols(count);
     for (int i = 0; i < count; i++) {
       symbols.add(i, random.nextLong(), random.nextInt(), 1 + random.nextInt(1_000));
     }
-    return new SyncAnswer.Sketch(symbols.encode());
+    return new SyncResponse.Sketch(symbols.encode());
   }
 
-  private SyncAnswer.Digests lie(SyncAnswer.Digests truth) {
-    return new SyncAnswer.Digests(
+  private SyncResponse.Digests lie(SyncResponse.Digests truth) {
+    return new SyncResponse.Digests(
         truth.digests().stream().map(one -> new RangeDigest(one.count() + 1, digest())).toList());
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
@@ -46,14 +46,14 @@ class PoisonedStreamAttackTest {
         answer -> {
           List<byte[]> records = new ArrayList<>(answer.records());
           Collections.swap(records, 3, 4);
-          return new SyncAnswer.Records(records, answer.more());
+          return new SyncResponse.Records(records, answer.more());
         });
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
   @Test
   void the_same_answer_again_and_again_ends_the_session() {
-    List<SyncAnswer.Records> first = new ArrayList<>();
+    List<SyncResponse.Records> first = new ArrayList<>();
     caught(
         answer -> {
           first.add(answer);
@@ -64,7 +64,7 @@ class PoisonedStreamAttackTest {
 
   @Test
   void an_empty_answer_that_promises_more_ends_the_session() {
-    caught(answer -> new SyncAnswer.Records(List.of(), true));
+    caught(answer -> new SyncResponse.Records(List.of(), true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -75,7 +75,7 @@ class PoisonedStreamAttackTest {
         answer -> {
           List<byte[]> records = new ArrayList<>(answer.records());
           records.add(later);
-          return new SyncAnswer.Records(records, false);
+          return new SyncResponse.Records(records, false);
         });
   }
 
@@ -87,7 +87,7 @@ class PoisonedStreamAttackTest {
         answer -> {
           List<byte[]> records = new ArrayList<>(answer.records());
           records.add(0, aged);
-          return new SyncAnswer.Records(records, answer.more());
+          return new SyncResponse.Records(records, answer.more());
         });
   }
 
@@ -95,7 +95,7 @@ class PoisonedStreamAttackTest {
   void an_answer_above_the_batch_limit_ends_the_session() {
     byte[] record = RecordCodec.encode(message(YESTERDAY));
     List<byte[]> flood = Collections.nCopies((6 << 20) / record.length, record);
-    caught(answer -> new SyncAnswer.Records(flood, true));
+    caught(answer -> new SyncResponse.Records(flood, true));
     assertThat(asked).isEqualTo(1);
   }
 
@@ -105,7 +105,7 @@ class PoisonedStreamAttackTest {
         answer -> {
           List<byte[]> records = new ArrayList<>(answer.records());
           records.replaceAll(PoisonedStreamAttackTest::spoiled);
-          return new SyncAnswer.Records(records, answer.more());
+          return new SyncResponse.Records(records, answer.more());
         });
     assertThat(asked).isLessThanOrEqualTo(2);
   }
@@ -119,7 +119,7 @@ class PoisonedStreamAttackTest {
               for (int i = 0; i < 5_000; i++) {
                 records.add(RecordCodec.encode(message(YESTERDAY + written)));
               }
-              return new SyncAnswer.Records(records, true);
+              return new SyncResponse.Records(records, true);
             });
     assertThat(session.succeeded()).as("%s", session.cause()).isTrue();
     assertThat(asked).isLessThan(20);
@@ -133,13 +133,13 @@ class PoisonedStreamAttackTest {
     return spoiled;
   }
 
-  private void caught(UnaryOperator<SyncAnswer.Records> lie) {
+  private void caught(UnaryOperator<SyncResponse.Records> lie) {
     Future<SyncReport> session = session(lie);
     assertThat(session.failed()).isTrue();
     assertThat(session.cause()).isInstanceOf(Malformed.class);
   }
 
-  private Future<SyncReport> session(UnaryOperator<SyncAnswer.Records> lie) {
+  private Future<SyncReport> session(UnaryOperator<SyncResponse.Records> lie) {
     SyncServer honest = TestSessions.server(mallory, random, LOT_BYTES);
     SyncChannel channel =
         TestSessions.altered(
@@ -149,7 +149,7 @@ class PoisonedStreamAttackTest {
                 return answer;
               }
               asked++;
-              return lie.apply((SyncAnswer.Records) answer);
+              return lie.apply((SyncResponse.Records) answer);
             });
     return TestSessions.asker(ann, channel, random).run();
   }

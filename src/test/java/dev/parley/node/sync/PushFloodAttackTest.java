@@ -8,8 +8,8 @@ import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.node.Author;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
@@ -58,7 +58,7 @@ class PushFloodAttackTest {
     }
 
     @Override
-    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
       return store.ask(query);
     }
 

@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ScanChannel implements SyncChannel {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+  public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
     if (lots >= breakAt) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the line broke"));
     }
@@ -44,15 +44,15 @@ final class ScanChannel implements SyncChannel {
       beforeFirstLot.run();
     }
     return request instanceof SyncRequest.Scan || request instanceof SyncRequest.Fetch
-        ? channel.ask(request).map(answer -> (A) count((SyncAnswer.Records) answer))
+        ? channel.ask(request).map(answer -> (A) count((SyncResponse.Records) answer))
         : channel.ask(request);
   }
 
-  private SyncAnswer count(SyncAnswer.Records answer) {
+  private SyncResponse count(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     List<byte[]> come = onlyLast ? records.subList(records.size() - 1, records.size()) : records;
     lots++;
     streamed += come.size();
-    return new SyncAnswer.Records(come, answer.more());
+    return new SyncResponse.Records(come, answer.more());
   }
 }

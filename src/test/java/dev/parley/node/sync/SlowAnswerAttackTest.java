@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
@@ -77,21 +77,21 @@ class SlowAnswerAttackTest {
   }
 
   private static Impostor.Lie never() {
-    return (request, truth) -> Promise.<SyncAnswer>promise().future();
+    return (request, truth) -> Promise.<SyncResponse>promise().future();
   }
 
   /** One record after the other, each after a while. */
   private Impostor.Lie trickle(long millis) {
     return (request, truth) -> {
-      if (truth instanceof SyncAnswer.Records found && !found.records().isEmpty()) {
-        return later(millis, new SyncAnswer.Records(first(found.records()), true));
+      if (truth instanceof SyncResponse.Records found && !found.records().isEmpty()) {
+        return later(millis, new SyncResponse.Records(first(found.records()), true));
       }
       return Future.succeededFuture(truth);
     };
   }
 
-  private Future<SyncAnswer> later(long millis, SyncAnswer answer) {
-    Promise<SyncAnswer> promise = Promise.promise();
+  private Future<SyncResponse> later(long millis, SyncResponse answer) {
+    Promise<SyncResponse> promise = Promise.promise();
     attack.victim.host().loop().schedule(millis, () -> promise.complete(answer));
     return promise.future();
   }

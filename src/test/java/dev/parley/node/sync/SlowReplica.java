@@ -1,7 +1,7 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
@@ -40,7 +40,7 @@ final class SlowReplica implements Replica {
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return replica.ask(query);
   }
 

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.store.InlineStore;
 import dev.parley.protocol.records.Admission;
@@ -29,7 +29,7 @@ final class StoreReplica implements Replica {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return Future.succeededFuture((A) store.answer(query));
   }
 

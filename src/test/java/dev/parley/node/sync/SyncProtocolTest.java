@@ -12,7 +12,7 @@ import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
 import dev.parley.libp2p.sim.Cluster;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -121,7 +121,7 @@ class SyncProtocolTest {
             new SyncRequest.Roots(),
             new SyncRequest.Hello(RangeSyncTest.NONCE, 0),
             new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
-    List<SyncAnswer> answers = new ArrayList<>();
+    List<SyncResponse> answers = new ArrayList<>();
     FramedStream frames = new FramedStream(stream, Prefix.INT32, SyncCodec.MAX_FRAME);
     frames.handler(
         frame ->
@@ -134,7 +134,8 @@ class SyncProtocolTest {
     assertThat(answers)
         .extracting(Object::getClass)
         .isEqualTo(
-            List.of(SyncAnswer.Error.class, SyncAnswer.Hello.class, SyncAnswer.Digests.class));
+            List.of(
+                SyncResponse.Error.class, SyncResponse.Hello.class, SyncResponse.Digests.class));
   }
 
   @Test
@@ -142,9 +143,9 @@ class SyncProtocolTest {
     new SyncProtocol(bobHost, bob);
     Stream stream = cluster.await(annHost.open(bobHost.peerId(), SyncProtocol.RANGES));
     StreamChannel channel = new StreamChannel(stream, annHost.loop());
-    Future<SyncAnswer.Digests> early =
+    Future<SyncResponse.Digests> early =
         channel.ask(new SyncRequest.Digests(Domain.READS, List.of(Range.ALL)));
-    Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(RangeSyncTest.NONCE, 0));
+    Future<SyncResponse.Hello> hello = channel.ask(new SyncRequest.Hello(RangeSyncTest.NONCE, 0));
     cluster.run(5_000);
     assertThat(early.failed()).isTrue();
     assertThat(hello.succeeded()).isTrue();
@@ -170,7 +171,7 @@ class SyncProtocolTest {
   @Test
   void an_answer_that_nobody_asked_for_ends_the_session() {
     SyncRequest.Push push = new SyncRequest.Push(Domain.READS, List.of());
-    byte[] answer = SyncCodec.encode(push, new SyncAnswer.Push(0, 0, 0));
+    byte[] answer = SyncCodec.encode(push, new SyncResponse.Push(0, 0, 0));
     bobHost.handle(
         SyncProtocol.RANGES,
         StreamLimits.DEFAULT,

@@ -1,6 +1,6 @@
 package dev.parley.node.sync;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -45,11 +45,11 @@ final class TestSessions {
 
   /** A channel whose answers are replaced by others of the same type. */
   static SyncChannel altered(
-      SyncChannel channel, BiFunction<SyncRequest<?>, SyncAnswer, SyncAnswer> change) {
+      SyncChannel channel, BiFunction<SyncRequest<?>, SyncResponse, SyncResponse> change) {
     return new SyncChannel() {
       @Override
       @SuppressWarnings("unchecked")
-      public <A extends SyncAnswer> Future<A> ask(SyncRequest<A> request) {
+      public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
         return channel.ask(request).map(answer -> (A) change.apply(request, answer));
       }
     };

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Host;
 import dev.parley.node.Author;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.peers.PeerNetwork;
 import dev.parley.node.peers.PeerNetwork.Peer;
 import dev.parley.protocol.Bytes;
@@ -104,7 +104,7 @@ class TwoStampsAttackTest {
             worse,
             Impostor.Lie.of(
                 (request, truth) ->
-                    truth instanceof SyncAnswer.Push ? new SyncAnswer.Push(1, 0, 0) : truth));
+                    truth instanceof SyncResponse.Push ? new SyncResponse.Push(1, 0, 0) : truth));
     network.connect(victim.host(), host);
     network.run(MINUTE);
     assertThat(stubborn.sessions()).hasSizeBetween(5, TICKS_IN_A_MINUTE + 3);

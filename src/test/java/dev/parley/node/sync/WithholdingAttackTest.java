@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.ShortDigests;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.Blake3;
@@ -82,7 +82,7 @@ class WithholdingAttackTest {
             SyncProtocol.RANGES,
             Impostor.Lie.of(
                 (request, truth) -> {
-                  if (truth instanceof SyncAnswer.Digests found) {
+                  if (truth instanceof SyncResponse.Digests found) {
                     return digests(found.digests().size(), --claimed[0]);
                   }
                   return withheld(truth);
@@ -135,14 +135,16 @@ class WithholdingAttackTest {
         .containsAll(attack.honest.export(dev.parley.protocol.records.Domain.MESSAGES));
   }
 
-  private static SyncAnswer withheld(SyncAnswer truth) {
-    return truth instanceof SyncAnswer.Records ? new SyncAnswer.Records(List.of(), false) : truth;
+  private static SyncResponse withheld(SyncResponse truth) {
+    return truth instanceof SyncResponse.Records
+        ? new SyncResponse.Records(List.of(), false)
+        : truth;
   }
 
-  private static SyncAnswer digests(int ranges, int count) {
+  private static SyncResponse digests(int ranges, int count) {
     byte[] hash = Blake3.hash(ByteBuffer.allocate(4).putInt(count).array());
     byte[] digest = Arrays.copyOf(hash, ShortDigests.LENGTH);
-    return new SyncAnswer.Digests(
+    return new SyncResponse.Digests(
         Collections.nCopies(ranges, new RangeDigest(count, Bytes.of(digest))));
   }
 }

@@ -80,7 +80,7 @@ public final class GroupOracle {
 
   private long until(MemberOp add) {
     return all.values().stream()
-        .filter(op -> takesBack(op, add) || bans(op, add))
+        .filter(op -> revokes(op, add) || bans(op, add))
         .mapToLong(op -> Math.max(op.hlc(), add.hlc()))
         .min()
         .orElse(Grant.OPEN);
@@ -204,7 +204,7 @@ public final class GroupOracle {
                 .toList());
   }
 
-  private boolean countsBy(MemberOp op, MemberOp add) {
+  private boolean authorizedBy(MemberOp op, MemberOp add) {
     return once(
         "counts by",
         op,
@@ -221,7 +221,7 @@ public final class GroupOracle {
   /** Whether it is an admin's op that counts. */
   boolean counts(MemberOp op) {
     return op == create
-        || once("counts", op, null, () -> ops.stream().anyMatch(add -> countsBy(op, add)));
+        || once("counts", op, null, () -> ops.stream().anyMatch(add -> authorizedBy(op, add)));
   }
 
   private boolean countsByOlderThan(MemberOp op, MemberOp add) {
@@ -229,7 +229,7 @@ public final class GroupOracle {
         "older",
         op,
         add,
-        () -> ops.stream().anyMatch(other -> isOlder(other, add) && countsBy(op, other)));
+        () -> ops.stream().anyMatch(other -> isOlder(other, add) && authorizedBy(op, other)));
   }
 
   private List<MemberOp> ends(MemberOp add) {
@@ -345,7 +345,7 @@ public final class GroupOracle {
   }
 
   /** The table "takes back". */
-  private boolean takesBack(MemberOp op, MemberOp add) {
+  private boolean revokes(MemberOp op, MemberOp add) {
     if (!sees(op, add)) {
       return false;
     }

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.client;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.compat.demos.proof.KemPublicKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -61,7 +61,7 @@ final class PeerKeys {
     KemPublicKey key =
         DemosFrameReader.bytes(payload, "publicKey", KemPublicKey.LENGTH)
             .flatMap(KemPublicKey::parse)
-            .orElseThrow(() -> new UntrustedAnswerException(peer + " has no key to encrypt to"));
+            .orElseThrow(() -> new UntrustedResponseException(peer + " has no key to encrypt to"));
     // Some servers store the keys of offline peers, and mark them.
     return new PeerKey(key, Boolean.FALSE.equals(payload.getValue("online")));
   }

@@ -1,6 +1,6 @@
 package dev.parley.compat.demos.client;
 
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UntrustedResponseException;
 import dev.parley.compat.demos.client.PeerKeys.PeerKey;
 import dev.parley.compat.demos.client.SignalingListener.Incoming;
 import dev.parley.compat.demos.client.SignalingListener.Question;
@@ -193,7 +193,7 @@ public final class SignalingClient {
     /** Responses have no request id, so there is one request at a time. */
     private int registered(JsonObject answer) {
       if (!Boolean.TRUE.equals(DemosFrameReader.payload(answer).getValue("success"))) {
-        throw new UntrustedAnswerException("it does not confirm the registration");
+        throw new UntrustedResponseException("it does not confirm the registration");
       }
       return 1;
     }

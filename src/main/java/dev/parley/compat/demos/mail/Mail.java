@@ -80,7 +80,7 @@ public final class Mail implements AutoCloseable {
   /** Repairs the database, as {@link Repair#records} does for records. */
   public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
     return Repair.database(
-        options, MailColumn.LAYOUT, fresh -> new MailRescue(fresh, options), always, out);
+        options, MailColumn.LAYOUT, fresh -> new MailSalvage(fresh, options), always, out);
   }
 
   /** Recovers messages from a damaged log, and logs an error if some are missing. */

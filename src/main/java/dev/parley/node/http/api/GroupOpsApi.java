@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public final class GroupOpsApi {
 
   /** Signatures verified per event loop turn. Without native code, 100 would block the loop. */
-  private static final int OPS_A_TURN = 8;
+  private static final int OPS_PER_BATCH = 8;
 
   private final Vertx vertx;
   private final Authenticator authority;
@@ -122,7 +122,7 @@ public final class GroupOpsApi {
     }
 
     void verifyFrom(int first) {
-      int end = Math.min(ops.size(), first + OPS_A_TURN);
+      int end = Math.min(ops.size(), first + OPS_PER_BATCH);
       for (int i = first; i < end; i++) {
         isSigned[i] = authority.isSigned(ops.get(i));
         hasConsent[i] = isSigned[i] && Consent.isGiven(ops.get(i));

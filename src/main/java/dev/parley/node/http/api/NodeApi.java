@@ -13,9 +13,9 @@ import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.HttpLimits;
+import dev.parley.node.monitoring.CachedReply;
 import dev.parley.node.monitoring.NetworkJson;
 import dev.parley.node.monitoring.NodeDescription;
-import dev.parley.node.monitoring.RecentAnswer;
 import dev.parley.node.monitoring.StoreWarnings;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Limits;
@@ -41,8 +41,8 @@ public final class NodeApi {
   private final List<OtherNode> others;
   private final Siblings siblings;
   private final P2pClient network;
-  private final RecentAnswer<List<Warning>> warnings;
-  private final RecentAnswer<StoreCondition.Limits> storeLimits;
+  private final CachedReply<List<Warning>> warnings;
+  private final CachedReply<StoreCondition.Limits> storeLimits;
   private NetworkState cachedState;
   private List<Warning> cachedWarnings;
   private StoreCondition.Limits cachedLimits;
@@ -75,10 +75,10 @@ public final class NodeApi {
     this.authenticator = authenticator;
     this.network = network;
     this.warnings =
-        new RecentAnswer<>(
+        new CachedReply<>(
             () -> reader.stats().map(StoreStats::warnings), List.of(), System::nanoTime);
     this.storeLimits =
-        new RecentAnswer<>(
+        new CachedReply<>(
             () -> reader.condition().map(StoreCondition::limits), null, System::nanoTime);
   }
 

@@ -4,8 +4,8 @@ import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.monitoring.CachedReply;
 import dev.parley.node.monitoring.NodeDescription;
-import dev.parley.node.monitoring.RecentAnswer;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.codec.JsonWriter;
@@ -52,16 +52,16 @@ public record NodeStatus(
   public static final class Source {
     private final NodeDescription node;
     private final P2pClient network;
-    private final RecentAnswer<StoreCondition.Limits> limits;
-    private final RecentAnswer<Long> newestMessage;
+    private final CachedReply<StoreCondition.Limits> limits;
+    private final CachedReply<Long> newestMessage;
 
     public Source(NodeDescription node, ReaderClient reader, P2pClient network) {
       this.node = node;
       this.network = network;
       this.limits =
-          new RecentAnswer<>(
+          new CachedReply<>(
               () -> reader.condition().map(StoreCondition::limits), null, System::nanoTime);
-      this.newestMessage = new RecentAnswer<>(reader::newestMessage, 0L, System::nanoTime);
+      this.newestMessage = new CachedReply<>(reader::newestMessage, 0L, System::nanoTime);
     }
 
     String peerId() {

@@ -6,7 +6,7 @@ import dev.parley.node.bus.Invitation.Offer;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.http.api.GroupOpsApi;
 import dev.parley.node.http.api.OpResult;
 import dev.parley.node.http.authentication.Authenticator;
@@ -110,28 +110,28 @@ public final class JoinApi {
       call.then(
           reader.standings(List.of(newcomer)),
           found -> {
-            Standing standing = found.get(0);
+            RosterStatus standing = found.get(0);
             if (standing.isPerson()) {
               call.then(
                   body.roster() == null ? Future.succeededFuture() : listener.joined(),
                   told -> joinGroup());
             } else if (body.group() == null
-                && (standing == Standing.NODE || standing == Standing.WAITING)) {
+                && (standing == RosterStatus.NODE || standing == RosterStatus.WAITING)) {
               answer();
-            } else if (standing == Standing.WAITING) {
-              throw PrivateEntrance.waiting();
+            } else if (standing == RosterStatus.WAITING) {
+              throw PrivateAccessControl.waiting();
             } else {
               refuseOutsider(standing);
             }
           });
     }
 
-    private void refuseOutsider(Standing standing) {
+    private void refuseOutsider(RosterStatus standing) {
       if (body.roster() != null) {
         HttpError error =
             HttpError.because(
                 ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
-        throw standing == Standing.FORMER ? error.withReason("removed") : error;
+        throw standing == RosterStatus.FORMER ? error.withReason("removed") : error;
       }
       Invitation link = offer.group().invitation();
       LinkRefusal ended = LinkRefusal.of(link.state().refusal());

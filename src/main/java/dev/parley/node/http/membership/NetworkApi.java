@@ -1,8 +1,8 @@
 package dev.parley.node.http.membership;
 
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.http.authentication.Authenticator;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -60,13 +60,13 @@ public final class NetworkApi {
     Address user = call.credentials().user();
     Future<RosterSummary> roster = reader.roster();
     Future<Consumer<JsonWriter>> list = roster.compose(nodes::of);
-    Future<List<Standing>> standing = reader.standings(List.of(user));
+    Future<List<RosterStatus>> standing = reader.standings(List.of(user));
     Future<Long> stored = reader.storedBy(user);
     call.then(
         Future.all(list, standing, stored),
         all -> {
           JsonWriter json = json(roster.result());
-          json.field("role", standing.result().get(0) == Standing.ADMIN ? "admin" : "member");
+          json.field("role", standing.result().get(0) == RosterStatus.ADMIN ? "admin" : "member");
           list.result().accept(json.field("stored", stored.result()));
           call.answer(200, json.end());
         });

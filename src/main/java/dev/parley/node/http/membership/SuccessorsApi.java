@@ -6,8 +6,8 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.WriterClient;
 import dev.parley.node.http.api.RecordJsonWriter;
 import dev.parley.node.http.api.ReplayWaiter;
@@ -115,7 +115,7 @@ public final class SuccessorsApi implements Successors {
     call.query();
     Address old = predecessor(call);
     Address user = call.credentials().user();
-    Future<Standing> standing =
+    Future<RosterStatus> standing =
         ops(new RosterQuery.LeavesOf(old))
             .compose(
                 leaves ->
@@ -124,12 +124,12 @@ public final class SuccessorsApi implements Successors {
                         .filter(Consent::isGiven)
                         .findAny()
                         .map(leave -> admit(leave).compose(admitted -> standingOf(user)))
-                        .orElseGet(() -> Future.succeededFuture(Standing.STRANGER)));
+                        .orElseGet(() -> Future.succeededFuture(RosterStatus.STRANGER)));
     call.then(
         standing,
         now -> {
           if (!now.isPerson()) {
-            throw PrivateEntrance.notInvited();
+            throw PrivateAccessControl.notInvited();
           }
           call.answer(200, new JsonWriter(32).object().field("role", now.toString()).end());
         });
@@ -143,7 +143,7 @@ public final class SuccessorsApi implements Successors {
     }
   }
 
-  private Future<Standing> standingOf(Address user) {
+  private Future<RosterStatus> standingOf(Address user) {
     return reader.standings(List.of(user)).map(found -> found.get(0));
   }
 

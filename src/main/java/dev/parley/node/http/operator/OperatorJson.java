@@ -12,7 +12,7 @@ import dev.parley.node.monitoring.HealthMonitor;
 import dev.parley.node.monitoring.NodeDescription;
 import dev.parley.node.monitoring.PeerView;
 import dev.parley.node.monitoring.Problem;
-import dev.parley.node.monitoring.SurvivalFact;
+import dev.parley.node.monitoring.RecoveryCheck;
 import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Domain;
 import java.math.BigDecimal;
@@ -77,7 +77,7 @@ final class OperatorJson {
     json.field("help", problem.code().help()).end();
   }
 
-  private void fact(SurvivalFact fact) {
+  private void fact(RecoveryCheck fact) {
     json.object().field("code", fact.topic().toString()).field("risk", fact.risk().toString());
     json.field("text", fact.text());
     optionalText("step", fact.step());

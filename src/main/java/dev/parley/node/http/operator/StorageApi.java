@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.P2pClient;
@@ -68,7 +68,7 @@ public final class StorageApi {
     call.then(
         reader.standings(List.of(call.credentials().user())),
         standings -> {
-          if (standings.get(0) != Standing.ADMIN) {
+          if (standings.get(0) != RosterStatus.ADMIN) {
             throw HttpError.because(ErrorCode.NOT_ADMIN, "this is for the network's admins");
           }
           answer.run();
@@ -98,11 +98,11 @@ public final class StorageApi {
     }
   }
 
-  private static Standing standing(String name) {
+  private static RosterStatus standing(String name) {
     if (name == null) {
       return null;
     }
-    return Stream.of(Standing.values())
+    return Stream.of(RosterStatus.values())
         .filter(standing -> standing.toString().equals(name))
         .findFirst()
         .orElseThrow(

@@ -36,7 +36,7 @@ public enum Endpoint {
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
   COMPARE(HttpMethod.POST, "/compare", Access.REQUEST),
-  HAND_BACK(HttpMethod.POST, "/records", Access.REQUEST),
+  REUPLOAD(HttpMethod.POST, "/records", Access.REQUEST),
   MISSING_RECORDS(HttpMethod.POST, "/records/missing", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
   EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after", "max_missed"),
@@ -162,7 +162,7 @@ public enum Endpoint {
   }
 
   public boolean storesRecords() {
-    return query.contains("wait") || this == HAND_BACK || this == CREATE_LISTED;
+    return query.contains("wait") || this == REUPLOAD || this == CREATE_LISTED;
   }
 
   public boolean isHealth() {

@@ -27,7 +27,7 @@ public final class BodyReader {
   private static final int PROGRESS_BYTES = 16 * 1024;
 
   /** The largest message fits, even if JSON escapes each of its characters. */
-  private static final int MAX_HAND_BACK_BYTES = 512 * 1024;
+  private static final int MAX_REUPLOAD_BYTES = 512 * 1024;
 
   private final Vertx vertx;
   private final long timeoutMs;
@@ -39,8 +39,8 @@ public final class BodyReader {
 
   /** A full list is as long as a full piece. */
   private int maxBytes(Endpoint endpoint) {
-    if (endpoint == Endpoint.HAND_BACK) {
-      return MAX_HAND_BACK_BYTES;
+    if (endpoint == Endpoint.REUPLOAD) {
+      return MAX_REUPLOAD_BYTES;
     }
     return endpoint.takesBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
   }

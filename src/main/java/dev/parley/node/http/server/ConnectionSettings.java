@@ -45,7 +45,7 @@ public final class ConnectionSettings {
         new Http1ServerConfig()
             .setMaxHeaderSize(limits.headerBytes())
             .setMaxInitialLineLength(limits.uriBytes()));
-    Channels.addBeforeVertx(channel.pipeline(), new StrictHead());
+    Channels.addBeforeVertx(channel.pipeline(), new RequestHeadValidator());
     return RequestTimeoutHandler.watch(
         channel.pipeline(),
         limits.request().toNanos(),

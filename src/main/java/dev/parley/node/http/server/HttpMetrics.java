@@ -101,8 +101,8 @@ public final class HttpMetrics {
   }
 
   /** The counters that indicate problems. */
-  public Incidents incidents() {
-    return new Incidents(
+  public ErrorCounters incidents() {
+    return new ErrorCounters(
         count(ErrorCode.OVERLOADED),
         count(ErrorCode.RATE_LIMITED),
         count(ErrorCode.INTERNAL),

@@ -70,7 +70,7 @@ public final class PeerUpgrades {
     if (ip == null) {
       throw HttpError.because(ErrorCode.PEERS_REFUSED, "the connection has no IP address");
     }
-    HttpError refusal = peers.refusal(ForeignPages.isDirect(request));
+    HttpError refusal = peers.refusal(OriginCheck.isDirect(request));
     if (refusal != null) {
       throw refusal;
     }

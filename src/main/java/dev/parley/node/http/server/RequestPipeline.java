@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /**
  * Admits the requests of one event loop and calls their endpoints. Each step is cheaper than the
- * next one: route, rate limit of the IP address, headers, memory, body, {@link Entrance}.
+ * next one: route, rate limit of the IP address, headers, memory, body, {@link AccessControl}.
  */
 public final class RequestPipeline {
 
@@ -42,8 +42,8 @@ public final class RequestPipeline {
 
   private final Context context;
   private final Map<Endpoint, Consumer<HttpCall>> actions;
-  private final ForeignPages foreignPages;
-  private final Entrance entrance;
+  private final OriginCheck originCheck;
+  private final AccessControl accessControl;
   private final Readiness readiness;
   private final ResponseWriter responses;
   private final HttpMetrics metrics;
@@ -73,8 +73,8 @@ public final class RequestPipeline {
       Siblings siblings,
       InstantSource clock,
       Cors cors,
-      ForeignPages foreignPages,
-      Entrance entrance,
+      OriginCheck originCheck,
+      AccessControl accessControl,
       Readiness readiness,
       RateLimiter perIp,
       ClientIp clientIp,
@@ -83,8 +83,8 @@ public final class RequestPipeline {
     this.context = vertx.getOrCreateContext();
     this.actions = actions;
     this.limits = limits;
-    this.foreignPages = foreignPages;
-    this.entrance = entrance;
+    this.originCheck = originCheck;
+    this.accessControl = accessControl;
     this.readiness = readiness;
     this.metrics = metrics;
     this.responses = new ResponseWriter(vertx, cors, limits, clock);
@@ -143,7 +143,7 @@ public final class RequestPipeline {
   private void admit(HttpExchange exchange, RoutedRequest routed) {
     HttpServerRequest request = exchange.request();
     Endpoint endpoint = routed.endpoint();
-    foreignPages.refuse(request, endpoint);
+    originCheck.refuse(request, endpoint);
     if (Cors.isPreflight(request)) {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);
@@ -165,7 +165,7 @@ public final class RequestPipeline {
       return;
     }
     if (!routed.isMounted() && !routed.ownsConnection()) {
-      StrictHead.checkHttp2(request, limits);
+      RequestHeadValidator.checkHttp2(request, limits);
     }
     if (routed.error() != null) {
       throw routed.error();
@@ -388,7 +388,7 @@ public final class RequestPipeline {
           inFlight++;
           metrics.inFlight().incrementAndGet();
           exchange.onEnd(this::release);
-          entrance.enter(call, actions.get(call.endpoint()));
+          accessControl.enter(call, actions.get(call.endpoint()));
         });
   }
 

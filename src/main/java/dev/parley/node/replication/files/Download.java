@@ -19,11 +19,11 @@ final class Download {
   /** After so long, a piece for which a reader waits is also asked of another peer. */
   static final long TAKEOVER_MILLIS = 2_000;
 
-  private record Claim(Source source, long at) {}
+  private record Claim(PeerDownloader source, long at) {}
 
   private final LiveFile file;
   private final BitSet missing;
-  private final Map<Source, BitSet> offers = new LinkedHashMap<>();
+  private final Map<PeerDownloader, BitSet> offers = new LinkedHashMap<>();
   private final Map<Integer, Claim> claims = new HashMap<>();
   private boolean hasList;
 
@@ -47,15 +47,15 @@ final class Download {
   }
 
   /** Notes that a peer has the list and these pieces. */
-  void offer(Source source, BitSet pieces) {
+  void offer(PeerDownloader source, BitSet pieces) {
     offers.put(source, pieces);
   }
 
-  void withdraw(Source source) {
+  void withdraw(PeerDownloader source) {
     offers.remove(source);
   }
 
-  List<Source> sources() {
+  List<PeerDownloader> sources() {
     return List.copyOf(offers.keySet());
   }
 
@@ -64,12 +64,12 @@ final class Download {
   }
 
   /** Whether the peer has anything that is still missing. */
-  boolean needs(Source source) {
+  boolean needs(PeerDownloader source) {
     return !hasList || offers.get(source).intersects(missing);
   }
 
   /** Whether the peer has this piece or list, and it is still missing. */
-  boolean needs(Source source, int index) {
+  boolean needs(PeerDownloader source, int index) {
     if (index == FileRequest.LIST) {
       return !hasList;
     }
@@ -77,7 +77,7 @@ final class Download {
   }
 
   /** What the peer should send next, the list first; or {@link #NONE}. */
-  int next(Source source) {
+  int next(PeerDownloader source) {
     if (!hasList) {
       return claims.containsKey(FileRequest.LIST) ? NONE : FileRequest.LIST;
     }
@@ -89,7 +89,7 @@ final class Download {
   }
 
   /** What the peer should send now so that a reader gets this piece; or {@link #NONE}. */
-  int nextFor(Source source, int wanted, long now) {
+  int nextFor(PeerDownloader source, int wanted, long now) {
     int index = hasList ? wanted : FileRequest.LIST;
     Claim claim = claims.get(index);
     boolean free = claim == null || claim.source() != source && now - claim.at() >= TAKEOVER_MILLIS;
@@ -100,11 +100,11 @@ final class Download {
     return index;
   }
 
-  void claim(Source source, int index, long now) {
+  void claim(PeerDownloader source, int index, long now) {
     claims.put(index, new Claim(source, now));
   }
 
-  void release(Source source, int index) {
+  void release(PeerDownloader source, int index) {
     claims.computeIfPresent(index, (same, claim) -> claim.source() == source ? null : claim);
   }
 

@@ -68,7 +68,7 @@ final class Downloads {
   }
 
   /** Reads what the node has of a file, and tells the peer's source of the download. */
-  Future<Void> offered(Source source, LiveFile file, BitSet pieces) {
+  Future<Void> offered(PeerDownloader source, LiveFile file, BitSet pieces) {
     return files
         .state(file)
         .onSuccess(
@@ -86,12 +86,12 @@ final class Downloads {
         .mapEmpty();
   }
 
-  void withdraw(Source source, Download download) {
+  void withdraw(PeerDownloader source, Download download) {
     download.withdraw(source);
     removeIfOver(download);
   }
 
-  void claim(Source source, Download download, int index, long now) {
+  void claim(PeerDownloader source, Download download, int index, long now) {
     inFlight++;
     download.claim(source, index, now);
   }
@@ -112,11 +112,11 @@ final class Downloads {
   }
 
   /** Ends a claim. If the piece is still missing, another peer may send it now. */
-  void release(Source source, Download download, int index) {
+  void release(PeerDownloader source, Download download, int index) {
     inFlight--;
     download.release(source, index);
     removeIfOver(download);
-    download.sources().forEach(Source::wake);
+    download.sources().forEach(PeerDownloader::wake);
   }
 
   private void removeIfOver(Download download) {

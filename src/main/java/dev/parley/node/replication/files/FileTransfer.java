@@ -39,7 +39,7 @@ public final class FileTransfer implements PeerListener {
   private final FileInventory inventory;
   private final Downloads downloads;
   private final PeerRules rules;
-  private final Map<PeerId, Source> sources = new LinkedHashMap<>();
+  private final Map<PeerId, PeerDownloader> sources = new LinkedHashMap<>();
   private final Alarm ticks;
 
   /** Null unless it runs. */
@@ -70,7 +70,11 @@ public final class FileTransfer implements PeerListener {
     missing = new MissingFiles(loop, tracked);
     inventory =
         new FileInventory(
-            loop, files, missing, this::wake, () -> sources.values().forEach(Source::askForAll));
+            loop,
+            files,
+            missing,
+            this::wake,
+            () -> sources.values().forEach(PeerDownloader::askForAll));
     downloads = new Downloads(files, inventory);
     rules = new PeerRules(loop, limit);
     host.addListener(this);
@@ -137,7 +141,7 @@ public final class FileTransfer implements PeerListener {
   /** Asks only the origin as long as pieces keep coming, and everybody when they do not. */
   private void askFor(LiveFile file, boolean isActive) {
     PeerId originId = PeerId.of(file.origin().view());
-    Source origin = sources.get(originId);
+    PeerDownloader origin = sources.get(originId);
     if (isActive && origin != null && origin.pauseMillis() == 0) {
       origin.ask(file);
     } else if (!isActive || !originId.equals(host.peerId())) {
@@ -155,7 +159,7 @@ public final class FileTransfer implements PeerListener {
     boolean resumes = downloads.isDiskLow() && !low;
     downloads.setDiskLow(low);
     if (resumes) {
-      sources.values().forEach(Source::wake);
+      sources.values().forEach(PeerDownloader::wake);
     }
   }
 
@@ -167,16 +171,16 @@ public final class FileTransfer implements PeerListener {
     }
     // A new node must be able to get all existing files from the peers that it chose.
     boolean chosen = connection.isInitiator() && isCatchingUp.getAsBoolean();
-    Questions questions = new Questions(inventory);
-    Source source =
-        new Source(host, peer, downloads, questions, rules, chosen ? loop.wallClock() : 0);
+    PendingFileQueries questions = new PendingFileQueries(inventory);
+    PeerDownloader source =
+        new PeerDownloader(host, peer, downloads, questions, rules, chosen ? loop.wallClock() : 0);
     sources.put(peer, source);
     source.wake();
   }
 
   @Override
   public void disconnected(PeerId peer) {
-    Source source = sources.remove(peer);
+    PeerDownloader source = sources.remove(peer);
     if (source != null) {
       source.close();
     }
@@ -212,7 +216,7 @@ public final class FileTransfer implements PeerListener {
     host.removeListener(this);
     server.close();
     inventory.close();
-    sources.values().forEach(Source::close);
+    sources.values().forEach(PeerDownloader::close);
     sources.clear();
   }
 }

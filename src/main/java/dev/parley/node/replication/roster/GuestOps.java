@@ -5,7 +5,7 @@ import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -88,7 +88,7 @@ final class GuestOps {
   private Future<Boolean> storeAllowed(boolean anyNew) {
     return ofAdmins()
         .compose(ops -> ops.isEmpty() ? ownJoin() : Future.succeededFuture(ops))
-        .compose(this::storeWithPast)
+        .compose(this::storeWithAncestors)
         .compose(isNew -> isNew ? storeAllowed(true) : Future.succeededFuture(anyNew));
   }
 
@@ -101,7 +101,7 @@ final class GuestOps {
             standings -> {
               Set<Address> admins = new HashSet<>();
               IntStream.range(0, authors.size())
-                  .filter(i -> standings.get(i) == Standing.ADMIN)
+                  .filter(i -> standings.get(i) == RosterStatus.ADMIN)
                   .forEach(i -> admins.add(authors.get(i)));
               return waiting.values().stream()
                   .filter(op -> op.type() == OpType.CREATE || admins.contains(op.author()))
@@ -124,7 +124,7 @@ final class GuestOps {
             offer ->
                 store
                     .standings(List.of(guest))
-                    .map(found -> found.get(0) == Standing.STRANGER && permits(offer, join)))
+                    .map(found -> found.get(0) == RosterStatus.STRANGER && permits(offer, join)))
         .map(allowed -> allowed ? List.of(join) : List.of());
   }
 
@@ -140,11 +140,11 @@ final class GuestOps {
         && join.prev().equals(List.of(link.op()));
   }
 
-  private Future<Boolean> storeWithPast(List<MemberOp> allowed) {
+  private Future<Boolean> storeWithAncestors(List<MemberOp> allowed) {
     if (allowed.isEmpty()) {
       return Future.succeededFuture(false);
     }
-    Map<Hash, MemberOp> chosen = withPast(allowed);
+    Map<Hash, MemberOp> chosen = withAncestors(allowed);
     List<Hash> order = waiting.keySet().stream().filter(chosen::containsKey).toList();
     order.forEach(waiting::remove);
     return verifier
@@ -155,7 +155,7 @@ final class GuestOps {
   }
 
   /** The given ops come first. */
-  private Map<Hash, MemberOp> withPast(List<MemberOp> ops) {
+  private Map<Hash, MemberOp> withAncestors(List<MemberOp> ops) {
     Map<Hash, MemberOp> found = new LinkedHashMap<>();
     Deque<MemberOp> next = new ArrayDeque<>(ops);
     while (!next.isEmpty()) {

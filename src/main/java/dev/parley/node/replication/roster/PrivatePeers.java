@@ -1,10 +1,10 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.base.async.Alarm;
+import dev.parley.libp2p.AdmissionPolicy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.address.Multiaddr;
@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes a libp2p host a node of a private network. For the loop of the host only. */
-public final class PrivatePeers implements Reception {
+public final class PrivatePeers implements AdmissionPolicy {
 
   private static final Logger LOG = LoggerFactory.getLogger(PrivatePeers.class);
 
@@ -45,7 +45,7 @@ public final class PrivatePeers implements Reception {
   private final Host host;
   private final RosterOptions options;
   private final RosterNodes nodes;
-  private final Visits visits;
+  private final JoinSessions visits;
   private final RosterSync sync;
   private final OwnAddresses own;
   private final NodeIdentities identities;
@@ -70,7 +70,7 @@ public final class PrivatePeers implements Reception {
     List<PeerId> introducers = options.introducers().stream().map(Multiaddr::peer).toList();
     nodes = new RosterNodes(store, host.peerId(), introducers, this::changed);
     JoinContext context = new JoinContext(host, options.network(), nodes, store, verifier);
-    visits = new Visits(context);
+    visits = new JoinSessions(context);
     sync = new RosterSync(context);
     own = new OwnAddresses(host, options);
     identities = new NodeIdentities(context, own);
@@ -215,7 +215,7 @@ public final class PrivatePeers implements Reception {
     if (connection.isClosed()) {
       return Future.failedFuture("the connection is closed");
     }
-    Visit visit = visits.of(connection);
+    JoinSession visit = visits.of(connection);
     return visit == null
         ? sync.answer(connection, JoinRequest.decode(request))
         : visit.answer(request);

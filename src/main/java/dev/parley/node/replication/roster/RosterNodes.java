@@ -6,8 +6,8 @@ import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
@@ -100,7 +100,7 @@ final class RosterNodes {
         .mapEmpty();
   }
 
-  private void found(List<Address> keys, List<Standing> standings) {
+  private void found(List<Address> keys, List<RosterStatus> standings) {
     hasAdd |= isKnown(self, standings.get(0));
     isNew = isNew == null ? Boolean.valueOf(!hasAdd) : isNew;
     for (int i = 1; i < keys.size(); i++) {
@@ -119,8 +119,10 @@ final class RosterNodes {
    * The store may answer that a key is a node before the roster with that node arrives here. Until
    * then the key is not known, or it would look like a removed node.
    */
-  private boolean isKnown(Address key, Standing standing) {
-    return standing == Standing.NODE ? adds.containsKey(key) : standing != Standing.STRANGER;
+  private boolean isKnown(Address key, RosterStatus standing) {
+    return standing == RosterStatus.NODE
+        ? adds.containsKey(key)
+        : standing != RosterStatus.STRANGER;
   }
 
   /** Notes that this node has got the roster of another node. */

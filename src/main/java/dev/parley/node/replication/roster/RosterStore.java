@@ -5,10 +5,10 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Submission;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
@@ -45,8 +45,9 @@ public interface RosterStore {
     };
   }
 
-  default Future<List<Standing>> standings(List<Address> keys) {
-    return this.<Standing.Page>query(new Query.StandingsOf(keys)).map(Standing.Page::standings);
+  default Future<List<RosterStatus>> standings(List<Address> keys) {
+    return this.<RosterStatus.Page>query(new Query.StandingsOf(keys))
+        .map(RosterStatus.Page::standings);
   }
 
   default Future<List<Hash>> ops(RosterQuery query) {
@@ -55,7 +56,7 @@ public interface RosterStore {
 
   /** The encoded records with these keys, in their order, as many as exist and fit. */
   default Future<List<byte[]>> records(Domain domain, List<Hash> keys, int maxBytes) {
-    return this.<SyncAnswer.Records>query(new SyncQuery.ByKey(domain, keys, maxBytes))
-        .map(SyncAnswer.Records::records);
+    return this.<SyncResponse.Records>query(new SyncQuery.ByKey(domain, keys, maxBytes))
+        .map(SyncResponse.Records::records);
   }
 }

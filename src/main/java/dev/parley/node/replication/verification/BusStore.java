@@ -5,8 +5,8 @@ import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.SignedRecord;
@@ -39,7 +39,7 @@ public final class BusStore implements RecordStore {
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return vertx.eventBus().<A>request(addresses.reader(), query).map(Message::body);
   }
 

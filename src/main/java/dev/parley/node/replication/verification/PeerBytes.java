@@ -1,7 +1,7 @@
 package dev.parley.node.replication.verification;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -71,7 +71,7 @@ public final class PeerBytes {
   private final LongSupplier nowMs;
   private final Map<String, Day> days = new BoundedMap<>(MAX_PEERS);
   private final Map<Sender, Long> unchecked = new LinkedHashMap<>();
-  private Function<List<Address>, Future<List<Standing>>> standings;
+  private Function<List<Address>, Future<List<RosterStatus>>> standings;
   private boolean checking;
 
   PeerBytes(LongSupplier nowMs) {
@@ -79,7 +79,7 @@ public final class PeerBytes {
   }
 
   /** From now on, keeps the authors of new records for {@link #checkAuthors}. */
-  public void countStrangers(Function<List<Address>, Future<List<Standing>>> standings) {
+  public void countStrangers(Function<List<Address>, Future<List<RosterStatus>>> standings) {
     this.standings = standings;
   }
 
@@ -105,11 +105,11 @@ public final class PeerBytes {
         .onComplete(found -> checked(senders, found), failure -> checking = false);
   }
 
-  private void checked(List<Sender> senders, List<Standing> found) {
+  private void checked(List<Sender> senders, List<RosterStatus> found) {
     for (int i = 0; i < senders.size(); i++) {
       long bytes = unchecked.remove(senders.get(i));
       Day day = days.get(senders.get(i).peer());
-      if (day != null && found.get(i) == Standing.STRANGER) {
+      if (day != null && found.get(i) == RosterStatus.STRANGER) {
         long[] sums = senders.get(i).isJoin() ? day.joinBytes : day.strangerBytes;
         sums[day.slot(hour())] += bytes;
       }

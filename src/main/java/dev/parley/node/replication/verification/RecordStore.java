@@ -1,8 +1,8 @@
 package dev.parley.node.replication.verification;
 
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.SignedRecord;
@@ -12,7 +12,7 @@ import java.util.List;
 /** The store of this node. Futures complete on the loop of the caller. */
 public interface RecordStore {
 
-  <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query);
+  <A extends SyncResponse> Future<A> ask(SyncQuery<A> query);
 
   /** Applies verified records of other nodes in order; fails if the writer cannot take them. */
   Future<List<Outcome>> submit(List<SignedRecord> records);

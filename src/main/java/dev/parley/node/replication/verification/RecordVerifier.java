@@ -4,8 +4,8 @@ import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Outcome;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.protocol.records.Admission;
@@ -270,7 +270,7 @@ public final class RecordVerifier implements Replica {
   }
 
   @Override
-  public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+  public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
     return store.ask(query);
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.verification;
 
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
 /** The records of this node, as sync reads them and adds to them. */
 public interface Replica {
 
-  <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query);
+  <A extends SyncResponse> Future<A> ask(SyncQuery<A> query);
 
   /** Verifies encoded records of a peer and stores those that are valid and new. */
   Future<Stored> store(Domain domain, List<byte[]> records);

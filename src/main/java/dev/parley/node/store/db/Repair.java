@@ -31,7 +31,7 @@ public final class Repair {
 
   private final StoreOptions options;
   private final DatabaseLayout layout;
-  private final Function<Database, Rescue> rescueInto;
+  private final Function<Database, Salvage> rescueInto;
   private final Consumer<String> out;
   private final Path directory;
   private final Replacement paths;
@@ -47,7 +47,7 @@ public final class Repair {
   private Repair(
       StoreOptions options,
       DatabaseLayout layout,
-      Function<Database, Rescue> rescueInto,
+      Function<Database, Salvage> rescueInto,
       Consumer<String> out) {
     this.options = options;
     this.layout = layout;
@@ -67,7 +67,7 @@ public final class Repair {
   /**
    * Repairs a database.
    *
-   * @param rescueInto creates the {@link Rescue} that fills the new database
+   * @param rescueInto creates the {@link Salvage} that fills the new database
    * @param always repair even without damage, to create all indexes again
    * @param out receives a report
    * @return whether a new database was built
@@ -75,7 +75,7 @@ public final class Repair {
   public static boolean database(
       StoreOptions options,
       DatabaseLayout layout,
-      Function<Database, Rescue> rescueInto,
+      Function<Database, Salvage> rescueInto,
       boolean always,
       Consumer<String> out) {
     return new Repair(options, layout, rescueInto, out).run(always);
@@ -207,7 +207,7 @@ public final class Repair {
     StoreOptions fresh = options.in(paths.unfinished());
     try (Database database = Database.open(fresh, layout)) {
       long records;
-      try (Rescue rescue = rescueInto.apply(database)) {
+      try (Salvage rescue = rescueInto.apply(database)) {
         DatabaseFiles.of(directory, DatabaseFiles.TABLE).forEach(table -> read(table, rescue));
         readLogs(rescue);
         rescue.write();
@@ -223,7 +223,7 @@ public final class Repair {
     }
   }
 
-  private void read(Path file, Rescue rescue) {
+  private void read(Path file, Salvage rescue) {
     try (TableFile table = TableFile.open(file)) {
       Family family = layout.family(table.column());
       if (family == null) {
@@ -240,7 +240,7 @@ public final class Repair {
     }
   }
 
-  private void readLogs(Rescue rescue) {
+  private void readLogs(Salvage rescue) {
     for (Path log : LogRecovery.logs(directory)) {
       try {
         if (WalFile.read(log, batch -> rescue.batch(batch, families::get)).isDamaged()) {

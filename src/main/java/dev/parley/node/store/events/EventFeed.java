@@ -8,7 +8,7 @@ import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
-import dev.parley.node.store.inbox.FellowMembers;
+import dev.parley.node.store.inbox.CoMembers;
 import dev.parley.node.store.inbox.InboxChats;
 import dev.parley.node.store.inbox.InboxKeys;
 import dev.parley.node.store.rows.Arrival;
@@ -57,7 +57,7 @@ final class EventFeed {
   private static final int PARTNERS_PER_SECOND = 100_000;
 
   /** What it takes to check whether a subscriber has accepted a group. */
-  private static final int ROWS_A_FELLOW = 3;
+  private static final int ROWS_PER_CO_MEMBER = 3;
 
   /**
    * The rate limit for the signals of one group: enough for eight members who type at once. Without
@@ -78,7 +78,7 @@ final class EventFeed {
   private final TokenBucket partners;
   private final EventReads reads;
   private final InboxChats chats;
-  private final FellowMembers fellowMembers;
+  private final CoMembers coMemberLookup;
   private final ArrivalIndex index;
   private final SubscriberRegistry registry;
   private final MissedEvents missed;
@@ -111,7 +111,7 @@ final class EventFeed {
     partners = new TokenBucket(PARTNERS_PER_SECOND, PARTNERS_PER_SECOND, clock.getAsLong());
     reads = new EventReads(database);
     chats = new InboxChats(database);
-    fellowMembers = new FellowMembers(database, new GroupRows(database));
+    coMemberLookup = new CoMembers(database, new GroupRows(database));
     index = new ArrivalIndex(random.nextLong());
     registry = new SubscriberRegistry(wire, random, maxMemberships);
     missed = new MissedEvents(database, index, reads);
@@ -139,10 +139,10 @@ final class EventFeed {
       return live(query, listener, subscriber, List.of(), resync);
     }
     long number = Arrival.numberIn(position);
-    Set<Address> fellows =
-        newestIdentity > number ? fellowMembers.inGroups(query.user()) : Set.of();
+    Set<Address> coMembers =
+        newestIdentity > number ? coMemberLookup.inGroups(query.user()) : Set.of();
     MissedEvents.Page page =
-        missed.after(number, subscriber, fellows, query.maxMissed(), query.maxBytes());
+        missed.after(number, subscriber, coMembers, query.maxMissed(), query.maxBytes());
     if (page == null) {
       return live(query, listener, subscriber, List.of(), Resync.TOO_MUCH);
     }
@@ -257,14 +257,14 @@ final class EventFeed {
       return;
     }
     Event event = withCursor(found, cursors::live);
-    Set<Subscriber> fellows = isIdentity ? fellows(event.record().author()) : Set.of();
+    Set<Subscriber> coMembers = isIdentity ? coMembers(event.record().author()) : Set.of();
     if (isIdentity) {
-      candidates = union(union(candidates, fellows), partners(event.record().author()));
+      candidates = union(union(candidates, coMembers), partners(event.record().author()));
     }
     Predicate<Subscriber> isRecipient = reads.recipients(event, arrival);
     Map<Role, List<Subscriber>> told = new HashMap<>();
     for (Subscriber subscriber : candidates) {
-      if (fellows.contains(subscriber) || isRecipient.test(subscriber)) {
+      if (coMembers.contains(subscriber) || isRecipient.test(subscriber)) {
         Role role = reads.roleOf(event, subscriber);
         if (subscriber.isFirstDelivery(event, role)) {
           told.computeIfAbsent(role, absent -> new ArrayList<>()).add(subscriber);
@@ -295,16 +295,16 @@ final class EventFeed {
   }
 
   /** The subscribers who have a user as a fellow member by a group. */
-  private Set<Subscriber> fellows(Address user) {
+  private Set<Subscriber> coMembers(Address user) {
     Set<Subscriber> found = new HashSet<>();
     Set<Hash> groups = partners.tryTake(1, clock.getAsLong()) ? chats.groups(user) : Set.of();
     for (Hash chat : groups) {
       Set<Subscriber> listening = registry.find(Tag.group(chat));
-      if (!partners.tryTake(1 + ROWS_A_FELLOW * listening.size(), clock.getAsLong())) {
+      if (!partners.tryTake(1 + ROWS_PER_CO_MEMBER * listening.size(), clock.getAsLong())) {
         break;
       }
       listening.stream()
-          .filter(one -> one.groups().contains(chat) && fellowMembers.areIn(chat, one.user()))
+          .filter(one -> one.groups().contains(chat) && coMemberLookup.areIn(chat, one.user()))
           .forEach(found::add);
     }
     return found;

@@ -1,6 +1,6 @@
 package dev.parley.node.store.events;
 
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.DialogRows;
@@ -85,13 +85,13 @@ final class EventReads {
   /**
    * The event for one user, null if that user gets none.
    *
-   * @param fellows the user's fellow members by groups
+   * @param coMembers the user's fellow members by groups
    */
-  Event event(Arrival arrival, Subscriber subscriber, Set<Address> fellows) {
+  Event event(Arrival arrival, Subscriber subscriber, Set<Address> coMembers) {
     Event event = event(arrival);
-    boolean isOfFellow =
-        event != null && event.record() instanceof Identity it && fellows.contains(it.author());
-    if (event == null || !isOfFellow && !recipients(event, arrival).test(subscriber)) {
+    boolean isOfCoMember =
+        event != null && event.record() instanceof Identity it && coMembers.contains(it.author());
+    if (event == null || !isOfCoMember && !recipients(event, arrival).test(subscriber)) {
       return null;
     }
     Role role = roleOf(event, subscriber);
@@ -101,8 +101,8 @@ final class EventReads {
   /** Selects the recipients of an event among the subscribers found by the tags of its arrival. */
   Predicate<Subscriber> recipients(Event event, Arrival arrival) {
     if (event.record() instanceof Identity identity
-        && roster.standing(identity.author()) == Standing.WAITING) {
-      return subscriber -> roster.standing(subscriber.user()) == Standing.ADMIN;
+        && roster.standing(identity.author()) == RosterStatus.WAITING) {
+      return subscriber -> roster.standing(subscriber.user()) == RosterStatus.ADMIN;
     }
     return subscriber -> concerns(event, arrival, subscriber);
   }
@@ -217,7 +217,8 @@ final class EventReads {
    * The admins need the name of somebody who waits for approval.
    */
   private boolean isInNetwork(Address key) {
-    Standing standing = roster.standing(key);
-    return roster.id() == null || standing != Standing.STRANGER && standing != Standing.FORMER;
+    RosterStatus standing = roster.standing(key);
+    return roster.id() == null
+        || standing != RosterStatus.STRANGER && standing != RosterStatus.FORMER;
   }
 }

@@ -46,11 +46,11 @@ final class MissedEvents {
   /**
    * The first events after an arrival, null if there are too many.
    *
-   * @param fellows the fellow members whose identities the subscriber may have missed
+   * @param coMembers the fellow members whose identities the subscriber may have missed
    */
   Page after(
-      long number, Subscriber subscriber, Set<Address> fellows, int maxMissed, int maxBytes) {
-    long[] missed = find(number, subscriber, fellows);
+      long number, Subscriber subscriber, Set<Address> coMembers, int maxMissed, int maxBytes) {
+    long[] missed = find(number, subscriber, coMembers);
     if (missed == null || missed.length > maxMissed) {
       return null;
     }
@@ -66,7 +66,7 @@ final class MissedEvents {
       if (arrival == null) {
         continue;
       }
-      Event event = reads.event(arrival, subscriber, fellows);
+      Event event = reads.event(arrival, subscriber, coMembers);
       if (event != null) {
         events.add(event);
         bytes += Listener.bytes(event);
@@ -80,7 +80,7 @@ final class MissedEvents {
    * The numbers of arrivals that may concern a user, in order; null if there are too many. An
    * arrival that matches two tags appears twice.
    */
-  private long[] find(long after, Subscriber subscriber, Set<Address> fellows) {
+  private long[] find(long after, Subscriber subscriber, Set<Address> coMembers) {
     Numbers found = new Numbers();
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);
     for (Hash chat : subscriber.groups()) {
@@ -89,7 +89,7 @@ final class MissedEvents {
     for (Address peer : chats.dialogs(subscriber.user(), InboxKeys.DIALOGS).values()) {
       index.find(Tag.identity(peer), after, 1, found::add);
     }
-    fellows.forEach(fellow -> index.find(Tag.identity(fellow), after, 1, found::add));
+    coMembers.forEach(coMember -> index.find(Tag.identity(coMember), after, 1, found::add));
     return found.inOrder();
   }
 

@@ -19,7 +19,7 @@ final class Subscriber {
   private final Set<Hash> groups;
   private final List<Stream> streams = new ArrayList<>();
   private Hash lastOp;
-  private long lastStamp;
+  private long lastHlc;
   private Role lastRole;
 
   /**
@@ -47,9 +47,9 @@ final class Subscriber {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }
-    boolean duplicate = op.key().equals(lastOp) && op.hlc() == lastStamp && role == lastRole;
+    boolean duplicate = op.key().equals(lastOp) && op.hlc() == lastHlc && role == lastRole;
     lastOp = op.key();
-    lastStamp = op.hlc();
+    lastHlc = op.hlc();
     lastRole = role;
     return !duplicate;
   }

@@ -9,7 +9,7 @@ import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -68,7 +68,7 @@ final class GroupChange {
     others.putAll(more);
   }
 
-  void place(Hash op, OpPlace place) {
+  void place(Hash op, OpPosition place) {
     others.put(Bytes.of(GroupKeys.place(chat, op)), place.encode());
   }
 

@@ -42,7 +42,7 @@ final class GroupPermissions {
   private boolean lacksCovered;
 
   /** Null if it is not known what the op has seen; then it is taken to have seen everything. */
-  private OpPast past;
+  private OpAncestors past;
 
   /**
    * @param undo whether the client deliberately undoes ops of other users
@@ -88,15 +88,15 @@ final class GroupPermissions {
     }
 
     // The present title could win against a new one.
-    if (!findPast(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
+    if (!findAncestors(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
       return Refusal.STALE_PREV;
     }
     return refusal(author, rows.member(chat, op.target()));
   }
 
   /** Returns false if the node lacks a part of the op's past, or if the op is too far behind. */
-  private boolean findPast(GroupRow group) {
-    OpPast found = new OpPast(rows, chat, group.heads(), op.prev());
+  private boolean findAncestors(GroupRow group) {
+    OpAncestors found = new OpAncestors(rows, chat, group.heads(), op.prev());
     if (found.missing() != null) {
       return false;
     }

@@ -6,8 +6,8 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
-import dev.parley.node.store.rows.OpPlace;
-import dev.parley.node.store.rows.OpPlace.Part;
+import dev.parley.node.store.rows.OpPosition;
+import dev.parley.node.store.rows.OpPosition.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -127,27 +127,27 @@ public final class GroupReplay {
               chat, state.group().kind(), graph.op(index), graph.place(index), isLimited));
     }
     BitSet covered = graph.withAncestors(byAdmins);
-    Map<Hash, OpPlace> trunk = new LinkedHashMap<>();
+    Map<Hash, OpPosition> trunk = new LinkedHashMap<>();
     for (int i : graph.withAncestors(counting).stream().toArray()) {
       Part part = covered.get(i) ? Part.COVERED : Part.LOOSE;
       trunk.put(
           graph.op(i).id(),
-          new OpPlace(graph.place(i).depth(), graph.time(i), part, graph.op(i).prev()));
+          new OpPosition(graph.place(i).depth(), graph.time(i), part, graph.op(i).prev()));
     }
     trunk.forEach(this::place);
     for (Hash id : new TreeSet<>(state.leaves())) {
       if (!trunk.containsKey(id)) {
         outside.add(id);
         GroupOp leave = GroupOp.of(rows.op(chat, id));
-        List<OpPlace> named =
+        List<OpPosition> named =
             leave.prev().stream().map(trunk::get).filter(Objects::nonNull).toList();
-        place(id, OpPlace.after(named, leave, Part.LEAVE));
+        place(id, OpPosition.after(named, leave, Part.LEAVE));
       }
     }
     deriveWaiting();
   }
 
-  private void place(Hash op, OpPlace place) {
+  private void place(Hash op, OpPosition place) {
     wanted.put(Bytes.of(GroupKeys.place(chat, op)), place.encode());
     unlisted.add(op);
   }

@@ -33,7 +33,7 @@ public final class GroupReplayQueue {
   private static final int REST = 10;
 
   /** The most rows to write in one turn of the writer, so that other records are not delayed. */
-  private static final int ROWS_A_TURN = 1_000;
+  private static final int ROWS_PER_BATCH = 1_000;
 
   private static final long RETRY_MS = 60_000;
   private static final int MAX_KNOWN_SLOW = 10_000;
@@ -204,7 +204,7 @@ public final class GroupReplayQueue {
       if (stopped) {
         return;
       }
-      int to = Math.min(changes.size(), from + ROWS_A_TURN);
+      int to = Math.min(changes.size(), from + ROWS_PER_BATCH);
       try {
         groups.applyReplay(chat, changes.subList(from, to));
         written.run();

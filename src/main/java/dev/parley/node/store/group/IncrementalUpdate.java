@@ -3,8 +3,8 @@ package dev.parley.node.store.group;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
-import dev.parley.node.store.rows.OpPlace.Part;
+import dev.parley.node.store.rows.OpPosition;
+import dev.parley.node.store.rows.OpPosition.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -46,8 +46,8 @@ final class IncrementalUpdate {
   private final Hash chat;
   private final GroupOp op;
   private GroupRow group;
-  private OpPast past;
-  private OpPlace place;
+  private OpAncestors past;
+  private OpPosition place;
   private boolean empowers;
 
   IncrementalUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
@@ -63,13 +63,13 @@ final class IncrementalUpdate {
     if (op.isCreate()) {
       return create();
     }
-    OpPlace known = rows.place(chat, op.id());
+    OpPosition known = rows.place(chat, op.id());
     if (group == null || known != null && known.isInTrunk()) {
       return true;
     }
     MemberRow author = rows.member(chat, op.author());
     if (author.mayHavePower()) {
-      past = new OpPast(rows, chat, group.heads(), op.prev());
+      past = new OpAncestors(rows, chat, group.heads(), op.prev());
       if (past.missing() != null) {
         change.waits(op.id(), past.missing());
         return known != null || leave();
@@ -97,7 +97,7 @@ final class IncrementalUpdate {
       // If there are several Creates, the one with the lowest id counts.
       return op.id().compareTo(group.created()) >= 0;
     }
-    place = OpPlace.after(List.of(), op, Part.COVERED);
+    place = OpPosition.after(List.of(), op, Part.COVERED);
     Group created = Group.of(op, op.title());
     group = new GroupRow(created, op.id(), seniority(), List.of(op.id()), 0, false);
     return count(group, false);
@@ -152,7 +152,7 @@ final class IncrementalUpdate {
   }
 
   private boolean limitedOp(LimitedAdd permit) throws RocksDBException {
-    place = OpPlace.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
+    place = OpPosition.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
     change.limited(permit.usedAt(place.time()));
     return count(group, true);
   }
@@ -169,7 +169,7 @@ final class IncrementalUpdate {
     if (named.isEmpty() || membership == null) {
       return named.isEmpty();
     }
-    past = new OpPast(rows, chat, group.heads(), named);
+    past = new OpAncestors(rows, chat, group.heads(), named);
     place = past.placeOf(op, Part.LEAVE);
     List<Grant> grants =
         membership.grants().stream()
@@ -207,7 +207,7 @@ final class IncrementalUpdate {
   }
 
   private boolean isInTrunk(Hash id) {
-    OpPlace its = rows.place(chat, id);
+    OpPosition its = rows.place(chat, id);
     return its != null && its.isInTrunk();
   }
 

@@ -3,7 +3,7 @@ package dev.parley.node.store.group;
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.RosterRows;
@@ -80,7 +80,7 @@ final class LimitedPermissions {
   /** Whether somebody who waits for approval now comes by a link that needs none. */
   private boolean endsWait(LimitedAdd link) {
     return chat.equals(roster.id())
-        && roster.standing(op.target()) == Standing.WAITING
+        && roster.standing(op.target()) == RosterStatus.WAITING
         && !roster.needsApproval(link.id());
   }
 

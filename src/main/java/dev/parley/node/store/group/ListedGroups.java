@@ -3,7 +3,7 @@ package dev.parley.node.store.group;
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Task;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxChats;
 import dev.parley.node.store.rows.Column;
@@ -37,7 +37,7 @@ public final class ListedGroups {
   private static final int STRANGERS_AT_ONCE = 20;
 
   /** What the roster says of a key. */
-  private record Person(Standing standing, List<Address> keys) {}
+  private record Person(RosterStatus standing, List<Address> keys) {}
 
   private final Database database;
   private final GroupRows rows;
@@ -78,7 +78,7 @@ public final class ListedGroups {
   }
 
   private Stream<Hash> groupsOfNodes() {
-    return roster.presentAndFormerNodes().flatMap(node -> groupsOf(node).stream());
+    return roster.currentAndFormerNodes().flatMap(node -> groupsOf(node).stream());
   }
 
   private List<Hash> groupsOf(Address node) {

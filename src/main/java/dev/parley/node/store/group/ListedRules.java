@@ -5,12 +5,12 @@ import dev.parley.node.bus.ListedGroup.Action;
 import dev.parley.node.bus.ListedGroup.State;
 import dev.parley.node.bus.ListedGroup.Task;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -154,7 +154,7 @@ final class ListedRules {
    * cover only the banned key itself: successors are known to the roster alone.
    */
   private boolean isBanned(List<Address> keys) {
-    if (roster.standing(keys.get(0)) == Standing.ADMIN) {
+    if (roster.standing(keys.get(0)) == RosterStatus.ADMIN) {
       return false;
     }
     for (Address key : keys) {
@@ -172,7 +172,7 @@ final class ListedRules {
 
   /** Whether a banned admin of the network has joined, and needs the add that lifts the ban. */
   boolean awaitsUnban(Address key) {
-    if (roster.standing(key) != Standing.ADMIN
+    if (roster.standing(key) != RosterStatus.ADMIN
         || rows.role(chat, key) != null
         || !rows.hasBan(chat, key)) {
       return false;
@@ -182,7 +182,7 @@ final class ListedRules {
         && rows.addedBy(chat, link)
             .filter(join -> join.getValue().equals(key))
             .map(join -> rows.place(chat, join.getKey()))
-            .anyMatch(join -> join != null && join.part() == OpPlace.Part.LOOSE);
+            .anyMatch(join -> join != null && join.part() == OpPosition.Part.LOOSE);
   }
 
   Stream<Task> unbanTasks() {
@@ -198,7 +198,7 @@ final class ListedRules {
     if (link.ended()) {
       return Refusal.INVITATION_REVOKED;
     }
-    if (roster.standing(newcomer) == Standing.ADMIN) {
+    if (roster.standing(newcomer) == RosterStatus.ADMIN) {
       // The group's own admins can reach each of the limits on purpose.
       return awaitsUnban(newcomer) ? Refusal.GROUP_BUSY : null;
     }
@@ -243,19 +243,19 @@ final class ListedRules {
    *
    * @param keys the member's present key, and then the earlier ones
    */
-  Task taskFor(MemberRow member, Standing standing, List<Address> keys) {
+  Task taskFor(MemberRow member, RosterStatus standing, List<Address> keys) {
     Address key = keys.get(0);
     boolean isSenior = member.isAdmin() && member.rank().depth() == SENIOR_DEPTH;
-    if (standing == Standing.STRANGER || standing == Standing.WAITING) {
+    if (standing == RosterStatus.STRANGER || standing == RosterStatus.WAITING) {
       // A missing op proves nothing: it may be late, or lost in a restore.
-      return standing == Standing.STRANGER && hasUnauthorizedAdd(key)
+      return standing == RosterStatus.STRANGER && hasUnauthorizedAdd(key)
           ? task(Action.REMOVE_STRANGER, key)
           : null;
     }
     if (!standing.isPerson() || isBanned(keys)) {
       return task(Action.REMOVE, key);
     }
-    if (isSenior != (standing == Standing.ADMIN)) {
+    if (isSenior != (standing == RosterStatus.ADMIN)) {
       return task(isSenior ? Action.DEMOTE : Action.APPOINT_SENIOR, key);
     }
     if (isSenior || member.membership() == null) {
@@ -277,7 +277,7 @@ final class ListedRules {
     Hash id = roster.id();
     return rows.rosterAddsOf(id, stranger)
         .limit(MAX_CHECKED_ADDS)
-        .anyMatch(add -> new OpPast(rows, id, List.of(), List.of(add)).missing() == null);
+        .anyMatch(add -> new OpAncestors(rows, id, List.of(), List.of(add)).missing() == null);
   }
 
   private boolean isInherited(Grant grant) {

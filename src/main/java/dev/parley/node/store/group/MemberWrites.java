@@ -14,7 +14,7 @@ import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.IndexEntry;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.node.store.rows.Tag;
 import dev.parley.protocol.Address;
@@ -204,7 +204,7 @@ public final class MemberWrites {
   private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
     Hash chat = op.chat();
     batch.flushIfTouched(chat);
-    OpPlace place = groups.place(chat, op.key());
+    OpPosition place = groups.place(chat, op.key());
     if (place != null && !halfWritten.contains(chat)) {
       Refusal refusal = leavesTargetIn(op, place) ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
       return refusal == null ? success : Outcome.refused(op.key(), refusal);
@@ -222,7 +222,7 @@ public final class MemberWrites {
   }
 
   /** Whether the op is a removal whose target is still a member, though no later op added it. */
-  private boolean leavesTargetIn(MemberOp op, OpPlace place) {
+  private boolean leavesTargetIn(MemberOp op, OpPosition place) {
     MemberRow target = groups.member(op.chat(), op.target());
     if (op.type() != OpType.REMOVE || op.role().isLimited() || !target.isMember()) {
       return false;
@@ -281,7 +281,7 @@ public final class MemberWrites {
     batch.write();
     batch.unindex(Domain.MEMBERS, op.key(), seen);
     store(op);
-    OpPlace place = groups.place(op.chat(), op.key());
+    OpPosition place = groups.place(op.chat(), op.key());
     if (place != null && op.hlc() < held.hlc()) {
       batch.restamped(op, Tag.user(op.target()), Tag.group(op.chat()));
     }
@@ -382,7 +382,7 @@ public final class MemberWrites {
             ? groups.signedBy(chat, op.target()).limit(MAX_RELEASED + 1).toList()
             : List.of();
     for (Hash id : earlier) {
-      OpPlace place = groups.place(chat, id);
+      OpPosition place = groups.place(chat, id);
       // An op that was stored before the Add can be after it only if the order of arrival differed.
       if ((place == null || !place.isInTrunk()) && !id.equals(op.key())) {
         released.add(groups.op(chat, id));

@@ -8,7 +8,7 @@ import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.RetiredKeys;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
@@ -142,20 +142,20 @@ public final class RosterHistory {
   }
 
   /** Null outside the trunk. */
-  private OpPlace place(Hash op) {
-    OpPlace place = groups.place(id, op);
+  private OpPosition place(Hash op) {
+    OpPosition place = groups.place(id, op);
     return place == null || !place.isInTrunk() ? null : place;
   }
 
   /** Walks back from both sets, deepest first, until only the past of the second one is left. */
-  private Map<Hash, OpPlace> between(List<Hash> of, List<Hash> without) {
+  private Map<Hash, OpPosition> between(List<Hash> of, List<Hash> without) {
     Walk walk = new Walk();
     without.forEach(op -> walk.reach(op, false));
     of.forEach(op -> walk.reach(op, true));
-    Map<Hash, OpPlace> found = new HashMap<>();
+    Map<Hash, OpPosition> found = new HashMap<>();
     while (!walk.wanted.isEmpty()) {
       Hash op = walk.queue.remove();
-      OpPlace place = walk.places.get(op);
+      OpPosition place = walk.places.get(op);
       boolean isWanted = walk.wanted.remove(op);
       if (isWanted) {
         found.put(op, place);
@@ -166,14 +166,14 @@ public final class RosterHistory {
   }
 
   private final class Walk {
-    private final Map<Hash, OpPlace> places = new HashMap<>();
+    private final Map<Hash, OpPosition> places = new HashMap<>();
     private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(places));
 
     /** The ops in the queue that no excluded op is after, so far. */
     private final Set<Hash> wanted = new HashSet<>();
 
     private void reach(Hash op, boolean isWanted) {
-      OpPlace place = places.containsKey(op) ? null : place(op);
+      OpPosition place = places.containsKey(op) ? null : place(op);
       if (place != null) {
         places.put(op, place);
         queue.add(op);
@@ -186,7 +186,7 @@ public final class RosterHistory {
     }
   }
 
-  private static Comparator<Hash> deepestFirst(Map<Hash, OpPlace> places) {
+  private static Comparator<Hash> deepestFirst(Map<Hash, OpPosition> places) {
     return Comparator.comparingInt((Hash op) -> -places.get(op).depth());
   }
 
@@ -194,7 +194,7 @@ public final class RosterHistory {
    * Depth first, so that a join comes just before the admin's op that names it: the receiver must
    * keep it in memory until then.
    */
-  private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPlace> places) {
+  private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> places) {
     Set<Hash> ordered = new LinkedHashSet<>();
     Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(places::containsKey).toList());
     while (!path.isEmpty()) {
@@ -221,7 +221,8 @@ public final class RosterHistory {
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
         Hash op = GroupKeys.opOf(rows.key());
-        if (times.contains(OpPlace.of(rows.value()).time()) && removes(groups.op(id, op), node)) {
+        if (times.contains(OpPosition.of(rows.value()).time())
+            && removes(groups.op(id, op), node)) {
           removals.add(op);
         }
       }

@@ -1,7 +1,7 @@
 package dev.parley.node.store.group;
 
 import dev.parley.node.store.rows.GroupRows;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.Seniority;
 import java.util.Collection;
@@ -28,7 +28,7 @@ final class UnseenOps {
   private final GroupRows rows;
   private final Hash chat;
   private final PriorityQueue<Seniority> queue = new PriorityQueue<>(Comparator.reverseOrder());
-  private final Map<Hash, OpPlace> places = new HashMap<>();
+  private final Map<Hash, OpPosition> places = new HashMap<>();
   private final Map<Hash, Integer> reached = new HashMap<>();
 
   /** How many ops in the queue were reached only from the heads. */
@@ -72,7 +72,7 @@ final class UnseenOps {
   private void reach(Hash op, int by) {
     Integer before = reached.get(op);
     if (before == null) {
-      OpPlace place = rows.place(chat, op);
+      OpPosition place = rows.place(chat, op);
       places.put(op, place);
       queue.add(place.seniority(op));
       // Everybody has seen the Create.

@@ -1,6 +1,6 @@
 package dev.parley.node.store.inbox;
 
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.ChatSummaries.Budget;
 import dev.parley.node.store.rows.DirectiveRows;
@@ -20,7 +20,7 @@ import java.util.Set;
 
 /**
  * Decides whether news deserves a notification: it must be an invitation or still unread, in a chat
- * that the user has accepted or that one of the {@link FellowMembers} has begun. The messages of
+ * that the user has accepted or that one of the {@link CoMembers} has begun. The messages of
  * strangers are never read.
  */
 public final class NotificationReads {
@@ -32,13 +32,13 @@ public final class NotificationReads {
    * @param starter the peer of a dialog, or who added the user to a group
    * @param since when the user joined, 0 for a dialog
    */
-  private record Chat(News news, boolean accepted, Address starter, long since) {}
+  private record Chat(Notification news, boolean accepted, Address starter, long since) {}
 
   private final Database database;
   private final GroupRows groups;
   private final InboxChats inbox;
   private final Rejoining rejoining;
-  private final FellowMembers fellowMembers;
+  private final CoMembers coMembers;
   private final ChatSummaries summaries;
   private final ReadPositions positions;
 
@@ -48,24 +48,26 @@ public final class NotificationReads {
     this.groups = groups;
     this.inbox = new InboxChats(database);
     this.rejoining = new Rejoining(database, groups);
-    this.fellowMembers = new FellowMembers(database, groups);
+    this.coMembers = new CoMembers(database, groups);
     this.summaries = new ChatSummaries(database, groups, origins, recent);
     this.positions = new ReadPositions(database);
   }
 
-  public News.Notices noticesOf(Address user, List<News> news) {
+  public Notification.Notices noticesOf(Address user, List<Notification> news) {
     List<Chat> chats = chats(user, news);
-    Set<Address> fellows =
-        fellowMembers.among(
+    Set<Address> knownStarters =
+        coMembers.among(
             chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
     Budget budget = new Budget(MAX_COUNTED);
-    return new News.Notices(
+    return new Notification.Notices(
         chats.stream()
-            .filter(chat -> chat.accepted() || fellows.contains(chat.starter()))
+            .filter(chat -> chat.accepted() || knownStarters.contains(chat.starter()))
             .filter(
                 chat ->
                     chat.news().invites() ? beginsMembership(chat) : isUnread(user, chat, budget))
-            .map(chat -> new News.Notice(chat.news(), chat.accepted() ? null : chat.starter()))
+            .map(
+                chat ->
+                    new Notification.Notice(chat.news(), chat.accepted() ? null : chat.starter()))
             .toList());
   }
 
@@ -75,9 +77,9 @@ public final class NotificationReads {
   }
 
   /** The chats of the news, without groups that the user is no longer in. */
-  private List<Chat> chats(Address user, List<News> news) {
+  private List<Chat> chats(Address user, List<Notification> news) {
     List<Chat> chats = new ArrayList<>();
-    for (News one : news) {
+    for (Notification one : news) {
       boolean accepted = inbox.isAccepted(user, one.chat());
       if (one.inDialog()) {
         chats.add(new Chat(one, accepted, one.author(), 0));
@@ -105,7 +107,7 @@ public final class NotificationReads {
   }
 
   /** A browser may show the text in a notification, so it must learn of the delete. */
-  private boolean isErased(News news) {
+  private boolean isErased(Notification news) {
     return DirectiveRows.isErased(database, news.id(), news.author(), news.chat());
   }
 }

@@ -9,7 +9,7 @@ import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPlace;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -49,7 +49,7 @@ final class GroupVerifier {
       case GroupKeys.OP -> op(key, value);
       case GroupKeys.MEMBER -> member(key, MemberRow.decode(value));
       case GroupKeys.LISTED -> {
-        OpPlace place = rows.place(chat, Hash.of(value));
+        OpPosition place = rows.place(chat, Hash.of(value));
         verifier.expect(place != null, Column.MEMBERS, key, "is not of a listed op");
         verifier.expect(
             GroupKeys.numberOf(key) <= rows.lastListed(chat),

@@ -1,6 +1,6 @@
 package dev.parley.node.store.purge;
 
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
@@ -61,7 +61,7 @@ public final class PurgeFilter implements Purges.Context {
 
   @Override
   public boolean isStranger(Address key) {
-    return roster.standing(key) == Standing.STRANGER;
+    return roster.standing(key) == RosterStatus.STRANGER;
   }
 
   @Override

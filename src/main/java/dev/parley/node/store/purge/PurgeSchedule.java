@@ -24,7 +24,7 @@ public final class PurgeSchedule {
   private static final long CHECK_MS = 10_000;
 
   /** A pause is as long as the step before it, but not longer than this. */
-  private static final long LONGEST_PAUSE_MS = 50;
+  private static final long MAX_BACKOFF_MS = 50;
 
   /** What the writer does after a step. */
   public interface Listener {
@@ -98,7 +98,7 @@ public final class PurgeSchedule {
       listener.stepped();
       if (purger.hasWork()) {
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        schedule(Math.min(1 + tookMs, LONGEST_PAUSE_MS));
+        schedule(Math.min(1 + tookMs, MAX_BACKOFF_MS));
       } else {
         listener.finished();
         health.setPurgedBytes(purger.undoBytes());

@@ -56,7 +56,7 @@ public final class Purger {
 
   private Purges counting = Purges.NONE;
   private Purges unswept = Purges.NONE;
-  private Swept swept;
+  private CompletedPurges swept;
   private Sweep sweep;
   private long deleted;
 
@@ -88,7 +88,7 @@ public final class Purger {
     this.undo = undo;
     this.nowMs = nowMs;
     restoreAtMs = roster.id() == null ? Long.MAX_VALUE : 0;
-    swept = Swept.read(database);
+    swept = CompletedPurges.read(database);
     rosterChanged();
   }
 
@@ -116,15 +116,15 @@ public final class Purger {
       done.removeAll(idsOf(ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).toList()));
       sweep = null;
     }
-    setSwept(new Swept(done, voidings));
+    setSwept(new CompletedPurges(done, voidings));
   }
 
   private static Set<Hash> idsOf(List<MemberOp> ops) {
     return ops.stream().map(MemberOp::key).collect(Collectors.toSet());
   }
 
-  private void setSwept(Swept next) {
-    Swept before = swept;
+  private void setSwept(CompletedPurges next) {
+    CompletedPurges before = swept;
     swept = next;
     unswept =
         new Purges(
@@ -190,7 +190,7 @@ public final class Purger {
       Set<Hash> done = new HashSet<>(swept.purges());
       done.addAll(idsOf(sweep.purges().ops()));
       sweep = null;
-      setSwept(new Swept(done, swept.voidings()));
+      setSwept(new CompletedPurges(done, swept.voidings()));
       LOG.info("deleted {} purged records", deleted);
       deleted = 0;
     }

@@ -1,6 +1,6 @@
 package dev.parley.node.store.read;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.rows.Column;
@@ -52,9 +52,9 @@ final class RecordReader {
     return asked;
   }
 
-  SyncAnswer.Records toAnswer() {
+  SyncResponse.Records toAnswer() {
     read();
-    return new SyncAnswer.Records(records, cut && !records.isEmpty());
+    return new SyncResponse.Records(records, cut && !records.isEmpty());
   }
 
   private void read() {

@@ -1,8 +1,8 @@
 package dev.parley.node.store.read;
 
 import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.rows.GroupRows;
@@ -52,7 +52,7 @@ final class RecoveryReads {
               .users(roster.id())
               .filter(user -> !user.equals(roster.root()))
               .filter(user -> groups.role(roster.id(), user) == Role.ADMIN)
-              .filter(user -> rows.standing(user) == Standing.ADMIN)
+              .filter(user -> rows.standing(user) == RosterStatus.ADMIN)
               .count();
       known = new AdminCount(roster.version(), (int) admins);
       counted = known;

@@ -1,7 +1,7 @@
 package dev.parley.node.store.read;
 
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.ListedGroups;
@@ -39,8 +39,8 @@ final class StorageReads {
   }
 
   Storage largest(Query.LargestAuthors asked) {
-    Standing only = asked.only();
-    boolean fromRoster = only != null && only != Standing.STRANGER;
+    RosterStatus only = asked.only();
+    boolean fromRoster = only != null && only != RosterStatus.STRANGER;
     // The total comes first: what members write meanwhile must not count as the strangers'.
     long total = authors.total();
     Set<Address> openLinks = openLinks();
@@ -73,12 +73,12 @@ final class StorageReads {
   private Set<Address> openLinks() {
     return listedGroups
         .linkKeys()
-        .filter(key -> roster.standing(key) == Standing.STRANGER)
+        .filter(key -> roster.standing(key) == RosterStatus.STRANGER)
         .filter(key -> authors.of(key) < Storage.ORDINARY_JOIN_BYTES)
         .collect(Collectors.toSet());
   }
 
-  private boolean isListed(Address key, Standing only) {
+  private boolean isListed(Address key, RosterStatus only) {
     return only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only;
   }
 

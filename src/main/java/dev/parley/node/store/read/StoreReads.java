@@ -6,11 +6,11 @@ import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.bus.MembersPage;
 import dev.parley.node.bus.MessagesPage;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.RosterQuery;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.StoreStats;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreHealth;
@@ -138,7 +138,7 @@ public final class StoreReads {
     } else if (query instanceof Query.MissingRecords asked) {
       return missing(asked);
     } else if (query instanceof Query.IsFormerPerson asked) {
-      return rosterRows.standing(asked.key()) == Standing.FORMER
+      return rosterRows.standing(asked.key()) == RosterStatus.FORMER
           && !rosterRows.isFormerLinkOrNode(asked.key());
     } else if (query instanceof Query.NewestMessage) {
       return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE);
@@ -165,7 +165,7 @@ public final class StoreReads {
     } else if (query instanceof Query.CurrentRoster) {
       return roster.current();
     } else if (query instanceof Query.StandingsOf asked) {
-      return new Standing.Page(asked.keys().stream().map(rosterRows::standing).toList());
+      return new RosterStatus.Page(asked.keys().stream().map(rosterRows::standing).toList());
     } else if (query instanceof RosterQuery asked) {
       return rosterHistory.answer(asked);
     } else if (query instanceof Query.MissingWrites asked) {
@@ -174,11 +174,11 @@ public final class StoreReads {
           asked.writes().stream().filter(write -> !has(asked.user(), write)).toList());
     } else if (query instanceof Query.KindOf asked) {
       Group group = groups.group(asked.chat());
-      return new OptionalAnswer.Kind(group == null ? null : group.kind());
+      return new OptionalReply.Kind(group == null ? null : group.kind());
     } else if (query instanceof Query.IdentityOf asked) {
-      return new OptionalAnswer.Profile(identity(asked.user()));
+      return new OptionalReply.Profile(identity(asked.user()));
     } else if (query instanceof Query.FileOf asked) {
-      return new OptionalAnswer.File(files.file(asked));
+      return new OptionalReply.File(files.file(asked));
     } else if (query instanceof Query.LiveFiles asked) {
       return files.page(asked);
     } else if (query instanceof Query.ConfirmedTime) {

@@ -1,8 +1,8 @@
 package dev.parley.node.store.read;
 
 import dev.parley.base.SipHash;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.purge.PurgeFilter;
 import dev.parley.node.store.rows.Column;
@@ -55,13 +55,13 @@ public final class SyncReads {
     this.clock = clock;
   }
 
-  public SyncAnswer answer(SyncQuery<?> query) {
+  public SyncResponse answer(SyncQuery<?> query) {
     if (query instanceof SyncQuery.Cutoff asked) {
-      return new SyncAnswer.Cutoff(cutoffMs.applyAsLong(asked.domain()));
+      return new SyncResponse.Cutoff(cutoffMs.applyAsLong(asked.domain()));
     } else if (query instanceof SyncQuery.Roots) {
       return roots();
     } else if (query instanceof SyncQuery.Level1 asked) {
-      return new SyncAnswer.Hashes(trees.of(asked.domain()).level1());
+      return new SyncResponse.Hashes(trees.of(asked.domain()).level1());
     } else if (query instanceof SyncQuery.Leaves asked) {
       return leaves(asked);
     } else if (query instanceof SyncQuery.Items asked) {
@@ -69,7 +69,7 @@ public final class SyncReads {
     } else if (query instanceof SyncQuery.ByKey asked) {
       return byKey(asked);
     } else if (query instanceof SyncQuery.Digests asked) {
-      return new SyncAnswer.Digests(index.digests(asked.domain()).of(asked.ranges()));
+      return new SyncResponse.Digests(index.digests(asked.domain()).of(asked.ranges()));
     } else if (query instanceof SyncQuery.ShortKeys asked) {
       return shortKeys(asked);
     } else if (query instanceof SyncQuery.ByShortKey asked) {
@@ -79,25 +79,25 @@ public final class SyncReads {
     }
   }
 
-  private SyncAnswer.Roots roots() {
+  private SyncResponse.Roots roots() {
     List<Bytes> roots = new ArrayList<>();
     List<Long> counts = new ArrayList<>();
     for (Domain domain : Domain.values()) {
       roots.add(Bytes.of(trees.of(domain).root()));
       counts.add(trees.of(domain).count());
     }
-    return new SyncAnswer.Roots(roots, counts, cutoffMs.applyAsLong(Domain.MESSAGES));
+    return new SyncResponse.Roots(roots, counts, cutoffMs.applyAsLong(Domain.MESSAGES));
   }
 
-  private SyncAnswer.Hashes leaves(SyncQuery.Leaves asked) {
+  private SyncResponse.Hashes leaves(SyncQuery.Leaves asked) {
     ByteArrayOutputStream hashes = new ByteArrayOutputStream();
     for (byte parent : asked.parents().view()) {
       hashes.writeBytes(trees.of(asked.domain()).leaves(parent & 0xff));
     }
-    return new SyncAnswer.Hashes(hashes.toByteArray());
+    return new SyncResponse.Hashes(hashes.toByteArray());
   }
 
-  private SyncAnswer.Items items(SyncQuery.Items asked) {
+  private SyncResponse.Items items(SyncQuery.Items asked) {
     List<byte[]> items = new ArrayList<>();
     boolean withFuture =
         Admission.acceptsFuture(asked.domain(), database.options().network() != null);
@@ -114,17 +114,17 @@ public final class SyncReads {
           // Other nodes refuse a record from the future until its time has come.
           if (seen.hlc() >= cutoff && (withFuture || !clock.isAhead(seen.hlc()))) {
             if (items.size() == MAX_ITEMS) {
-              return new SyncAnswer.Items(items, true);
+              return new SyncResponse.Items(items, true);
             }
             items.add(Fingerprint.item(key, 0, seen.fingerprint()));
           }
         }
       }
     }
-    return new SyncAnswer.Items(items, false);
+    return new SyncResponse.Items(items, false);
   }
 
-  private SyncAnswer.Records byKey(SyncQuery.ByKey asked) {
+  private SyncResponse.Records byKey(SyncQuery.ByKey asked) {
     RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
     for (Hash key : asked.keys()) {
       if (!found.add(key)) {
@@ -134,7 +134,7 @@ public final class SyncReads {
     return found.toAnswer();
   }
 
-  private SyncAnswer.ShortKeys shortKeys(SyncQuery.ShortKeys asked) {
+  private SyncResponse.ShortKeys shortKeys(SyncQuery.ShortKeys asked) {
     SipHash hash = new SipHash(asked.salt().view());
     LongStream.Builder keys = LongStream.builder();
     boolean all =
@@ -145,11 +145,11 @@ public final class SyncReads {
               keys.add(hash.hash(item));
               return true;
             });
-    return new SyncAnswer.ShortKeys(keys.build().toArray(), !all);
+    return new SyncResponse.ShortKeys(keys.build().toArray(), !all);
   }
 
   /** Ends as soon as all are found. */
-  private SyncAnswer.Records byShortKey(SyncQuery.ByShortKey asked) {
+  private SyncResponse.Records byShortKey(SyncQuery.ByShortKey asked) {
     SipHash hash = new SipHash(asked.salt().view());
     long[] wanted = asked.shortKeys().clone();
     Arrays.sort(wanted);
@@ -161,9 +161,9 @@ public final class SyncReads {
             item ->
                 Arrays.binarySearch(wanted, hash.hash(item)) < 0
                     || found.add(TimelineScan.keyOf(item)) && found.asked() < wanted.length);
-    SyncAnswer.Records answer = found.toAnswer();
+    SyncResponse.Records answer = found.toAnswer();
     boolean more = answer.more() || !all && found.asked() < wanted.length;
-    return new SyncAnswer.Records(answer.records(), more);
+    return new SyncResponse.Records(answer.records(), more);
   }
 
   /** Scans at most {@link SyncQuery#MAX_SCANNED} items; true if it has reached the end. */
@@ -175,7 +175,7 @@ public final class SyncReads {
     }
   }
 
-  private SyncAnswer.Records scan(SyncQuery.Scan asked) {
+  private SyncResponse.Records scan(SyncQuery.Scan asked) {
     RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
     try (TimelineScan timeline = new TimelineScan(database, asked.domain())) {
       timeline.items(List.of(asked.range()), item -> found.add(TimelineScan.keyOf(item)));

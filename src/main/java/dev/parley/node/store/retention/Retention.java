@@ -203,7 +203,7 @@ public final class Retention {
         chats.add(held.message().chat());
       }
     }
-    Waste.add(database, bytes);
+    ReclaimableSpace.add(database, bytes);
     return rows.size();
   }
 
@@ -243,7 +243,7 @@ public final class Retention {
       }
     }
     // Before the batch is written: after a crash the waste is rather too high than too low.
-    Waste.add(database, bytes);
+    ReclaimableSpace.add(database, bytes);
     return rows.size();
   }
 
@@ -260,7 +260,7 @@ public final class Retention {
         batch.delete(Column.TIMELINE, row); // Only damage leaves such a row.
       }
     }
-    Waste.add(database, (long) AuthorBytes.RECORD_BYTES * rows.size());
+    ReclaimableSpace.add(database, (long) AuthorBytes.RECORD_BYTES * rows.size());
     return rows.size();
   }
 

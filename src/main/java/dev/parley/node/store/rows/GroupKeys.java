@@ -20,7 +20,7 @@ public final class GroupKeys {
   /** {@code op_id[32]} to the encoded op. */
   public static final byte OP = 0;
 
-  /** {@code op_id[32]} to the {@link OpPlace} of an op that is listed for clients. */
+  /** {@code op_id[32]} to the {@link OpPosition} of an op that is listed for clients. */
   public static final byte PLACE = 1;
 
   /** {@code missing[32] op_id[32]}: an op that may count waits for a missing ancestor. */

@@ -146,9 +146,9 @@ public final class GroupRows {
   }
 
   /** The position of an op, null if it is not listed for clients. */
-  public OpPlace place(Hash chat, Hash op) {
+  public OpPosition place(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
-    return value == null ? null : OpPlace.of(value);
+    return value == null ? null : OpPosition.of(value);
   }
 
   /** An op, null if it is not stored. */
@@ -256,7 +256,7 @@ public final class GroupRows {
 
   /** The invitation by which a grant counts; null if it is an admin's op. */
   public LimitedAdd linkOf(Hash chat, Grant grant) {
-    OpPlace place = grant.isAdmin() ? null : place(chat, grant.place().op());
+    OpPosition place = grant.isAdmin() ? null : place(chat, grant.place().op());
     return place == null || place.prev().size() != 1
         ? null
         : limited(chat, grant.by(), place.prev().get(0));

@@ -1,7 +1,7 @@
 package dev.parley.node.store.rows;
 
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
@@ -112,7 +112,7 @@ public final class RosterRows {
         .flatMap(link -> groups.addedBy(id, link).limit(MAX_JOINS_SEARCHED))
         .map(Map.Entry::getValue)
         .distinct()
-        .filter(key -> standing(key) == Standing.WAITING)
+        .filter(key -> standing(key) == RosterStatus.WAITING)
         .limit(5 * MAX_WAITING)
         .toList();
   }
@@ -157,7 +157,7 @@ public final class RosterRows {
   }
 
   /** The keys that are or were nodes. */
-  public Stream<Address> presentAndFormerNodes() {
+  public Stream<Address> currentAndFormerNodes() {
     return all(GroupKeys.LIMITED, LimitedRow::decode)
         .filter(add -> add.role() == Role.NODE)
         .map(LimitedAdd::key)
@@ -185,25 +185,25 @@ public final class RosterRows {
     return Stream.concat(people, others);
   }
 
-  public Standing standing(Address key) {
+  public RosterStatus standing(Address key) {
     if (id == null) {
-      return Standing.STRANGER;
+      return RosterStatus.STRANGER;
     }
     Role role = groups.role(id, key);
     if (role != null && !retired.isLockedOut(key)) {
       if (role == Role.ADMIN) {
-        return Standing.ADMIN;
+        return RosterStatus.ADMIN;
       }
       if (!lacksApproval(key)) {
-        return Standing.MEMBER;
+        return RosterStatus.MEMBER;
       }
       // The key of a link with approval is public, so anybody can sign a join for a node's address.
-      return isNode(key) ? Standing.NODE : Standing.WAITING;
+      return isNode(key) ? RosterStatus.NODE : RosterStatus.WAITING;
     }
     if (!groups.hasAdd(id, key)) {
-      return Standing.STRANGER;
+      return RosterStatus.STRANGER;
     }
-    return isNode(key) ? Standing.NODE : Standing.FORMER;
+    return isNode(key) ? RosterStatus.NODE : RosterStatus.FORMER;
   }
 
   /** Whether a key is a node now, even if a replicated op has also made it a person. */
@@ -222,7 +222,8 @@ public final class RosterRows {
 
   /** Whether a key has the standing of a former member, but has never been a person. */
   public boolean isFormerLinkOrNode(Address key) {
-    return standing(key) == Standing.FORMER && groups.member(id, key).equals(MemberRow.STRANGER);
+    return standing(key) == RosterStatus.FORMER
+        && groups.member(id, key).equals(MemberRow.STRANGER);
   }
 
   private <T> Stream<T> all(byte form, BiFunction<byte[], byte[], T> read) {

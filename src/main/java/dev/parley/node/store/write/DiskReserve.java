@@ -1,7 +1,7 @@
 package dev.parley.node.store.write;
 
 import dev.parley.base.BoundedMap;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreHealth;
 import dev.parley.node.store.rows.FileRows;
@@ -46,7 +46,7 @@ final class DiskReserve {
     if (!(record instanceof MemberOp op) || !op.chat().equals(roster.id())) {
       return false;
     }
-    if (needed.contains(op.key()) || roster.standing(op.author()) == Standing.ADMIN) {
+    if (needed.contains(op.key()) || roster.standing(op.author()) == RosterStatus.ADMIN) {
       // Those that are missing here come with the next session of sync.
       needed.addAll(op.prev());
       return true;

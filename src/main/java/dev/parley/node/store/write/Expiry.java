@@ -4,7 +4,7 @@ import dev.parley.node.bus.Compaction;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseDirectory;
 import dev.parley.node.store.purge.PurgedRows;
-import dev.parley.node.store.retention.Waste;
+import dev.parley.node.store.retention.ReclaimableSpace;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -140,10 +140,10 @@ final class Expiry {
     if (stopped || compacting) {
       return;
     }
-    long waste = Waste.bytes(database);
+    long waste = ReclaimableSpace.bytes(database);
     long purged = PurgedRows.count(database);
     boolean all = requested.running();
-    boolean due = all || purged > 0 || Waste.isTooMuch(waste, database.diskBytes());
+    boolean due = all || purged > 0 || ReclaimableSpace.isTooMuch(waste, database.diskBytes());
     if (!due) {
       return;
     }
@@ -157,9 +157,10 @@ final class Expiry {
 
   private Void compact(boolean all) throws RocksDBException {
     if (all) {
-      Waste.freeAll(database, () -> stopped, percent -> requested = requested.at(percent));
+      ReclaimableSpace.freeAll(
+          database, () -> stopped, percent -> requested = requested.at(percent));
     } else {
-      Waste.free(database, () -> stopped);
+      ReclaimableSpace.free(database, () -> stopped);
     }
     return null;
   }
@@ -186,7 +187,7 @@ final class Expiry {
     }
     try {
       // What was deleted during the compaction remains waste.
-      Waste.add(database, -waste);
+      ReclaimableSpace.add(database, -waste);
       PurgedRows.add(database, -purged);
       LOG.info("compacted after deletions: the store takes {} MiB", database.diskBytes() >> 20);
       if (PurgedRows.count(database) > 0) {

@@ -5,7 +5,7 @@ import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxRows;
-import dev.parley.node.store.retention.Waste;
+import dev.parley.node.store.retention.ReclaimableSpace;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.ConflictOrder;
@@ -96,7 +96,7 @@ final class MessageWrites {
         && held.message().author().equals(by.author())
         && held.message().chat().equals(by.chat())
         && held.message().directive().isErasable()) {
-      Waste.add(database, held.seen().bytes());
+      ReclaimableSpace.add(database, held.seen().bytes());
       held.delete(batch, inbox);
     }
   }

@@ -52,7 +52,7 @@ public final class RecordWrites implements AutoCloseable {
   private final InboxRows inbox;
   private final MemberWrites members;
   private final ReadMarkWrites reads;
-  private final ClientLimits limits;
+  private final ClientQuotas limits;
   private final Map<Domain, RecordTable.Writer> writers = new EnumMap<>(Domain.class);
 
   public RecordWrites(
@@ -73,7 +73,7 @@ public final class RecordWrites implements AutoCloseable {
     inbox = new InboxRows(database, batch);
     members = new MemberWrites(database, batch, clock, inbox, roster);
     reads = new ReadMarkWrites(database, batch, clock, inbox);
-    limits = new ClientLimits(database, batch, clock, roster);
+    limits = new ClientQuotas(database, batch, clock, roster);
     WriteContext context = new WriteContext(database, batch, clock, inbox, members);
     for (Domain domain : Domain.values()) {
       writers.put(domain, RecordTable.of(domain).writer(context));
@@ -124,9 +124,9 @@ public final class RecordWrites implements AutoCloseable {
    *
    * @param fits whether the disk has room for a record
    */
-  List<Outcome> handBack(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
+  List<Outcome> reupload(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
       throws RocksDBException {
-    return new HandBackWriter(this, database, batch, limits, caller, fits).apply(records);
+    return new ReuploadWriter(this, database, batch, limits, caller, fits).apply(records);
   }
 
   /** Why the node takes a record with its stamp from no client; null if it may take it. */
@@ -136,7 +136,7 @@ public final class RecordWrites implements AutoCloseable {
     }
     if (record instanceof Message message
         && (retention.hasExpired(message)
-            || message.signed().originTs() < clock.nowMs() - HandBackWriter.MAX_AGE_MS)) {
+            || message.signed().originTs() < clock.nowMs() - ReuploadWriter.MAX_AGE_MS)) {
       return Refusal.EXPIRED;
     }
     return switch (admissionOf(record)) {
@@ -220,7 +220,7 @@ public final class RecordWrites implements AutoCloseable {
    */
   private boolean isLate(SignedRecord record) {
     long distance = Math.abs(clock.nextMs() - record.signed().originTs());
-    return distance > Limits.MAX_STAMP_DISTANCE_MS - UNTIL_STAMPED_MS;
+    return distance > Limits.MAX_HLC_DISTANCE_MS - UNTIL_STAMPED_MS;
   }
 
   /** Removes read positions in the future, which would mark new messages as read. */

@@ -203,7 +203,7 @@ public final class WriterVerticle extends VerticleBase {
       submission.records().forEach(record -> stamped.add(record.key()));
     }
     if (submission.source() == Submission.Source.DEVICE) {
-      return new Outcomes(writes.handBack(submission.caller(), submission.records(), this::fits));
+      return new Outcomes(writes.reupload(submission.caller(), submission.records(), this::fits));
     }
     List<Outcome> outcomes = new ArrayList<>(submission.records().size());
     for (SignedRecord record : submission.records()) {

@@ -1,7 +1,7 @@
 package dev.parley.node.sync.wire;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.codec.CborOutput;
 import dev.parley.protocol.records.Domain;
@@ -77,34 +77,34 @@ public final class SyncCodec {
   }
 
   /** Encodes the answer to a request. */
-  public static byte[] encode(SyncRequest<?> request, SyncAnswer answer) {
-    if (answer instanceof SyncAnswer.Error error) {
+  public static byte[] encode(SyncRequest<?> request, SyncResponse answer) {
+    if (answer instanceof SyncResponse.Error error) {
       return encode(error);
     }
     CborOutput out = new CborOutput(expectedSize(answer)).map(1).key(name(request));
-    if (answer instanceof SyncAnswer.Roots roots) {
+    if (answer instanceof SyncResponse.Roots roots) {
       out.map(3).key("roots").array(roots.roots(), out::bytes);
       out.key("counts").array(roots.counts(), out::uint);
       out.key("cutoff").uint(roots.cutoffMs());
-    } else if (answer instanceof SyncAnswer.Hashes hashes) {
+    } else if (answer instanceof SyncResponse.Hashes hashes) {
       out.map(1).key("hashes").bytes(hashes.hashes());
-    } else if (answer instanceof SyncAnswer.Items items) {
+    } else if (answer instanceof SyncResponse.Items items) {
       out.map(2).key("items").array(items.items(), out::bytes).key("more").bool(items.more());
-    } else if (answer instanceof SyncAnswer.Records records) {
+    } else if (answer instanceof SyncResponse.Records records) {
       out.map(2).key("records").array(records.records(), out::bytes);
       out.key("more").bool(records.more());
-    } else if (answer instanceof SyncAnswer.Push push) {
+    } else if (answer instanceof SyncResponse.Push push) {
       out.map(3).key("stored").uint(push.stored()).key("known").uint(push.known());
       out.key("refused").uint(push.refused());
-    } else if (answer instanceof SyncAnswer.Hello hello) {
+    } else if (answer instanceof SyncResponse.Hello hello) {
       out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
       out.key("edge").uint(hello.edgeMs());
-    } else if (answer instanceof SyncAnswer.Cutoff cutoff) {
+    } else if (answer instanceof SyncResponse.Cutoff cutoff) {
       out.map(1).key("cutoff").uint(cutoff.cutoffMs());
-    } else if (answer instanceof SyncAnswer.Digests digests) {
+    } else if (answer instanceof SyncResponse.Digests digests) {
       out.map(1).key("digests");
       out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
-    } else if (answer instanceof SyncAnswer.Sketch sketch) {
+    } else if (answer instanceof SyncResponse.Sketch sketch) {
       out.map(1).key("symbols").bytes(sketch.symbols());
     } else {
       throw new IllegalArgumentException("not an answer for peers: " + answer);
@@ -113,13 +113,13 @@ public final class SyncCodec {
   }
 
   /** So that an answer of megabytes is not copied again and again while it grows. */
-  private static int expectedSize(SyncAnswer answer) {
-    return answer instanceof SyncAnswer.Records found
+  private static int expectedSize(SyncResponse answer) {
+    return answer instanceof SyncResponse.Records found
         ? 64 + found.records().stream().mapToInt(record -> record.length + 5).sum()
         : 1024;
   }
 
-  public static byte[] encode(SyncAnswer.Error error) {
+  public static byte[] encode(SyncResponse.Error error) {
     CborOutput out = new CborOutput(64).map(1).key("Error");
     return out.map(2).key("code").text(error.code()).key("message").text(error.message()).toArray();
   }
@@ -181,17 +181,17 @@ public final class SyncCodec {
   }
 
   /** Decodes the answer to a request: of the type that belongs to it, or an error. */
-  public static SyncAnswer decodeAnswer(SyncRequest<?> request, byte[] encoded) {
+  public static SyncResponse decodeAnswer(SyncRequest<?> request, byte[] encoded) {
     try (SyncFields in = new SyncFields(encoded)) {
       return readAnswer(request, in);
     }
   }
 
-  private static SyncAnswer readAnswer(SyncRequest<?> request, SyncFields in) {
+  private static SyncResponse readAnswer(SyncRequest<?> request, SyncFields in) {
     String name = in.name();
-    SyncAnswer answer;
+    SyncResponse answer;
     if (name.equals("Error")) {
-      answer = in.fields(2, () -> new SyncAnswer.Error(in.text("code"), in.text("message")));
+      answer = in.fields(2, () -> new SyncResponse.Error(in.text("code"), in.text("message")));
     } else if (name.equals(name(request))) {
       answer = in.answer(name);
     } else {

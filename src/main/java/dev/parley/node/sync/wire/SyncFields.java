@@ -1,7 +1,7 @@
 package dev.parley.node.sync.wire;
 
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -50,33 +50,34 @@ final class SyncFields implements AutoCloseable {
     in.close();
   }
 
-  SyncAnswer answer(String name) {
+  SyncResponse answer(String name) {
     return switch (name) {
       case "Roots" -> fields(3, this::roots);
       case "Level1" -> hashes(HASHES);
       case "Leaves" -> hashes(SyncCodec.MAX_PARENTS * HASHES);
-      case "Items" -> fields(2, () -> new SyncAnswer.Items(items(), more()));
-      case "Records", "Fetch", "Scan" -> fields(2, () -> new SyncAnswer.Records(records(), more()));
+      case "Items" -> fields(2, () -> new SyncResponse.Items(items(), more()));
+      case "Records", "Fetch", "Scan" ->
+          fields(2, () -> new SyncResponse.Records(records(), more()));
       case "Push" ->
           fields(
               3,
               () ->
-                  new SyncAnswer.Push(
+                  new SyncResponse.Push(
                       number("stored", SyncCodec.MAX_RECORDS),
                       number("known", SyncCodec.MAX_RECORDS),
                       number("refused", SyncCodec.MAX_RECORDS)));
       case "Hello" ->
-          fields(3, () -> new SyncAnswer.Hello(nonce(), number("cutoff"), number("edge")));
-      case "Cutoff" -> fields(1, () -> new SyncAnswer.Cutoff(number("cutoff")));
-      case "Digests" -> fields(1, () -> new SyncAnswer.Digests(digests()));
+          fields(3, () -> new SyncResponse.Hello(nonce(), number("cutoff"), number("edge")));
+      case "Cutoff" -> fields(1, () -> new SyncResponse.Cutoff(number("cutoff")));
+      case "Digests" -> fields(1, () -> new SyncResponse.Digests(digests()));
       case "Sketch" ->
-          fields(1, () -> new SyncAnswer.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
+          fields(1, () -> new SyncResponse.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
       default -> throw new Malformed("sync", "no answer has this name");
     };
   }
 
-  private SyncAnswer hashes(int maxBytes) {
-    return fields(1, () -> new SyncAnswer.Hashes(bytes("hashes", maxBytes).toArray()));
+  private SyncResponse hashes(int maxBytes) {
+    return fields(1, () -> new SyncResponse.Hashes(bytes("hashes", maxBytes).toArray()));
   }
 
   Domain domain() {
@@ -170,13 +171,13 @@ final class SyncFields implements AutoCloseable {
   /**
    * A root and a count for each domain of the peer, which may have more or fewer than this node.
    */
-  private SyncAnswer.Roots roots() {
+  private SyncResponse.Roots roots() {
     field("roots");
     List<Bytes> roots = list(Domain.LAST_POSSIBLE_NUMBER + 1, i -> digest(DIGEST));
     field("counts");
     List<Long> counts = list(roots.size(), i -> in.uint());
     require(!roots.isEmpty() && counts.size() == roots.size());
-    return new SyncAnswer.Roots(roots, counts, number("cutoff"));
+    return new SyncResponse.Roots(roots, counts, number("cutoff"));
   }
 
   private List<RangeDigest> digests() {

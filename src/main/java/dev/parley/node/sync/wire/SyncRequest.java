@@ -1,6 +1,6 @@
 package dev.parley.node.sync.wire;
 
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
@@ -13,23 +13,23 @@ import java.util.Random;
  *
  * @param <A> the type of the answer
  */
-public sealed interface SyncRequest<A extends SyncAnswer> {
+public sealed interface SyncRequest<A extends SyncResponse> {
 
   /** The roots of all trees. */
-  record Roots() implements SyncRequest<SyncAnswer.Roots> {}
+  record Roots() implements SyncRequest<SyncResponse.Roots> {}
 
   /** The 256 inner nodes of a tree. */
-  record Level1(Domain domain) implements SyncRequest<SyncAnswer.Hashes> {}
+  record Level1(Domain domain) implements SyncRequest<SyncResponse.Hashes> {}
 
   /**
    * The 256 leaves below each of some inner nodes.
    *
    * @param parents numbers of the inner nodes, one byte each
    */
-  record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncAnswer.Hashes> {}
+  record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncResponse.Hashes> {}
 
   /** The items in some buckets. */
-  record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncAnswer.Items> {
+  record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncResponse.Items> {
 
     public Items {
       buckets = List.copyOf(buckets);
@@ -37,7 +37,7 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
   }
 
   /** Records by key. */
-  record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncAnswer.Records> {
+  record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncResponse.Records> {
 
     public Records {
       keys = List.copyOf(keys);
@@ -45,7 +45,7 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
   }
 
   /** Sends records that the peer does not have. */
-  record Push(Domain domain, List<byte[]> records) implements SyncRequest<SyncAnswer.Push> {
+  record Push(Domain domain, List<byte[]> records) implements SyncRequest<SyncResponse.Push> {
 
     public Push {
       records = List.copyOf(records);
@@ -53,7 +53,7 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
   }
 
   /** Begins a session of version 2. Both nonces make the salt of its short keys. */
-  record Hello(Bytes nonce, long cutoffMs) implements SyncRequest<SyncAnswer.Hello> {
+  record Hello(Bytes nonce, long cutoffMs) implements SyncRequest<SyncResponse.Hello> {
 
     public static final int NONCE_LENGTH = 16;
 
@@ -65,10 +65,10 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
   }
 
   /** The time before which the records of a domain are deleted. */
-  record Cutoff(Domain domain) implements SyncRequest<SyncAnswer.Cutoff> {}
+  record Cutoff(Domain domain) implements SyncRequest<SyncResponse.Cutoff> {}
 
   /** The {@linkplain ShortDigests short digest} of each range. */
-  record Digests(Domain domain, List<Range> ranges) implements SyncRequest<SyncAnswer.Digests> {
+  record Digests(Domain domain, List<Range> ranges) implements SyncRequest<SyncResponse.Digests> {
     public Digests {
       ranges = List.copyOf(ranges);
     }
@@ -76,7 +76,7 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
 
   /** Coded symbols of the short keys of some ranges. */
   record Sketch(Domain domain, List<Range> ranges, int from, int count)
-      implements SyncRequest<SyncAnswer.Sketch> {
+      implements SyncRequest<SyncResponse.Sketch> {
     public Sketch {
       ranges = List.copyOf(ranges);
     }
@@ -84,12 +84,12 @@ public sealed interface SyncRequest<A extends SyncAnswer> {
 
   /** Records of some ranges by short key, in the order of their positions. */
   record Fetch(Domain domain, List<Range> ranges, Bytes shortKeys)
-      implements SyncRequest<SyncAnswer.Records> {
+      implements SyncRequest<SyncResponse.Records> {
     public Fetch {
       ranges = List.copyOf(ranges);
     }
   }
 
   /** The first records of a range, in the order of their positions. */
-  record Scan(Domain domain, Range range) implements SyncRequest<SyncAnswer.Records> {}
+  record Scan(Domain domain, Range range) implements SyncRequest<SyncResponse.Records> {}
 }

@@ -171,7 +171,7 @@ class ApprovalTest {
     await(
         new WriterClient(
                 network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
-            .handBack(network.member().address(), List.of(stamped)));
+            .reupload(network.member().address(), List.of(stamped)));
 
     TestUser.Reply reply = join(network.stranger(), poster);
 

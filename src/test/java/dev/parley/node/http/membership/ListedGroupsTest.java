@@ -22,7 +22,7 @@ import dev.parley.node.http.TestUser;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.http.membership.PrivateNode.Chat;
 import dev.parley.node.http.membership.PrivateNode.Link;
-import dev.parley.node.membership.ThisNode;
+import dev.parley.node.membership.LocalNode;
 import dev.parley.node.membership.Upkeep;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -76,7 +76,7 @@ class ListedGroupsTest {
             node.vertx()
                 .deployVerticle(
                     new Upkeep(
-                        new ThisNode(node.vertx(), node.id, directory, InstantSource.system()),
+                        new LocalNode(node.vertx(), node.id, directory, InstantSource.system()),
                         network.roster.id(),
                         node.key)));
   }
@@ -473,7 +473,7 @@ class ListedGroupsTest {
         new WriterClient(
             network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1);
     MemberOp stamped = signed(key, end).stamped(Hlc.of(System.currentTimeMillis() - 1_000, 0));
-    assertThat(await(device.handBack(mara.address(), List.of(stamped))).get(0).refusal())
+    assertThat(await(device.reupload(mara.address(), List.of(stamped))).get(0).refusal())
         .isEqualTo(Refusal.NOT_MEMBER);
 
     network.receive(List.of(signed(key, end)));
@@ -606,11 +606,11 @@ class ListedGroupsTest {
     return op.stamped(Hlc.of(System.currentTimeMillis() - agoMs, 0));
   }
 
-  private static void handBack(TestUser caller, List<MemberOp> ops) {
+  private static void reupload(TestUser caller, List<MemberOp> ops) {
     await(
         new WriterClient(
                 network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)
-            .handBack(
+            .reupload(
                 caller.address(), ops.stream().<SignedRecord>map(op -> dated(op, 1_000)).toList()));
   }
 
@@ -647,7 +647,7 @@ class ListedGroupsTest {
     ops.add(
         signed(ben, op(ben, juniors, OpType.REMOVE, ada.address(), Role.MEMBER, Terms.NONE, prev)));
 
-    handBack(ben, ops);
+    reupload(ben, ops);
     awaitUpkeep();
 
     Reply reply = tryToEnter(ada);
@@ -658,7 +658,7 @@ class ListedGroupsTest {
   @Test
   void a_link_into_a_listed_group_is_not_taken_as_a_hand_back_either() {
     Address key = network.stranger().address();
-    handBack(
+    reupload(
         ben,
         List.of(
             signed(

@@ -9,8 +9,8 @@ import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Ids;
@@ -71,14 +71,14 @@ class MembersTest {
         List.of());
   }
 
-  private void answer(Standing standing) throws InterruptedException {
-    queries.take().reply(new Standing.Page(List.of(standing)));
+  private void answer(RosterStatus standing) throws InterruptedException {
+    queries.take().reply(new RosterStatus.Page(List.of(standing)));
   }
 
   @Test
   void a_member_is_cached_until_somebody_is_removed() throws InterruptedException {
     Future<Set<Address>> outsiders = members.outsiders(reader, List.of(ben));
-    answer(Standing.MEMBER);
+    answer(RosterStatus.MEMBER);
     assertThat(await(outsiders)).isEmpty();
 
     members.update(roster(2, 0));
@@ -92,8 +92,8 @@ class MembersTest {
     Future<Set<Address>> outsiders = members.outsiders(reader, List.of(ben));
 
     members.update(roster(2, 2));
-    answer(Standing.MEMBER);
-    answer(Standing.FORMER);
+    answer(RosterStatus.MEMBER);
+    answer(RosterStatus.FORMER);
 
     assertThat(await(outsiders)).containsExactly(ben);
     assertThat(members.isCached(ben)).isFalse();

@@ -3,7 +3,7 @@ package dev.parley.node.replication.files;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.bus.Addresses;
@@ -31,7 +31,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
   public void announce(SigningKey author, SampleFile file, long size, Duration age) {
     long ts = System.currentTimeMillis() - age.toMillis();
     SignedRecord record =
-        new Author(author, SigningString.PLAIN, node.peerId())
+        new RequestSigner(author, SigningString.PLAIN, node.peerId())
             .record(ts, signed -> FileRecord.dialog(author.address(), file.id(), size, signed));
     Submission submission =
         age.isZero()

@@ -7,9 +7,9 @@ import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.gossipsub.GossipOptions;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.peers.SimulatedPeers;
@@ -72,7 +72,7 @@ class PrivatePeersTest {
 
     network.cluster.until("gossip has brought it", 1_000, () -> first.has(message));
     Identity identity =
-        ((OptionalAnswer.Profile) first.store.answer(new Query.IdentityOf(third.address())))
+        ((OptionalReply.Profile) first.store.answer(new Query.IdentityOf(third.address())))
             .identity();
     assertThat(Signatures.nodeOf(identity)).isEqualTo(third.name());
     assertThat(NodeIdentity.decode(identity.blob()))
@@ -123,7 +123,7 @@ class PrivatePeersTest {
 
     network.untilEqual(successor, sleeper.boot());
 
-    assertThat(sleeper.standing(first.address())).isEqualTo(Standing.FORMER);
+    assertThat(sleeper.standing(first.address())).isEqualTo(RosterStatus.FORMER);
   }
 
   /** Joins, and the chain of configures by which an admin names them. */
@@ -271,7 +271,7 @@ class PrivatePeersTest {
 
     first.boot();
     network.until(
-        "the first node knows", () -> first.standing(removed.address()) == Standing.FORMER);
+        "the first node knows", () -> first.standing(removed.address()) == RosterStatus.FORMER);
     network.cluster.run(30_000);
 
     assertThat(first.sees(removed)).isFalse();

@@ -1,7 +1,7 @@
 package dev.parley.node.replication.roster;
 
 import dev.parley.base.secp256k1.Secp256k1;
-import dev.parley.client.http.Author;
+import dev.parley.client.http.RequestSigner;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Host;
@@ -13,11 +13,11 @@ import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.sim.Cluster;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
 import dev.parley.node.peers.Peers;
 import dev.parley.node.peers.SimulatedPeers;
@@ -247,19 +247,19 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     List<Bytes> roots() {
-      return ((SyncAnswer.Roots) store.answer(new SyncQuery.Roots())).roots();
+      return ((SyncResponse.Roots) store.answer(new SyncQuery.Roots())).roots();
     }
 
     boolean has(SignedRecord record) {
       return !records(record.domain(), List.of(record.key()), 1 << 20).result().isEmpty();
     }
 
-    Standing standing(Address key) {
+    RosterStatus standing(Address key) {
       return standings(List.of(key)).result().get(0);
     }
 
     <R extends SignedRecord> R sign(SigningKey key, Function<Signed, R> content) {
-      return new Author(key, SigningString.PLAIN, name()).record(nowMs(), content);
+      return new RequestSigner(key, SigningString.PLAIN, name()).record(nowMs(), content);
     }
 
     Message message(SigningKey author, String text) {
@@ -339,7 +339,7 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     @Override
-    public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    public <A extends SyncResponse> Future<A> ask(SyncQuery<A> query) {
       return query(query);
     }
 

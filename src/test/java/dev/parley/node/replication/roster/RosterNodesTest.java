@@ -7,8 +7,8 @@ import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.NetworkSettings;
@@ -26,12 +26,12 @@ class RosterNodesTest {
 
   private final PeerId self = randomPeer();
   private final PeerId introducer = randomPeer();
-  private Standing standing = Standing.STRANGER;
+  private RosterStatus standing = RosterStatus.STRANGER;
 
   private final RosterStore store =
       new RosterStore() {
         @Override
-        public Future<List<Standing>> standings(List<Address> keys) {
+        public Future<List<RosterStatus>> standings(List<Address> keys) {
           return Future.succeededFuture(keys.stream().map(key -> standing).toList());
         }
 
@@ -63,7 +63,7 @@ class RosterNodesTest {
   @Test
   void nobody_looks_removed_while_the_store_is_ahead_of_the_published_roster() {
     publish(1);
-    standing = Standing.NODE;
+    standing = RosterStatus.NODE;
 
     publish(2);
 
@@ -74,9 +74,9 @@ class RosterNodesTest {
   @Test
   void a_removal_after_that_counts() {
     publish(1);
-    standing = Standing.NODE;
+    standing = RosterStatus.NODE;
     publish(2, self, introducer);
-    standing = Standing.FORMER;
+    standing = RosterStatus.FORMER;
 
     publish(3);
 

@@ -3,7 +3,7 @@ package dev.parley.node.replication.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.ListedGroupOps;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.records.MemberOp;
@@ -22,7 +22,7 @@ class PeerBytesTest {
             .join(random.hash(), ChatKind.GROUP, random.hash(), random.address(), 1);
     PeerBytes bytes = new PeerBytes(() -> 0);
     bytes.countStrangers(
-        keys -> Future.succeededFuture(Collections.nCopies(keys.size(), Standing.STRANGER)));
+        keys -> Future.succeededFuture(Collections.nCopies(keys.size(), RosterStatus.STRANGER)));
 
     bytes.add("peer", join, 500);
     bytes.add("peer", random.message(), 70);

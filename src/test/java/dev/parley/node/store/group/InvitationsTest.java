@@ -18,8 +18,8 @@ import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
-import dev.parley.node.bus.Standing;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
@@ -234,7 +234,7 @@ class InvitationsTest {
     assertThat(store.local(roster.join(newer, ben)).refusal()).isEqualTo(Refusal.NEWCOMER_REMOVED);
 
     roster.accepted(roster.add(ada, ben, MEMBER, NONE));
-    assertThat(standings(ben)).containsExactly(Standing.MEMBER);
+    assertThat(standings(ben)).containsExactly(RosterStatus.MEMBER);
   }
 
   @ParameterizedTest
@@ -253,7 +253,7 @@ class InvitationsTest {
     roster.replica(roster.join(add, ben));
 
     assertThat(roster.role(ben)).isEqualTo(MEMBER);
-    assertThat(standings(ben)).containsExactly(Standing.FORMER);
+    assertThat(standings(ben)).containsExactly(RosterStatus.FORMER);
     assertThat(store.members(ada, roster.id)).doesNotContainKey(ben);
   }
 
@@ -269,7 +269,7 @@ class InvitationsTest {
       roster.replica(roster.join(add, cem));
     }
 
-    assertThat(standings(ben, cem)).containsExactly(Standing.FORMER, Standing.MEMBER);
+    assertThat(standings(ben, cem)).containsExactly(RosterStatus.FORMER, RosterStatus.MEMBER);
   }
 
   @Test
@@ -291,7 +291,7 @@ class InvitationsTest {
 
       roster.accepted(roster.add(by, user, MEMBER, NONE));
 
-      assertThat(standings(user)).containsExactly(Standing.MEMBER);
+      assertThat(standings(user)).containsExactly(RosterStatus.MEMBER);
     }
   }
 
@@ -327,7 +327,7 @@ class InvitationsTest {
     assertThat(joinsOfNewAdmins()).isEmpty();
 
     roster.replica(roster.remove(ada, link, INVITATION, List.of(second.key())));
-    assertThat(standings(ben)).containsExactly(Standing.STRANGER);
+    assertThat(standings(ben)).containsExactly(RosterStatus.STRANGER);
     assertThat(joinsOfNewAdmins()).isEmpty();
   }
 
@@ -417,12 +417,13 @@ class InvitationsTest {
     assertThat(now.lastRemoval()).isLessThan(published.get(0).version());
     assertThat(store.inbox(ben)).isEmpty();
     assertThat(standings(ada, ben, node, cem))
-        .containsExactly(Standing.ADMIN, Standing.MEMBER, Standing.NODE, Standing.STRANGER);
+        .containsExactly(
+            RosterStatus.ADMIN, RosterStatus.MEMBER, RosterStatus.NODE, RosterStatus.STRANGER);
 
     roster.accepted(roster.remove(ada, node, NODE, List.of()));
     assertThat(store.roster.current().nodes()).isEmpty();
     assertThat(store.roster.current().lastRemoval()).isGreaterThan(now.version());
-    assertThat(standings(node)).containsExactly(Standing.FORMER);
+    assertThat(standings(node)).containsExactly(RosterStatus.FORMER);
   }
 
   @Test
@@ -469,7 +470,8 @@ class InvitationsTest {
     return roster.op(ada, OpType.CONFIGURE, ada, MEMBER, terms, roster.heads());
   }
 
-  private List<Standing> standings(Address... keys) {
-    return ((Standing.Page) store.reads.answer(new Query.StandingsOf(List.of(keys)))).standings();
+  private List<RosterStatus> standings(Address... keys) {
+    return ((RosterStatus.Page) store.reads.answer(new Query.StandingsOf(List.of(keys))))
+        .standings();
   }
 }

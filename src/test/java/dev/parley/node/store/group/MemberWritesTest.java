@@ -4,7 +4,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
@@ -67,11 +67,10 @@ class MemberWritesTest {
 
   @Test
   void the_kind_of_a_group_is_known_once_it_exists() {
-    assertThat(store.reads.answer(new Query.KindOf(group)))
-        .isEqualTo(new OptionalAnswer.Kind(null));
+    assertThat(store.reads.answer(new Query.KindOf(group))).isEqualTo(new OptionalReply.Kind(null));
     store.local(create("title"));
     assertThat(store.reads.answer(new Query.KindOf(group)))
-        .isEqualTo(new OptionalAnswer.Kind(ChatKind.GROUP));
+        .isEqualTo(new OptionalReply.Kind(ChatKind.GROUP));
   }
 
   @Test

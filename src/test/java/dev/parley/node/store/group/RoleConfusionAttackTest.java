@@ -3,7 +3,7 @@ package dev.parley.node.store.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Standing;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.db.StoreOptions;
@@ -70,9 +70,9 @@ class RoleConfusionAttackTest {
         roster.join(link(6, Terms.NONE.with(Term.FOR_NODES)), mallory, Role.NODE, Terms.NONE));
 
     RosterRows rows = new RosterRows(store.database);
-    assertThat(rows.standing(node)).isEqualTo(Standing.NODE);
+    assertThat(rows.standing(node)).isEqualTo(RosterStatus.NODE);
     assertThat(rows.waiting()).isEmpty();
-    assertThat(rows.standing(mallory)).isEqualTo(Standing.MEMBER);
+    assertThat(rows.standing(mallory)).isEqualTo(RosterStatus.MEMBER);
     roster.accepted(roster.add(ada, mallory, Role.ADMIN, Terms.NONE));
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.node.store.Records.user;
 import static dev.parley.node.store.inbox.Inboxes.invitation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -76,7 +76,7 @@ class FellowMemberAttackTest {
   @Test
   void a_removed_member_is_a_stranger_again() {
     Hash group = inboxes.group(alice, mallory);
-    News news = inboxes.writes(mallory, alice);
+    Notification news = inboxes.writes(mallory, alice);
     assertThat(inboxes.notifies(alice, news)).isTrue();
 
     inboxes.remove(alice, group, mallory);
@@ -92,7 +92,7 @@ class FellowMemberAttackTest {
     inboxes.store.nowMs += 1_000;
     inboxes.add(mallory, group, alice, Role.MEMBER);
     inboxes.add(mallory, group, bob, Role.MEMBER);
-    News fromPuppet = inboxes.writes(bob, alice);
+    Notification fromPuppet = inboxes.writes(bob, alice);
 
     assertThat(inboxes.notifies(alice, invitation(group), inboxes.writesIn(bob, group), fromPuppet))
         .isFalse();
@@ -149,20 +149,20 @@ class FellowMemberAttackTest {
         IntStream.range(0, 10).mapToObj(i -> user(100 + 7 * i)).toArray(Address[]::new);
     inboxes.group(alice, members);
     inboxes.store.nowMs += 600_000;
-    for (int i = 0; i <= FellowMembers.MAX_GROUPS; i++) {
+    for (int i = 0; i <= CoMembers.MAX_GROUPS; i++) {
       inboxes.group(mallory, alice);
     }
-    List<News> flood =
+    List<Notification> flood =
         IntStream.range(0, 70)
             .filter(i -> i % 7 != 0)
             .mapToObj(i -> inboxes.writes(user(100 + i), alice))
             .toList();
-    assertThat(inboxes.notifies(alice, flood.toArray(News[]::new))).isFalse();
+    assertThat(inboxes.notifies(alice, flood.toArray(Notification[]::new))).isFalse();
 
     for (Address member : members) {
-      List<News> news = new ArrayList<>(flood);
+      List<Notification> news = new ArrayList<>(flood);
       news.add(inboxes.writes(member, alice));
-      assertThat(inboxes.notifies(alice, news.toArray(News[]::new))).isTrue();
+      assertThat(inboxes.notifies(alice, news.toArray(Notification[]::new))).isTrue();
     }
   }
 
@@ -171,16 +171,16 @@ class FellowMemberAttackTest {
     for (int i = 0; i < 100; i++) {
       inboxes.group(alice, bob);
     }
-    News[] flood =
+    Notification[] flood =
         IntStream.range(0, 64)
             .mapToObj(i -> inboxes.writes(user(100 + i), alice))
-            .toArray(News[]::new);
+            .toArray(Notification[]::new);
 
     assertThat(comparedKeys(flood)).isLessThan(5 * comparedKeys(flood[0]));
   }
 
   /** The number of keys that RocksDB compares for a decision. */
-  private long comparedKeys(News... news) {
+  private long comparedKeys(Notification... news) {
     RocksDB rocks = inboxes.store.database.rocks();
     try {
       rocks.setPerfLevel(PerfLevel.ENABLE_COUNT);

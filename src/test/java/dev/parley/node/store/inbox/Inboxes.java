@@ -1,7 +1,7 @@
 package dev.parley.node.store.inbox;
 
 import dev.parley.node.bus.ConversationsPage;
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
@@ -71,30 +71,30 @@ final class Inboxes implements AutoCloseable {
         Records.op(author, group, OpType.REMOVE, member, Role.MEMBER, ChatKind.GROUP, store.nowMs));
   }
 
-  News writes(Address from, Address to) {
+  Notification writes(Address from, Address to) {
     return stored(Records.dialog(from, to, "hi", store.nowMs));
   }
 
-  News writesIn(Address from, Hash group) {
+  Notification writesIn(Address from, Hash group) {
     return stored(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
   }
 
-  private News stored(Message message) {
+  private Notification stored(Message message) {
     return news(message, store.local(message).hlc());
   }
 
-  static News news(Message message, long hlc) {
-    return new News(
+  static Notification news(Message message, long hlc) {
+    return new Notification(
         message.chat(), message.kind() == ChatKind.DM, message.author(), message.key(), hlc);
   }
 
-  static News invitation(Hash group) {
-    return new News(group, false, null, null, 0);
+  static Notification invitation(Hash group) {
+    return new Notification(group, false, null, null, 0);
   }
 
-  boolean notifies(Address user, News... news) {
+  boolean notifies(Address user, Notification... news) {
     Query query = new Query.ShouldNotify(user, List.of(news));
-    return !((News.Notices) store.reads.answer(query)).all().isEmpty();
+    return !((Notification.Notices) store.reads.answer(query)).all().isEmpty();
   }
 
   @Override

@@ -4,7 +4,7 @@ import static dev.parley.node.store.Records.user;
 import static dev.parley.node.store.inbox.Inboxes.invitation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.News;
+import dev.parley.node.bus.Notification;
 import dev.parley.node.store.Records;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -36,9 +36,9 @@ class NotificationReadsTest {
 
   @Test
   void a_read_message_does_not_notify_because_a_later_one_is_unread() {
-    News first = inboxes.writes(bob, alice);
+    Notification first = inboxes.writes(bob, alice);
     inboxes.store.nowMs++;
-    News second = inboxes.writes(bob, alice);
+    Notification second = inboxes.writes(bob, alice);
 
     inboxes.store.local(ReadMark.of(first.chat(), first.hlc(), Records.signed(alice, Records.NOW)));
 
@@ -48,7 +48,7 @@ class NotificationReadsTest {
 
   @Test
   void a_message_in_an_accepted_dialog_notifies_until_it_is_read() {
-    News news = inboxes.writes(bob, alice);
+    Notification news = inboxes.writes(bob, alice);
     assertThat(inboxes.notifies(alice, news)).isFalse();
 
     inboxes.writes(alice, bob);
@@ -62,7 +62,7 @@ class NotificationReadsTest {
   @Test
   void a_fellow_member_notifies_once_the_group_is_accepted() {
     Hash group = inboxes.group(carol, alice, bob);
-    News news = inboxes.writes(bob, alice);
+    Notification news = inboxes.writes(bob, alice);
     assertThat(inboxes.notifies(alice, news)).isFalse();
 
     inboxes.writesIn(alice, group);
@@ -107,10 +107,10 @@ class NotificationReadsTest {
   void only_the_groups_that_were_joined_last_are_searched() {
     inboxes.group(alice, bob);
     inboxes.store.nowMs += 600_000;
-    for (int i = 1; i < FellowMembers.MAX_GROUPS; i++) {
+    for (int i = 1; i < CoMembers.MAX_GROUPS; i++) {
       inboxes.group(alice);
     }
-    News news = inboxes.writes(bob, alice);
+    Notification news = inboxes.writes(bob, alice);
     assertThat(inboxes.notifies(alice, news)).isTrue();
 
     inboxes.group(alice, carol);

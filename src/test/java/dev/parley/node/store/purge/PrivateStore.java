@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.InlineStore;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.Store;
@@ -143,7 +143,7 @@ final class PrivateStore implements AutoCloseable {
         .filter(
             record -> {
               Query query = new SyncQuery.ByKey(record.domain(), List.of(record.key()), 1);
-              return !((SyncAnswer.Records) store.answer(query)).records().isEmpty();
+              return !((SyncResponse.Records) store.answer(query)).records().isEmpty();
             })
         .toList();
   }

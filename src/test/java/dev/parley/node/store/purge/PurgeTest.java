@@ -16,7 +16,7 @@ import dev.parley.node.bus.Conversation;
 import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.MessagesPage;
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -212,7 +212,7 @@ class PurgeTest {
   @Test
   void strangers_takes_a_flood_that_is_dated_as_far_ahead_as_nodes_allow() {
     long stampMs = club.nowMs + Limits.MAX_DRIFT_MS;
-    Message junk = dialog(STRANGER, BEN, "junk", stampMs + Limits.MAX_STAMP_DISTANCE_MS);
+    Message junk = dialog(STRANGER, BEN, "junk", stampMs + Limits.MAX_HLC_DISTANCE_MS);
     club.store.apply(List.of(junk.stamped(Hlc.of(stampMs, 0))), Source.REPLICA);
     assertThat(club.bytesOf(STRANGER)).isPositive();
 
@@ -273,7 +273,7 @@ class PurgeTest {
     Query page = new Query.Messages(CLEO, message.chat(), BEN, MessageRange.latest(10));
     assertThat(((MessagesPage) club.store.answer(page)).messages()).isEmpty();
     assertThat(club.store.answer(new Query.IdentityOf(BEN)))
-        .isEqualTo(new OptionalAnswer.Profile(null));
+        .isEqualTo(new OptionalReply.Profile(null));
     Conditions needsIt = new Conditions(null, null, List.of(), message.key());
     assertThat(
             club.store.answer(

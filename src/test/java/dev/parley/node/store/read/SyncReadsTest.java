@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.SipHash;
 import dev.parley.node.bus.Submission.Source;
-import dev.parley.node.bus.SyncAnswer;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
 import dev.parley.protocol.Bytes;
@@ -71,7 +71,7 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void buckets_hold_the_items_of_all_records(Domain domain) {
     List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
-    SyncAnswer.Items found = ask(new SyncQuery.Items(domain, all, 0));
+    SyncResponse.Items found = ask(new SyncQuery.Items(domain, all, 0));
     assertThat(found.more()).isFalse();
     assertThat(found.items())
         .map(Bytes::of)
@@ -83,8 +83,8 @@ class SyncReadsTest {
   void messages_from_before_the_cutoff_are_in_no_bucket() {
     List<Integer> all = IntStream.range(0, 65_536).boxed().toList();
     long later = Records.NOW + 60_000;
-    SyncAnswer.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
-    SyncAnswer.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
+    SyncResponse.Items messages = ask(new SyncQuery.Items(Domain.MESSAGES, all, later));
+    SyncResponse.Items reads = ask(new SyncQuery.Items(Domain.READS, all, later));
     assertThat(messages.items()).isEmpty();
     assertThat(reads.items()).isNotEmpty();
   }
@@ -94,7 +94,7 @@ class SyncReadsTest {
   void records_are_found_by_key(Domain domain) {
     List<Hash> keys = new ArrayList<>(of(domain).stream().map(SignedRecord::key).toList());
     keys.add(Hash.of(new byte[Hash.LENGTH]));
-    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    SyncResponse.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
     assertThat(found.more()).isFalse();
     assertThat(found.records()).containsExactlyElementsOf(encoded(of(domain)));
   }
@@ -103,7 +103,7 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void unknown_keys_find_nothing(Domain domain) {
     List<Hash> keys = List.of(Hash.of(new byte[Hash.LENGTH]));
-    SyncAnswer.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
+    SyncResponse.Records found = ask(new SyncQuery.ByKey(domain, keys, ENOUGH));
     assertThat(found.more()).isFalse();
     assertThat(found.records()).isEmpty();
   }
@@ -112,12 +112,12 @@ class SyncReadsTest {
   @EnumSource(Domain.class)
   void records_are_found_by_short_key(Domain domain) {
     SipHash hash = new SipHash(SALT.view());
-    SyncAnswer.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, ALL, SALT));
+    SyncResponse.ShortKeys keys = ask(new SyncQuery.ShortKeys(domain, ALL, SALT));
     assertThat(keys.shortKeys())
         .containsExactlyInAnyOrder(
             of(domain).stream().mapToLong(record -> hash.hash(item(record))).toArray());
     long[] some = LongStream.of(keys.shortKeys()).limit(3).toArray();
-    SyncAnswer.Records found = ask(new SyncQuery.ByShortKey(domain, ALL, SALT, some, ENOUGH));
+    SyncResponse.Records found = ask(new SyncQuery.ByShortKey(domain, ALL, SALT, some, ENOUGH));
     assertThat(found.records()).hasSize(3);
     assertThat(found.records())
         .allMatch(
@@ -145,24 +145,24 @@ class SyncReadsTest {
 
   @Test
   void digests_count_the_records() {
-    SyncAnswer.Digests found = ask(new SyncQuery.Digests(Domain.MEMBERS, ALL));
+    SyncResponse.Digests found = ask(new SyncQuery.Digests(Domain.MEMBERS, ALL));
     assertThat(RangeDigest.count(found.digests())).isEqualTo(of(Domain.MEMBERS).size());
   }
 
   @Test
   void leaves_and_inner_nodes_are_those_of_the_trees() {
-    SyncAnswer.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
+    SyncResponse.Hashes level1 = ask(new SyncQuery.Level1(Domain.READS));
     assertThat(level1.hashes()).isEqualTo(store.trees.of(Domain.READS).level1());
-    SyncAnswer.Hashes leaves =
+    SyncResponse.Hashes leaves =
         ask(new SyncQuery.Leaves(Domain.READS, Bytes.of(new byte[] {3, (byte) 200})));
     assertThat(leaves.hashes())
         .hasSize(2 * 8_192)
         .endsWith(store.trees.of(Domain.READS).leaves(200));
-    SyncAnswer.Roots roots = ask(new SyncQuery.Roots());
+    SyncResponse.Roots roots = ask(new SyncQuery.Roots());
     assertThat(roots.roots().get(3)).isEqualTo(Bytes.of(store.trees.of(Domain.READS).root()));
   }
 
-  private SyncAnswer.Records scan(Domain domain, Range rest, int maxBytes) {
+  private SyncResponse.Records scan(Domain domain, Range rest, int maxBytes) {
     return ask(new SyncQuery.Scan(domain, rest, maxBytes));
   }
 

@@ -16,7 +16,7 @@ import dev.parley.node.store.Records;
 import dev.parley.node.store.RunningStore;
 import dev.parley.node.store.TestStore;
 import dev.parley.node.store.inbox.InboxRows;
-import dev.parley.node.store.retention.Waste;
+import dev.parley.node.store.retention.ReclaimableSpace;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
 import dev.parley.protocol.Bytes;
@@ -288,11 +288,11 @@ class ExpiryTest {
   @Test
   void expiring_one_day_compacts_a_store_of_a_month_but_not_one_of_a_year() {
     long small = 10L << 30;
-    assertThat(Waste.isTooMuch(small / 365, small)).isFalse();
-    assertThat(Waste.isTooMuch(small / 31, small)).isTrue();
+    assertThat(ReclaimableSpace.isTooMuch(small / 365, small)).isFalse();
+    assertThat(ReclaimableSpace.isTooMuch(small / 31, small)).isTrue();
     long large = 1L << 40;
-    assertThat(Waste.isTooMuch(large / 31, large)).isFalse();
-    assertThat(Waste.isTooMuch(large / 7, large)).isTrue();
+    assertThat(ReclaimableSpace.isTooMuch(large / 31, large)).isFalse();
+    assertThat(ReclaimableSpace.isTooMuch(large / 7, large)).isTrue();
   }
 
   @Test
@@ -307,7 +307,7 @@ class ExpiryTest {
     await().until(() -> count() == 3_000);
     await(running.undeployWriter());
     assertThat(store.database.tables().keySet()).isEqualTo(tables);
-    assertThat(Waste.bytes(store.database)).isPositive();
+    assertThat(ReclaimableSpace.bytes(store.database)).isPositive();
   }
 
   @Test
@@ -319,7 +319,7 @@ class ExpiryTest {
     String damaged = tableOf(Column.MESSAGES);
     String whole = tableOf(Column.SEEN_MSG);
     DamagedFiles.alter(store.options.directory().resolve(damaged), 50_000);
-    Waste.free(store.database, () -> false);
+    ReclaimableSpace.free(store.database, () -> false);
     assertThat(store.database.tables()).containsKey(damaged).doesNotContainKey(whole);
     assertThat(store.database.damage().warnings())
         .extracting(Warning::code)
@@ -338,7 +338,7 @@ class ExpiryTest {
 
   private void expireAndCompact(int left) {
     run().expireNow();
-    await().until(() -> count() == left && Waste.bytes(store.database) == 0);
+    await().until(() -> count() == left && ReclaimableSpace.bytes(store.database) == 0);
     assertThat(store.verify()).isEmpty();
   }
 

@@ -7,7 +7,7 @@ import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.DamagedFiles;
 import dev.parley.node.store.Records;
 import dev.parley.node.store.TestStore;
-import dev.parley.node.store.retention.Waste;
+import dev.parley.node.store.retention.ReclaimableSpace;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Ids;
@@ -149,13 +149,13 @@ final class HistoryBenchmark {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     long before = store.database.diskBytes();
     long start = system.getProcessCpuTime();
-    Waste.free(store.database, () -> false);
+    ReclaimableSpace.free(store.database, () -> false);
     System.out.printf(
         Locale.ROOT,
         "compaction    from %d to %d MiB (estimated waste: %d MiB) in %.1f s of CPU%n",
         before >> 20,
         store.database.diskBytes() >> 20,
-        Waste.bytes(store.database) >> 20,
+        ReclaimableSpace.bytes(store.database) >> 20,
         (system.getProcessCpuTime() - start) / 1e9);
   }
 

@@ -4,7 +4,7 @@ import static dev.parley.node.store.Records.NOW;
 import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.node.bus.OptionalAnswer;
+import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcome.Status;
 import dev.parley.node.bus.Query;
@@ -47,7 +47,7 @@ class IdentityWritesTest {
   @Test
   void a_user_who_published_nothing_has_no_identity() {
     assertThat(store.reads.answer(new Query.IdentityOf(alice)))
-        .isEqualTo(new OptionalAnswer.Profile(null));
+        .isEqualTo(new OptionalReply.Profile(null));
   }
 
   @Test
@@ -69,10 +69,10 @@ class IdentityWritesTest {
 
   @Test
   void a_write_that_waited_too_long_for_its_stamp_is_refused() {
-    store.nowMs += Limits.MAX_STAMP_DISTANCE_MS + 1;
+    store.nowMs += Limits.MAX_HLC_DISTANCE_MS + 1;
     assertThat(store.local(identity(1, NOW)).refusal()).isEqualTo(Refusal.STALE);
     assertThat(store.reads.answer(new Query.IdentityOf(alice)))
-        .isEqualTo(new OptionalAnswer.Profile(null));
+        .isEqualTo(new OptionalReply.Profile(null));
   }
 
   @Test

@@ -265,7 +265,7 @@ class MessageWritesTest {
 
   @Test
   void a_replica_message_that_was_stamped_far_from_its_signed_time_is_refused() {
-    long far = NOW - Limits.MAX_STAMP_DISTANCE_MS - 1;
+    long far = NOW - Limits.MAX_HLC_DISTANCE_MS - 1;
     assertThat(store.replica(hello().stamped(Hlc.of(far, 0))).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
   }

@@ -28,7 +28,7 @@ class SketchTest {
     long[] missing = draw(theirsOnly);
     long[] surplus = draw(mineOnly);
     Sketch theirs = new Sketch(join(common, missing));
-    Peeler peeler = new Peeler(new Sketch(join(surplus, common)));
+    PeelingDecoder peeler = new PeelingDecoder(new Sketch(join(surplus, common)));
     while (!peeler.isDone()) {
       peeler.add(theirs.symbols(peeler.received(), 16));
     }
@@ -40,7 +40,7 @@ class SketchTest {
   @ValueSource(ints = {100, 1_000, 10_000})
   void a_difference_takes_less_than_two_symbols(int difference) {
     Sketch theirs = new Sketch(draw(difference));
-    Peeler peeler = new Peeler(new Sketch(new long[0]));
+    PeelingDecoder peeler = new PeelingDecoder(new Sketch(new long[0]));
     while (!peeler.isDone()) {
       peeler.add(theirs.symbols(peeler.received(), Math.max(1, difference / 50)));
     }
@@ -83,7 +83,7 @@ class SketchTest {
         long element = random.nextLong();
         forged.add(i, element, Symbols.check(element), random.nextBoolean() ? 1 : -1);
       }
-      Peeler peeler = new Peeler(new Sketch(draw(10)));
+      PeelingDecoder peeler = new PeelingDecoder(new Sketch(draw(10)));
       Throwable contradiction = catchThrowable(() -> peeler.add(forged));
       assertThat(contradiction != null || !peeler.isDone()).isTrue();
       assertThat(peeler.missing().length + peeler.surplus().length).isLessThanOrEqualTo(51);

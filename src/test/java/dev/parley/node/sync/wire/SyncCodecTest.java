@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.Fuzz;
 import dev.parley.base.Malformed;
-import dev.parley.node.bus.SyncAnswer;
+import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.Symbols;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.DecoderFuzzTest;
@@ -54,21 +54,22 @@ public class SyncCodecTest {
 
   /** An answer to each of the requests, and an error. */
   static List<Arguments> answers() {
-    List<SyncAnswer> answers =
+    List<SyncResponse> answers =
         List.of(
-            new SyncAnswer.Roots(Collections.nCopies(4, DIGEST), List.of(1L, 2L, 3L, 1L << 40), 99),
-            new SyncAnswer.Hashes(new byte[8_192]),
-            new SyncAnswer.Hashes(new byte[3 * 8_192]),
-            new SyncAnswer.Items(List.of(new byte[40], new byte[40]), true),
-            new SyncAnswer.Records(List.of(RECORD), false),
-            new SyncAnswer.Push(3, 2, 1),
-            new SyncAnswer.Hello(NONCE, 5, 6),
-            new SyncAnswer.Digests(List.of(new RangeDigest(1L << 40, Bytes.of(new byte[8])))),
-            new SyncAnswer.Sketch(new byte[26]),
-            new SyncAnswer.Records(List.of(RECORD), true),
-            new SyncAnswer.Records(List.of(), false),
-            new SyncAnswer.Cutoff(1_700_000_000_000L),
-            new SyncAnswer.Error("malformed", "what was that?"));
+            new SyncResponse.Roots(
+                Collections.nCopies(4, DIGEST), List.of(1L, 2L, 3L, 1L << 40), 99),
+            new SyncResponse.Hashes(new byte[8_192]),
+            new SyncResponse.Hashes(new byte[3 * 8_192]),
+            new SyncResponse.Items(List.of(new byte[40], new byte[40]), true),
+            new SyncResponse.Records(List.of(RECORD), false),
+            new SyncResponse.Push(3, 2, 1),
+            new SyncResponse.Hello(NONCE, 5, 6),
+            new SyncResponse.Digests(List.of(new RangeDigest(1L << 40, Bytes.of(new byte[8])))),
+            new SyncResponse.Sketch(new byte[26]),
+            new SyncResponse.Records(List.of(RECORD), true),
+            new SyncResponse.Records(List.of(), false),
+            new SyncResponse.Cutoff(1_700_000_000_000L),
+            new SyncResponse.Error("malformed", "what was that?"));
     List<SyncRequest<?>> requests = requests();
     return IntStream.range(0, answers.size())
         .mapToObj(i -> Arguments.of(requests.get(i % requests.size()), answers.get(i)))
@@ -76,7 +77,7 @@ public class SyncCodecTest {
   }
 
   /** Decodes an answer as that to the request that it names. */
-  public static SyncAnswer decodeAnswer(byte[] encoded) {
+  public static SyncResponse decodeAnswer(byte[] encoded) {
     String name = SyncCodec.requestName(encoded);
     SyncRequest<?> named =
         requests().stream()
@@ -96,7 +97,7 @@ public class SyncCodecTest {
 
   @ParameterizedTest
   @MethodSource("answers")
-  void an_answer_arrives_as_it_was_sent(SyncRequest<?> request, SyncAnswer answer) {
+  void an_answer_arrives_as_it_was_sent(SyncRequest<?> request, SyncResponse answer) {
     assertThat(SyncCodec.decodeAnswer(request, SyncCodec.encode(request, answer)))
         .usingRecursiveComparison()
         .isEqualTo(answer);
@@ -169,7 +170,7 @@ public class SyncCodecTest {
     List<byte[]> encoded =
         answers().stream()
             .map(Arguments::get)
-            .map(pair -> SyncCodec.encode((SyncRequest<?>) pair[0], (SyncAnswer) pair[1]))
+            .map(pair -> SyncCodec.encode((SyncRequest<?>) pair[0], (SyncResponse) pair[1]))
             .toList();
     search(encoded, SyncCodecTest::decodeAnswer);
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 final class DepartureNotices {
 
   private static final long GATHERED_MS = 20;
-  private static final int FRAMES_A_TURN = 1_024;
+  private static final int FRAMES_PER_TICK = 1_024;
 
   private final Vertx vertx;
   private final RegisteredClients clients;
@@ -53,7 +53,7 @@ final class DepartureNotices {
 
   private void send(List<byte[]> frames, List<SignalingSession> all, int from) {
     int next = from;
-    int end = from + Math.max(1, FRAMES_A_TURN / Math.max(1, frames.size()));
+    int end = from + Math.max(1, FRAMES_PER_TICK / Math.max(1, frames.size()));
     for (; next < all.size() && next < end; next++) {
       SignalingSession session = all.get(next);
       if (session.id() != null && session.socket().isOpen()) {

@@ -1,0 +1,116 @@
+package dev.parley.cli.bot;
+
+import dev.parley.base.Hmac;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * The numbers by which Telegram's programs know users, groups and messages. The methods block.
+ *
+ * <p>Programs give rights to the number of a user. So it is derived with the bot's private key:
+ * nobody can search for an address with a certain number, and it stays if the storage is lost.
+ */
+final class TelegramIds {
+
+  /** Older messages can no longer be answered, edited or deleted. */
+  static final int MAX_MESSAGES = 100_000;
+
+  private static final byte[] LABEL = "parley bot chat number".getBytes(StandardCharsets.US_ASCII);
+
+  /** JavaScript's numbers are exact up to 53 bits. */
+  private static final int CHAT_BITS = 48;
+
+  /**
+   * What the number of a message stands for.
+   *
+   * @param id null while the message waits to be sent
+   */
+  record Target(Recipient chat, Hash id, boolean isOwn) {}
+
+  private final byte[] secret;
+  private final Document chats;
+  private final Document last;
+  private final Document byNumber;
+  private final Document byId;
+
+  TelegramIds(Document root, SigningKey key) {
+    this.secret = Hmac.sha256(key.privateKey(), LABEL);
+    this.chats = root.child("chat");
+    this.last = root.child("last message");
+    this.byNumber = root.child("message");
+    this.byId = root.child("message number");
+  }
+
+  /** It is negative for a group. A dialog has the number of the other user. */
+  long of(Recipient chat) {
+    byte[] digest = Hmac.sha256(secret, chat.toString().getBytes(StandardCharsets.US_ASCII));
+    long positive = 1 + (ByteBuffer.wrap(digest).getLong() >>> Long.SIZE - CHAT_BITS);
+    long number = chat instanceof Recipient.Group ? -positive : positive;
+    chats.child(number).set(chat);
+    return number;
+  }
+
+  long of(Address user) {
+    return of(new Recipient.Peer(user));
+  }
+
+  /** Empty unless the gateway has given out this number. */
+  Optional<Recipient> chat(long number) {
+    return Optional.of(chats.child(number).text())
+        .filter(it -> !it.isEmpty())
+        .map(Recipient::parse);
+  }
+
+  /** Gives the message the next number, if it has none. */
+  int of(ChatMessage message) {
+    return last.storage()
+        .write(
+            () -> {
+              int known = byId.child(message.id()).number();
+              return known != 0
+                  ? known
+                  : next(new Target(message.chat(), message.id(), message.own()));
+            });
+  }
+
+  /** Gives out a new number, and forgets the oldest. Call it in a transaction. */
+  int next(Target target) {
+    int number = last.number() + 1;
+    last.set(number);
+    put(number, target);
+    message(number - MAX_MESSAGES).map(Target::id).ifPresent(id -> byId.child(id).delete());
+    byNumber.child(number - MAX_MESSAGES).delete();
+    return number;
+  }
+
+  void put(int number, Target target) {
+    JsonObject json = JsonObject.of("chat", target.chat.toString(), "own", target.isOwn);
+    if (target.id != null) {
+      json.put("id", target.id.toHex());
+    }
+    last.atomically(
+        () -> {
+          byNumber.child(number).set(json);
+          if (target.id != null) {
+            byId.child(target.id).set(number);
+          }
+        });
+  }
+
+  Optional<Target> message(long number) {
+    JsonObject json = byNumber.child(number).json();
+    if (json.isEmpty()) {
+      return Optional.empty();
+    }
+    Hash id = json.containsKey("id") ? Hash.parse(json.getString("id")) : null;
+    return Optional.of(
+        new Target(Recipient.parse(json.getString("chat")), id, json.getBoolean("own")));
+  }
+}

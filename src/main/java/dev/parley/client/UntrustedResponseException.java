@@ -1,0 +1,16 @@
+package dev.parley.client;
+
+import dev.parley.base.Stable;
+import org.jspecify.annotations.NullMarked;
+
+/** The node's response is invalid, or does not verify. */
+@Stable
+@NullMarked
+public final class UntrustedResponseException extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  public UntrustedResponseException(String detail) {
+    super("the node's answer cannot be trusted: " + detail);
+  }
+}

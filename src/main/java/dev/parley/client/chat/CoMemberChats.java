@@ -1,0 +1,113 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.KeyChanges;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.LimitedAdd;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tells chats of fellow members from those of strangers; see {@link ChatClientImpl#fromCoMembers}.
+ * The methods block.
+ */
+record CoMemberChats(EncryptedClient client) {
+
+  /** The number of latest accepted chats whose groups are searched. */
+  private static final int MAX_CHATS = 500;
+
+  /** Whether the user sees a chat among the accepted ones, and not as a request. */
+  boolean isAccepted(Recipient chat, SharedSettings settings) {
+    if (chat instanceof Recipient.Peer peer && settings.blocked().contains(peer.address())) {
+      return false;
+    }
+    return chat instanceof Recipient.Peer && settings.isAccepted(chat, 0)
+        || await(client.isAccepted(chat))
+        || among(List.of(chat)).contains(chat);
+  }
+
+  Set<Recipient> among(Collection<Recipient> requests) {
+    if (requests.isEmpty()) {
+      return Set.of();
+    }
+    List<GroupState> groups = acceptedGroups();
+    Map<Recipient, Address> starters = new HashMap<>();
+    requests.forEach(chat -> starter(chat).ifPresent(user -> starters.put(chat, user)));
+    Set<Address> strangers = new HashSet<>(starters.values());
+    strangers.removeIf(
+        user -> groups.stream().anyMatch(group -> group.membership(user).isMember()));
+    if (!strangers.isEmpty()) {
+      strangers.removeAll(
+          await(NetworkClient.of(client.plain()).peopleAmong(Set.copyOf(strangers))));
+      // What a colleague began does not turn into a request when that colleague changes keys.
+      KeyChanges changes = await(client.keyChanges());
+      strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
+    }
+    starters
+        .entrySet()
+        .removeIf(
+            one -> strangers.contains(one.getValue()) && !isListedBy(one.getValue(), one.getKey()));
+    return Set.copyOf(starters.keySet());
+  }
+
+  /**
+   * Whether a node of the network has let the user into a listed group. Anybody can sign the term.
+   */
+  private boolean isListedBy(Address starter, Recipient chat) {
+    return chat instanceof Recipient.Group group
+        && ownGroup(group.chat()).filter(state -> state.group().isListed()).isPresent()
+        && await(client.keyChanges()).wasNode(starter);
+  }
+
+  /** The groups that the user has accepted and is in, without channels. */
+  private List<GroupState> acceptedGroups() {
+    return await(client.plain().conversations(InboxFilter.ACCEPTED, MAX_CHATS, null))
+        .conversations()
+        .stream()
+        .filter(line -> line.accepted() && line.kind() == ChatKind.GROUP)
+        .flatMap(line -> ownGroup(line.chat()).stream())
+        .filter(state -> state.group().kind() == ChatKind.GROUP)
+        .toList();
+  }
+
+  /** The peer of a dialog, or who added the user to a group; empty if that is not known. */
+  private Optional<Address> starter(Recipient chat) {
+    return chat instanceof Recipient.Peer peer
+        ? Optional.of(peer.address())
+        : ownGroup(((Recipient.Group) chat).chat()).map(this::inviterIn);
+  }
+
+  /** Of a user who came by a link, it is the maker of that link. */
+  private Address inviterIn(GroupState state) {
+    Address signer = state.membership(self()).inviter();
+    return state.limited().values().stream()
+        .filter(link -> link.key().equals(signer))
+        .map(LimitedAdd::maker)
+        .findFirst()
+        .orElse(signer);
+  }
+
+  /** Empty if the user is not a member, or if its ops can't be read. */
+  private Optional<GroupState> ownGroup(Hash chat) {
+    return Optional.ofNullable(await(client.groupState(chat).otherwiseEmpty()))
+        .filter(state -> state.membership(self()).isMember());
+  }
+
+  private Address self() {
+    return client.plain().address();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.parley.client.chat;
+
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Detects names that look alike (homoglyphs). */
+final class Homoglyphs {
+
+  /** Each entry is a Latin letter followed by the characters that look like it. */
+  private static final List<String> TWINS =
+      List.of(
+          "aаαɑ",
+          "bьЬ",
+          "cсϲ",
+          "dԁ",
+          "eеєҽ",
+          "gɡ",
+          "hһн",
+          "iіιıӏl1|",
+          "jјϳ",
+          "kкκ",
+          "mм",
+          "nոп",
+          "oоοօ0ᴏ",
+          "pрρ",
+          "qԛ",
+          "rг",
+          "sѕ",
+          "tтτ",
+          "uυսᴜ",
+          "vνѵ",
+          "wԝω",
+          "xхχ",
+          "yуγүʏ",
+          "zᴢ");
+
+  /** The mark of a bot. At the end of a name, {@link #of} has dropped its closing bracket. */
+  private static final Pattern BOT = Pattern.compile("\\p{Ps}bot(\\p{Pe}|$)");
+
+  /** Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern. */
+  private static final String INVISIBLE =
+      "[\\p{M}\\p{Cf}\\p{Z}\\s\\x{115F}\\x{1160}\\x{2065}\\x{2800}\\x{3164}\\x{FFA0}"
+          + "\\x{FFF0}-\\x{FFF8}\\x{E0000}-\\x{E0FFF}]";
+
+  private static final Map<Integer, String> LATIN = new HashMap<>();
+
+  static {
+    for (String twins : TWINS) {
+      twins.codePoints().forEach(letter -> LATIN.put(letter, twins.substring(0, 1)));
+    }
+  }
+
+  private Homoglyphs() {}
+
+  /** Normalizes a name, so that names that look alike give the same string. */
+  static String of(String name) {
+    return Normalizer.normalize(name, Form.NFKD)
+        .replaceAll(INVISIBLE, "")
+        // A dot after a name is easy to miss.
+        .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1")
+        // The Greek capital looks like a Y, but its small letter like a u.
+        .replace('Υ', 'Y')
+        .toLowerCase(Locale.ROOT)
+        .codePoints()
+        .mapToObj(letter -> LATIN.getOrDefault(letter, Character.toString(letter)))
+        .collect(Collectors.joining())
+        .replace("rn", "m")
+        .replace("vv", "w");
+  }
+
+  static boolean imitatesBotMark(String name) {
+    return BOT.matcher(of(name)).find();
+  }
+}

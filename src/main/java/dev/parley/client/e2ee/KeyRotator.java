@@ -1,0 +1,134 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
+import dev.parley.client.content.Drafts;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a new chat key, and grants it to every reader who has a public key. Run it in a chat's
+ * turn.
+ */
+final class KeyRotator {
+
+  private static final int GRANTS_AT_ONCE = 4;
+  private static final int MAX_UNFINISHED = 64;
+
+  private final ParleyClientImpl client;
+  private final Contacts contacts;
+  private final Keyrings keyrings;
+
+  /** After a refusal or an outage, the next attempt goes on with the same key if it still fits. */
+  private final Map<Hash, Making> unfinished =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
+
+  private static final class Making {
+
+    final ChatKey key;
+    final Set<Address> granted = ConcurrentHashMap.newKeySet();
+    volatile Hash lastGrant;
+
+    Making(ChatKey key) {
+      this.key = key;
+    }
+  }
+
+  KeyRotator(ParleyClientImpl client, Contacts contacts, Keyrings keyrings) {
+    this.client = client;
+    this.contacts = contacts;
+    this.keyrings = keyrings;
+  }
+
+  StoredKey make(Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
+    Audience audience = to.audience();
+    Map<Address, Bytes> publicKeys = contacts.refreshReaders(audience.chat(), audience.readers());
+    Making making = begin(audience, isShared, keptMs);
+    List<Address> left =
+        publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
+    for (List<List<Address>> atOnce :
+        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
+      List<Future<Void>> grants = new ArrayList<>();
+      for (List<Address> readers : atOnce) {
+        grants.add(
+            client.procedures().start(() -> grant(to, making, readers, publicKeys, concern)));
+      }
+      await(Future.join(grants));
+    }
+    return finish(to, making);
+  }
+
+  /** The key is stored before anybody gets it. */
+  private Making begin(Audience audience, boolean isShared, long keptMs) {
+    long nowMs = client.nowMs();
+    Making earlier = unfinished.get(audience.chat());
+    if (earlier != null && Keyring.isCurrent(earlier.key, audience, isShared, nowMs, keptMs)) {
+      return earlier;
+    }
+    Making making = new Making(ChatKey.random(audience.state(isShared), nowMs, isShared));
+    keyrings.update(audience.chat(), ring -> ring.add(making.key, client.address(), null, null));
+    unfinished.put(audience.chat(), making);
+    return making;
+  }
+
+  private void grant(
+      Audiences.Destination to,
+      Making making,
+      List<Address> readers,
+      Map<Address, Bytes> publicKeys,
+      WriteConcern concern) {
+    Draft draft = seal(to.audience(), making.key, readers, publicKeys).orElse(null);
+    if (draft != null) {
+      making.lastGrant = await(client.send(to.to(), draft, concern, to.conditions())).key();
+      making.granted.addAll(Drafts.directive(draft).to());
+    }
+  }
+
+  private Optional<Draft> seal(
+      Audience audience, ChatKey key, List<Address> readers, Map<Address, Bytes> publicKeys) {
+    Optional<Draft> sealed =
+        new KeyGrant(audience.removals(), List.of(key))
+            .seal(
+                audience.chat(),
+                client.address(),
+                readers.stream().collect(Collectors.toMap(user -> user, publicKeys::get)));
+    List<Address> reached = sealed.map(draft -> Drafts.directive(draft).to()).orElse(List.of());
+    contacts.markKeyless(readers.stream().filter(user -> !reached.contains(user)).toList());
+    return sealed;
+  }
+
+  private StoredKey finish(Audiences.Destination to, Making making) {
+    Hash chat = to.audience().chat();
+    Hash id = making.key.id(chat);
+    unfinished.remove(chat);
+    if (to.to() instanceof Recipient.Peer peer && !making.granted.contains(peer.address())) {
+      throw new NoEncryptionException(peer.address());
+    }
+    return keyrings
+        .update(
+            chat,
+            ring -> {
+              ring.add(making.key, client.address(), null, null).grant = making.lastGrant;
+              ring.note(new Keyring.Use(id, client.address()), to.audience());
+            })
+        .keys
+        .get(id);
+  }
+}

@@ -1,0 +1,230 @@
+package dev.parley.client.e2ee;
+
+import static dev.parley.client.Procedures.await;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.content.Draft;
+import dev.parley.client.http.Retries;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers the key requests of others, and gives history to those whom the user adds. Thread-safe.
+ */
+final class KeySharer {
+
+  private static final int WAIT_MS_PER_READER = 100;
+  private static final int MAX_CHATS = 256;
+
+  private final ParleyClientImpl client;
+  private final Device device;
+  private final Contacts contacts;
+  private final Audiences audiences;
+  private final Keyrings keyrings;
+  private final Predicate<Recipient> isAccepted;
+  private final ChatLocks turns;
+
+  /** The newest request of each user that this run has seen. */
+  private final Map<Recipient, Map<Address, Standing>> standing = new BoundedMap<>(MAX_CHATS);
+
+  private record Standing(Address asker, long hlc, KeyRequest request) {}
+
+  KeySharer(
+      ParleyClientImpl client,
+      Device device,
+      Contacts contacts,
+      Audiences audiences,
+      Keyrings keyrings,
+      Predicate<Recipient> isAccepted) {
+    this.client = client;
+    this.device = device;
+    this.contacts = contacts;
+    this.audiences = audiences;
+    this.keyrings = keyrings;
+    this.isAccepted = isAccepted;
+    this.turns = new ChatLocks(client.procedures());
+  }
+
+  /** Whether a grant is another user's, to the asker alone, and later than the request. */
+  static boolean isAnswer(Message grant, Address asker, long requestHlc) {
+    return grant.type() == KeyGrant.TYPE
+        && grant.hlc() > requestHlc
+        && !grant.author().equals(asker)
+        && grant.directive().to().equals(List.of(asker));
+  }
+
+  /**
+   * Takes the key requests among messages, and answers them in the background.
+   *
+   * @param waits whether other devices see them at the same moment. Then each waits at random, so
+   *     that few answer.
+   */
+  void note(Recipient chat, Audience audience, List<Message> messages, boolean waits) {
+    List<Address> askers = remember(chat, messages);
+    if (!waits) {
+      answerSoon(chat);
+      return;
+    }
+    for (Address asker : askers) {
+      client
+          .requests()
+          .pause(SharedRandom.INSTANCE.nextInt(1 + WAIT_MS_PER_READER * audience.readers().size()))
+          .onSuccess(paused -> answerSoon(chat, asker::equals));
+    }
+  }
+
+  /** Returns the users whose request is new. */
+  private synchronized List<Address> remember(Recipient chat, List<Message> messages) {
+    List<Address> askers = new ArrayList<>();
+    for (Message message : messages) {
+      KeyRequest.of(Draft.of(message))
+          .ifPresent(
+              request -> {
+                Map<Address, Standing> byUser =
+                    standing.computeIfAbsent(
+                        chat, any -> new BoundedMap<>(EncryptedClient.MAX_READERS));
+                Standing before = byUser.get(message.author());
+                if (before == null || before.hlc < message.hlc()) {
+                  byUser.put(
+                      message.author(), new Standing(message.author(), message.hlc(), request));
+                  askers.add(message.author());
+                }
+              });
+    }
+    return askers.stream().distinct().toList();
+  }
+
+  private synchronized List<Standing> standingIn(Recipient chat, Predicate<Address> askers) {
+    return standing.getOrDefault(chat, Map.of()).values().stream()
+        .filter(one -> one.request.answers() > 0 && askers.test(one.asker))
+        .toList();
+  }
+
+  /** Answers in all chats without a wait. It never fails. */
+  void answerEverywhere() {
+    List<Recipient> chats;
+    synchronized (this) {
+      chats = List.copyOf(standing.keySet());
+    }
+    turns.awaitIdle();
+    for (Recipient chat : chats) {
+      answerSoon(chat);
+      turns.awaitIdle();
+    }
+  }
+
+  /** Answers in one chat, in the background. */
+  void answerSoon(Recipient chat) {
+    answerSoon(chat, asker -> true);
+  }
+
+  private void answerSoon(Recipient chat, Predicate<Address> askers) {
+    if (!standingIn(chat, askers).isEmpty()) {
+      turns
+          .start(chat.chat(client.address()), () -> answer(chat, askers))
+          .onFailure(KeySharer::log);
+    }
+  }
+
+  /** A request that fails stands, and keeps no other from its answer. */
+  private void answer(Recipient chat, Predicate<Address> askers) {
+    Audience audience = audiences.forReading(chat);
+    List<Standing> open =
+        standingIn(chat, askers).stream().filter(one -> canAnswer(one, audience)).toList();
+    if (open.isEmpty() || !isAccepted.test(chat)) {
+      return;
+    }
+    for (Standing one : open) {
+      try {
+        answerOne(chat, one);
+      } catch (RuntimeException e) {
+        if (Retries.isTemporary(e)) {
+          throw e;
+        }
+        log(e);
+      }
+    }
+  }
+
+  private boolean canAnswer(Standing one, Audience audience) {
+    Keyring ring = keyrings.get(audience.chat());
+    return one.hlc > ring.answered.getOrDefault(one.asker, 0L)
+        && !(one.asker.equals(client.address()) && one.hlc <= ring.request.hlc())
+        && one.request.ids().stream().anyMatch(toGive(ring, one.asker, audience)::containsKey);
+  }
+
+  private Map<Hash, ChatKey> toGive(Keyring ring, Address user, Audience audience) {
+    return ring.toGive(user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
+  }
+
+  private void answerOne(Recipient chat, Standing one) {
+    if (answersTo(chat, one) >= one.request.answers() || give(chat, one.asker)) {
+      keyrings.update(
+          chat.chat(client.address()), ring -> ring.answered.merge(one.asker, one.hlc, Math::max));
+    }
+  }
+
+  /** How many other readers have answered a request. */
+  private long answersTo(Recipient chat, Standing one) {
+    MessageFilter since =
+        MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
+    Audience audience = audiences.forReading(chat);
+    return await(client.recordPage(chat, since)).records().stream()
+        .filter(grant -> isAnswer(grant, one.asker, one.hlc))
+        .map(Message::author)
+        .filter(author -> !author.equals(client.address()))
+        .filter(audience.readers()::contains)
+        .distinct()
+        .count();
+  }
+
+  /** Grants all that a user may get. Returns false if the user has no public key yet. */
+  boolean give(Recipient chat, Address user) {
+    Map<Address, Bytes> publicKey =
+        contacts.refreshKeys(chat.chat(client.address()), List.of(user));
+    if (publicKey.isEmpty()) {
+      return false;
+    }
+    return audiences.write(
+        chat,
+        to -> {
+          Keyring ring = keyrings.reload(to.audience().chat());
+          List<ChatKey> keys = List.copyOf(toGive(ring, user, to.audience()).values());
+          Chunks.of(keys, KeyGrant.MAX_KEYS).forEach(some -> grant(to, user, publicKey, some));
+          return true;
+        });
+  }
+
+  private void grant(
+      Audiences.Destination to, Address user, Map<Address, Bytes> publicKey, List<ChatKey> keys) {
+    Hash chat = to.audience().chat();
+    Optional<Draft> grant =
+        new KeyGrant(to.audience().removals(), keys).seal(chat, client.address(), publicKey);
+    if (grant.isEmpty()) {
+      contacts.markKeyless(List.of(user));
+      throw new NoEncryptionException(user);
+    }
+    await(client.send(to.to(), grant.get(), WriteConcern.ACCEPTED, to.conditions()));
+    List<Hash> ids = keys.stream().map(key -> key.id(chat)).toList();
+    keyrings.update(chat, ring -> ring.gave(user, ids, client.nowMs()));
+  }
+
+  private static void log(Throwable failure) {
+    LoggerFactory.getLogger(EncryptedClient.class)
+        .debug("A key request was not answered: {}", failure.toString());
+  }
+}

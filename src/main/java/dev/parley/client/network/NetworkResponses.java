@@ -1,0 +1,218 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.http.RecordJson.hash;
+import static dev.parley.client.http.RecordJson.text;
+import static dev.parley.client.http.ResponseReader.objects;
+
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.ResponseReader;
+import dev.parley.client.network.LinkPreview.Destination;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.Identity;
+import dev.parley.protocol.records.NetworkSettings;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Parses the node's responses about links and the network. */
+final class NetworkResponses {
+
+  private NetworkResponses() {}
+
+  /** Null for null. */
+  static Destination destination(JsonObject json) {
+    return json == null
+        ? null
+        : new Destination(
+            hash(json, "chat_id"),
+            RecordJson.kind(json),
+            json.getString("title", ""),
+            RecordJson.number(json, "members").intValue(),
+            hash(json, "op_id"),
+            json.getBoolean("approval", false));
+  }
+
+  /** The field {@code inviter}, with a verified name; null if there is none. */
+  static Inviter inviter(JsonObject answer) {
+    JsonObject json = answer.getJsonObject("inviter");
+    if (json == null) {
+      return null;
+    }
+    Address address = address(json, "address");
+    JsonObject identity = json.getJsonObject("identity");
+    return new Inviter(
+        address, name(identity == null ? null : ResponseReader.identity(identity, address)));
+  }
+
+  /** The name in an identity; empty if it has none, or is null. */
+  static String name(Identity identity) {
+    return identity == null
+        ? ""
+        : IdentityBlob.parse(identity.blob()).flatMap(IdentityBlob::name).orElse("");
+  }
+
+  static List<NetworkNode> nodes(JsonObject answer) {
+    return answer.getValue("nodes") == null
+        ? List.of()
+        : objects(answer, "nodes").stream().map(NetworkResponses::node).toList();
+  }
+
+  /** The nodes that an open node names in {@code GET /node}. Only their URL and id are known. */
+  static List<NetworkNode> otherNodes(JsonObject status) {
+    return status.getValue("other_nodes") == null
+        ? List.of()
+        : objects(status, "other_nodes").stream()
+            .map(
+                json ->
+                    new NetworkNode(
+                        null,
+                        NodeId.parse(text(json, "peer_id")),
+                        "",
+                        url(json.getString("url")),
+                        List.of(),
+                        false,
+                        false,
+                        0))
+            .toList();
+  }
+
+  private static NetworkNode node(JsonObject json) {
+    String peerId = json.getString("peer_id");
+    String name = json.getString("name");
+    return new NetworkNode(
+        address(json, "address"),
+        peerId == null ? null : NodeId.parse(peerId),
+        name == null ? "" : name,
+        url(json.getString("url")),
+        strings(json, "addresses"),
+        Boolean.TRUE.equals(json.getBoolean("this")),
+        Boolean.TRUE.equals(json.getBoolean("connected")),
+        number(json, "last_seen", 0));
+  }
+
+  /** Null if it is no URL of a node: one node's bad identity must not hide the whole network. */
+  private static URI url(String text) {
+    try {
+      URI url = new URI(text == null ? "" : text);
+      boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+      boolean isBase = url.getRawQuery() == null && url.getRawFragment() == null;
+      return isHttp && isBase && url.getHost() != null ? url : null;
+    } catch (URISyntaxException notAUrl) {
+      return null;
+    }
+  }
+
+  static Network network(JsonObject json) {
+    JsonObject settings = json.getJsonObject("settings");
+    return new Network(
+        hash(json, "id"),
+        json.getString("name", ""),
+        address(json, "root"),
+        RecordJson.number(json, "people").intValue(),
+        strings(json, "waiting").stream().map(Address::parse).toList(),
+        RecordJson.constant(Role.class, text(json, "role"), "role"),
+        number(json, "stored", 0),
+        new NetworkSettings(
+            settings.getLong("message_days"),
+            settings.getLong("file_days"),
+            settings.getLong("quota"),
+            settings.getLong("largest_file")),
+        nodes(json));
+  }
+
+  static GroupListing listedGroup(JsonObject json) {
+    return new GroupListing(
+        hash(json, "chat_id"),
+        RecordJson.kind(json),
+        json.getString("title", ""),
+        RecordJson.number(json, "members").intValue(),
+        RecordJson.number(json, "admins").intValue(),
+        json.getBoolean("everyone", false),
+        RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
+  }
+
+  /** The ids are computed here, so a node can name only groups that this key has created. */
+  static List<Hash> groupsOf(JsonObject json, Address creator) {
+    return objects(json, "groups").stream()
+        .map(
+            item ->
+                Ids.groupChat(
+                    creator,
+                    RecordJson.kind(item),
+                    Bytes.of(HexFormat.of().parseHex(text(item, "nonce")))))
+        .toList();
+  }
+
+  static StorageUsage storage(JsonObject json) {
+    return new StorageUsage(
+        number(json, "total", 0),
+        number(json, "strangers", 0),
+        objects(json, "authors").stream()
+            .map(
+                item ->
+                    new StorageUsage.Author(
+                        address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
+            .toList(),
+        objects(json, "peers").stream()
+            // A peer without an address has another type of key, so its id is no NodeId.
+            .filter(item -> item.getValue("address") != null)
+            .map(
+                item ->
+                    new StorageUsage.Peer(
+                        NodeId.parse(text(item, "peer_id")),
+                        number(item, "bytes", 0),
+                        number(item, "stranger_bytes", 0)))
+            .toList());
+  }
+
+  /** An entry of a chat's list of invitations. */
+  static Link link(JsonObject json, Hash chat) {
+    String group = json.getString("group");
+    return new Link(
+        address(json, "address"),
+        chat,
+        hash(json, "op_id"),
+        address(json, "author"),
+        address(json, "maker"),
+        number(json, "created", 0),
+        number(json, "expires", Link.NO_LIMIT),
+        number(json, "uses", Link.NO_LIMIT),
+        RecordJson.number(json, "used").intValue(),
+        json.getBoolean("for_nodes", false),
+        json.getBoolean("admin", false),
+        json.getBoolean("approval", false),
+        replaces(json),
+        group == null ? null : Hash.parse(group),
+        RecordJson.constant(Link.State.class, text(json, "state"), "state"),
+        number(json, "ended", 0),
+        strings(json, "joined").stream().map(Address::parse).toList());
+  }
+
+  private static Address address(JsonObject json, String field) {
+    return Address.parse(text(json, field));
+  }
+
+  private static long number(JsonObject json, String field, long ifNull) {
+    Long value = json.getLong(field);
+    return value == null ? ifNull : value;
+  }
+
+  private static List<String> strings(JsonObject json, String field) {
+    JsonArray array = json.getJsonArray(field);
+    return array == null ? List.of() : array.stream().map(String.class::cast).toList();
+  }
+
+  /** Returns the lost key that a link replaces, or null for an ordinary invitation. */
+  static Address replaces(JsonObject json) {
+    return json.containsKey("replaces") ? address(json, "replaces") : null;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.parley.client.sync;
+
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Decides which ops of a group a device hands back to a node, and in which order. */
+final class OpsToReupload {
+
+  private final GroupState state;
+
+  /** The missing ops that are not in the result yet. */
+  private final Map<Hash, MemberOp> left = new HashMap<>();
+
+  private OpsToReupload(GroupState state, List<MemberOp> missing) {
+    this.state = state;
+    missing.forEach(op -> left.put(op.key(), op));
+  }
+
+  /**
+   * The missing ops that a node would take, each after its past. A node takes a join from a member
+   * only together with an admin's op that names it, so such ops form one unit.
+   *
+   * @param isAdmin whether the user is an admin of this group or of the network, who may hand back
+   *     any join
+   */
+  static List<List<MemberOp>> of(GroupState state, List<MemberOp> missing, boolean isAdmin) {
+    OpsToReupload plan = new OpsToReupload(state, missing);
+    Set<Hash> revokers = Set.copyOf(state.revokers().values());
+    List<MemberOp> wanted =
+        missing.stream()
+            .filter(
+                op ->
+                    revokers.contains(op.key())
+                        || state.counting().contains(op.key()) && (isAdmin || !plan.isJoin(op)))
+            .sorted(Comparator.comparingLong(op -> op.signed().originTs()))
+            .toList();
+    return plan.inUnits(plan.withAncestors(wanted));
+  }
+
+  private boolean isJoin(MemberOp op) {
+    return state.limitedOps().contains(op.key());
+  }
+
+  /** Lists ops, each after its missing ancestors. A chain can be too long for a recursion. */
+  private List<MemberOp> withAncestors(List<MemberOp> ops) {
+    List<MemberOp> ordered = new ArrayList<>();
+    for (Deque<MemberOp> stack = new ArrayDeque<>(ops); !stack.isEmpty(); ) {
+      MemberOp op = stack.element();
+      List<MemberOp> parents =
+          left.containsKey(op.key())
+              ? op.prev().stream().map(left::get).filter(Objects::nonNull).toList()
+              : List.of();
+      if (!parents.isEmpty()) {
+        parents.forEach(stack::push);
+      } else if (left.remove(stack.pop().key()) != null) {
+        ordered.add(op);
+      }
+    }
+    return ordered;
+  }
+
+  /** A join follows only its link's add, so it can wait for the first op that names it. */
+  private List<List<MemberOp>> inUnits(List<MemberOp> ordered) {
+    Map<Hash, MemberOp> joins = new LinkedHashMap<>();
+    ordered.stream().filter(this::isJoin).forEach(join -> joins.put(join.key(), join));
+    List<List<MemberOp>> units = new ArrayList<>();
+    for (MemberOp op : ordered) {
+      if (!isJoin(op)) {
+        List<MemberOp> unit = new ArrayList<>();
+        addAfterItsJoins(op, joins, unit);
+        units.add(unit);
+      }
+    }
+    joins.values().forEach(join -> units.add(List.of(join)));
+    return units;
+  }
+
+  private static void addAfterItsJoins(
+      MemberOp op, Map<Hash, MemberOp> joins, List<MemberOp> unit) {
+    op.prev().stream()
+        .map(joins::remove)
+        .filter(Objects::nonNull)
+        .forEach(join -> addAfterItsJoins(join, joins, unit));
+    unit.add(op);
+  }
+}

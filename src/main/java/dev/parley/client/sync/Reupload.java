@@ -1,0 +1,147 @@
+package dev.parley.client.sync;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.Recipient;
+import dev.parley.client.UnreachableException;
+import dev.parley.client.UntrustedResponseException;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.http.RecordJson;
+import dev.parley.client.store.SignedCopies;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the records back that a node lacks, for example after a restore from a backup: the ops that
+ * this device has, and the user's own recent messages. Thread-safe.
+ */
+final class Reupload {
+
+  /** After these answers, a record is not offered again. */
+  private static final Set<String> FINAL = Set.of("purged", "erased", "expired", "malformed");
+
+  private static final int BATCH = 1_000;
+
+  private final DeviceSync sync;
+  private final EncryptedClient client;
+  private final Address self;
+
+  Reupload(DeviceSync sync) {
+    this.sync = sync;
+    this.client = sync.client;
+    this.self = client.plain().address();
+  }
+
+  /** Returns false if the node has refused something for now. */
+  synchronized boolean offerAll() {
+    List<Hash> groups = new ArrayList<>();
+    // The roster comes first, since it says who may do what in the network.
+    Optional.ofNullable(client.knownNetwork()).ifPresent(groups::add);
+    sync.storage.chats().all().stream()
+        .filter(chat -> chat.kind != ChatKind.DM)
+        .forEach(chat -> groups.add(chat.recipient.chat(self)));
+    boolean tookOps = offerOps(groups);
+    return offerMessages(null) && tookOps;
+  }
+
+  /**
+   * The same for one chat in which the node lists less than it did. A failure here stops no reader.
+   */
+  synchronized void offer(Recipient chat) {
+    try {
+      if (chat instanceof Recipient.Group group) {
+        offerOps(List.of(group.chat()));
+      }
+      offerMessages(chat.chat(self));
+    } catch (ApiException | UnreachableException | UntrustedResponseException e) {
+      LoggerFactory.getLogger(DeviceSync.class).debug("Nothing was handed back: {}", e.toString());
+    }
+  }
+
+  private boolean offerOps(List<Hash> groups) {
+    List<Hash> ids =
+        groups.stream()
+            .flatMap(group -> client.knownGroupOps(group).stream())
+            .map(MemberOp::key)
+            .toList();
+    Set<Hash> missing = sync.api.missing("ops", ids);
+    boolean tookAll = true;
+    for (Hash group : missing.isEmpty() ? List.<Hash>of() : groups) {
+      List<MemberOp> lacking =
+          client.knownGroupOps(group).stream()
+              .filter(op -> missing.contains(op.key()) && RecordJson.isSigned(op))
+              .toList();
+      if (!lacking.isEmpty()) {
+        List<List<JsonObject>> units =
+            OpsToReupload.of(client.knownGroupState(group), lacking, isAdminOf(group)).stream()
+                .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
+                .toList();
+        tookAll &= FINAL.containsAll(sync.api.reupload("ops", units).values());
+      }
+    }
+    return tookAll;
+  }
+
+  private boolean isAdminOf(Hash group) {
+    GroupState state = client.knownGroupState(group);
+    return state != null && state.membership(self).isAdmin();
+  }
+
+  /**
+   * @param chat null for all chats
+   */
+  private boolean offerMessages(Hash chat) {
+    SignedCopies signed = sync.storage.signed();
+    boolean tookAll = true;
+    for (List<Message> copies = signed.after(chat, null, BATCH);
+        !copies.isEmpty();
+        copies = signed.after(chat, copies.get(copies.size() - 1), BATCH)) {
+      Map<Recipient, List<Message>> byChat =
+          copies.stream().collect(Collectors.groupingBy(copy -> Recipient.of(copy, self)));
+      byChat.keySet().removeIf(one -> sync.storage.chats().get(one).isRemoved);
+      Set<Hash> missing =
+          sync.api.missing(
+              "messages",
+              byChat.values().stream().flatMap(List::stream).map(Message::key).toList());
+      for (List<Message> own : byChat.values()) {
+        tookAll &= offerMessages(own, missing);
+      }
+    }
+    return tookAll;
+  }
+
+  private boolean offerMessages(List<Message> copies, Set<Hash> missing) {
+    SignedCopies signed = sync.storage.signed();
+    // The user may have deleted a text since its copy was read.
+    List<List<JsonObject>> lacking =
+        copies.stream()
+            .filter(copy -> missing.contains(copy.key()) && signed.has(copy))
+            .map(copy -> List.of(RecordJson.message(copy)))
+            .toList();
+    Map<Hash, String> refused = sync.api.reupload("messages", lacking);
+
+    sync.storage.write(
+        () -> {
+          for (Message copy : copies) {
+            if (FINAL.contains(refused.getOrDefault(copy.key(), ""))) {
+              signed.remove(copy);
+            }
+            signed.setRefused(copy, refused.containsKey(copy.key()));
+          }
+          return null;
+        });
+
+    return FINAL.containsAll(refused.values());
+  }
+}

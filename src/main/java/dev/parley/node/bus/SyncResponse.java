@@ -1,0 +1,78 @@
+package dev.parley.node.bus;
+
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.sync.RangeDigest;
+import java.util.List;
+
+/**
+ * The answers in sync: from the store to a {@link SyncQuery}, and from one node to the request of
+ * another. The store's answers are sent to the peer unchanged.
+ */
+public sealed interface SyncResponse {
+
+  /** Records from before this time are deleted. */
+  record Cutoff(long cutoffMs) implements SyncResponse {}
+
+  /** Roots and counts of the trees, one for each domain, and the node's cutoff. */
+  record Roots(List<Bytes> roots, List<Long> counts, long cutoffMs) implements SyncResponse {
+
+    public Roots {
+      roots = List.copyOf(roots);
+      counts = List.copyOf(counts);
+    }
+  }
+
+  /** Hashes of tree nodes, concatenated. */
+  record Hashes(byte[] hashes) implements SyncResponse {}
+
+  /**
+   * @param more whether the answer was cut and the rest must be asked for
+   */
+  record Items(List<byte[]> items, boolean more) implements SyncResponse {
+
+    public Items {
+      items = List.copyOf(items);
+    }
+  }
+
+  /**
+   * @param records in their encoding
+   * @param more whether the answer was cut and the rest must be asked for
+   */
+  record Records(List<byte[]> records, boolean more) implements SyncResponse {
+
+    public Records {
+      records = List.copyOf(records);
+    }
+  }
+
+  /** One digest for each range, in the order of the ranges. */
+  record Digests(List<RangeDigest> digests) implements SyncResponse {
+    public Digests {
+      digests = List.copyOf(digests);
+    }
+  }
+
+  /**
+   * Short keys in the order of the records.
+   *
+   * @param more whether the ranges have more records than one answer may name
+   */
+  record ShortKeys(long[] shortKeys, boolean more) implements SyncResponse {}
+
+  /**
+   * Sent to peers only, like the following ones.
+   *
+   * @param edgeMs records that are stamped later are not compared
+   */
+  record Hello(Bytes nonce, long cutoffMs, long edgeMs) implements SyncResponse {}
+
+  /** Coded symbols of a sketch. */
+  record Sketch(byte[] symbols) implements SyncResponse {}
+
+  /** The result of a push. */
+  record Push(int stored, int known, int refused) implements SyncResponse {}
+
+  /** The request was not understood or cannot be answered now. The stream stays usable. */
+  record Error(String code, String message) implements SyncResponse {}
+}

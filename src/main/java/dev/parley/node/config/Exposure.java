@@ -1,0 +1,107 @@
+package dev.parley.node.config;
+
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.server.LocalMachine;
+import dev.parley.node.membership.AccessPolicy;
+import dev.parley.protocol.Access;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.URI;
+
+/** Whether and where other machines can reach a process. */
+public final class Exposure {
+
+  /** An address for documentation. It is only looked up in the routing table. */
+  private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.1", 9);
+
+  private Exposure() {}
+
+  public static AccessPolicy exposure(NodeOptions options) {
+    boolean hasPeers = options.roles().contains(NodeRole.P2P);
+    String reason = byHttpPort(options);
+    if (reason == null && hasPeers) {
+      reason = byPeers(options.network());
+    }
+    Multiaddr bootstrap =
+        options.network().bootstrap().stream()
+            .filter(address -> hasPeers && !Reach.isLoopback(address))
+            .findFirst()
+            .orElse(null);
+    return new AccessPolicy(reason, bootstrap);
+  }
+
+  /**
+   * The first setting that lets other machines reach the HTTP port, in words; null if none does.
+   */
+  public static String byHttpPort(NodeOptions options) {
+    String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
+    if (options.http().https().isOn()) {
+      reason = "domain is " + options.http().https().domain();
+    }
+    URI url = options.membership().url();
+    if (reason == null && url != null && !LocalMachine.isHost(url.getHost())) {
+      reason = "http.url is " + url;
+    }
+    return reason;
+  }
+
+  /**
+   * The node cannot see where an application serves its router. That counts as reachable, unless
+   * the application asks for a local node, whose router refuses other machines.
+   */
+  private static String byHttp(NodeOptions options) {
+    HttpOptions http = options.http();
+    if (http.trustForwardedFor()) {
+      return "http.trust_forwarded_for is on";
+    }
+    if (!http.listens()) {
+      return options.membership().access() == Access.LOCAL
+          ? null
+          : "an application serves the API on its own server";
+    }
+    return LocalMachine.isHost(http.host()) ? null : "http.host is " + http.host();
+  }
+
+  private static String byPeers(NetworkOptions network) {
+    if (!network.listenBeyondLoopback().isEmpty()) {
+      return "p2p.listen has " + network.listenBeyondLoopback().get(0);
+    }
+    if (!network.announce().stream().allMatch(Reach::isLoopback)) {
+      return "p2p.announce is set";
+    }
+    return null;
+  }
+
+  /**
+   * Where people reach the node: the setting, or else the listener. Blocks.
+   *
+   * @param port of the listener; not above 0 if it is not known
+   * @param httpsPort the same for the HTTPS listener
+   */
+  public static URI url(NodeOptions options, int port, int httpsPort) {
+    if (options.membership().url() != null) {
+      return options.membership().url();
+    }
+    if (httpsPort > 0) {
+      return options.http().https().url(httpsPort);
+    }
+    String host = options.http().host();
+    String reachable = UrlFile.isWildcard(host) ? ownAddress() : host;
+    return URI.create("http://" + HostPort.inUrl(reachable) + (port > 0 ? ":" + port : ""));
+  }
+
+  /** The address from which this machine talks to others; loopback if it has no network. */
+  private static String ownAddress() {
+    try (DatagramSocket probe = new DatagramSocket()) {
+      probe.connect(ANYWHERE);
+      InetAddress own = probe.getLocalAddress();
+      return own.isAnyLocalAddress() ? "127.0.0.1" : own.getHostAddress();
+    } catch (SocketException e) {
+      return "127.0.0.1";
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.parley.node.config;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.address.IpNetwork;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Finds whose limit of bytes a peer uses: its machine's, or in a shared network its own. */
+final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
+
+  /** Peers are kept after they have left, since their records may still wait to be stored. */
+  private static final int MAX_PEERS = 4_096;
+
+  private final List<IpNetwork> sharedNetworks;
+  private final Map<String, IpNetwork> machines = new BoundedMap<>(MAX_PEERS);
+
+  PeerQuotaKeys(Host host, List<IpNetwork> sharedNetworks) {
+    this.sharedNetworks = sharedNetworks;
+    host.addListener(this);
+  }
+
+  @Override
+  public void connected(Connection connection) {
+    IpNetwork ip = IpNetwork.of(connection.remoteAddress());
+    boolean shared =
+        ip == null || sharedNetworks.stream().anyMatch(network -> network.contains(ip));
+    machines.put(connection.remotePeer().toString(), shared ? null : ip.ofOneCustomer());
+  }
+
+  @Override
+  public Object apply(String peer) {
+    IpNetwork machine = machines.get(peer);
+    return machine == null ? peer : machine;
+  }
+}

@@ -1,0 +1,175 @@
+package dev.parley.node.files;
+
+import dev.parley.protocol.records.FileRef;
+import dev.parley.protocol.records.Pieces;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers what was written, syncs it, and then marks it as synced. A file is not locked while the
+ * disk syncs it. The caller of the methods that take notes holds the lock of the file.
+ */
+final class FsyncQueue {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FsyncQueue.class);
+
+  /** With more files than this, each writer syncs its own file. */
+  private static final int MAX_FILES = 1_024;
+
+  /** What is not synced of one file. */
+  private static final class Unsynced {
+    private final BitSet pieces = new BitSet();
+    private boolean isNew;
+
+    /** Counts the pieces that were dropped, since they may be written again during a sync. */
+    private int drops;
+  }
+
+  private final FileDirectory directory;
+  private final Shards shards;
+  private final Map<FileRef, Unsynced> files = new ConcurrentHashMap<>();
+
+  FsyncQueue(FileDirectory directory, Shards shards) {
+    this.directory = directory;
+    this.shards = shards;
+  }
+
+  void created(FileRef ref) {
+    files.computeIfAbsent(ref, first -> new Unsynced()).isNew = true;
+  }
+
+  void written(FileRef ref, int index) {
+    files.computeIfAbsent(ref, first -> new Unsynced()).pieces.set(index);
+  }
+
+  /** Whether this run has written or checked a piece that is not synced. */
+  boolean knows(FileRef ref, int index) {
+    Unsynced unsynced = files.get(ref);
+    return unsynced != null && unsynced.pieces.get(index);
+  }
+
+  void dropped(FileRef ref, int index) {
+    Unsynced unsynced = files.get(ref);
+    if (unsynced != null) {
+      unsynced.pieces.clear(index);
+      unsynced.drops++;
+    }
+  }
+
+  void forget(FileRef ref) {
+    files.remove(ref);
+  }
+
+  boolean hasWork() {
+    return !files.isEmpty();
+  }
+
+  boolean isBehind() {
+    return files.size() > MAX_FILES;
+  }
+
+  /** A failure in one file stops no other. */
+  void syncAll() {
+    for (FileRef ref : List.copyOf(files.keySet())) {
+      try {
+        sync(ref);
+      } catch (IOException e) {
+        LOG.error("cannot sync {}: {}", directory.file(ref), e.toString());
+      }
+    }
+  }
+
+  void sync(FileRef ref) throws IOException {
+    Unsynced unsynced;
+    BitSet pieces;
+    boolean isNew;
+    int drops;
+    StoredFile opened;
+    synchronized (shards.of(ref)) {
+      unsynced = files.get(ref);
+      if (unsynced == null) {
+        return;
+      }
+      pieces = (BitSet) unsynced.pieces.clone();
+      isNew = unsynced.isNew;
+      drops = unsynced.drops;
+      opened = open(ref);
+    }
+    try (StoredFile stored = opened) {
+      if (stored == null) {
+        return;
+      }
+      force(ref, stored, unsynced);
+      if (isNew) {
+        syncNames(ref);
+      }
+      synchronized (shards.of(ref)) {
+        if (files.get(ref) == unsynced && unsynced.drops == drops) {
+          markSynced(ref, stored, unsynced, pieces);
+        }
+      }
+    }
+  }
+
+  /** Gives a file up that is gone or cannot be opened. Its next use checks the pieces. */
+  private StoredFile open(FileRef ref) throws IOException {
+    StoredFile stored = null;
+    try {
+      stored = StoredFile.open(directory.file(ref), true);
+      return stored;
+    } finally {
+      if (stored == null) {
+        files.remove(ref);
+      }
+    }
+  }
+
+  /** After a failed sync the pieces may be lost, even if a second one succeeds. */
+  private void force(FileRef ref, StoredFile stored, Unsynced unsynced) throws IOException {
+    try {
+      stored.force();
+    } catch (IOException e) {
+      synchronized (shards.of(ref)) {
+        if (files.remove(ref, unsynced)) {
+          for (int index : unsynced.pieces.stream().toArray()) {
+            stored.setMark(index, StoredFile.ABSENT);
+            shards.of(ref).add(ref, new Usage(0, -Pieces.length(stored.size(), index), 0));
+          }
+        }
+      }
+      throw e;
+    }
+  }
+
+  private void markSynced(FileRef ref, StoredFile stored, Unsynced unsynced, BitSet pieces)
+      throws IOException {
+    unsynced.isNew = false;
+    unsynced.pieces.andNot(pieces);
+    if (unsynced.pieces.isEmpty()) {
+      files.remove(ref);
+    }
+    for (int index : pieces.stream().toArray()) {
+      stored.setMark(index, StoredFile.SYNCED);
+    }
+  }
+
+  /** The folder of a new file, and the directory of all files, may be new too. */
+  private void syncNames(FileRef ref) {
+    Path folder = directory.file(ref).toAbsolutePath().getParent();
+    for (Path path : List.of(folder, folder.getParent(), folder.getParent().getParent())) {
+      try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        channel.force(true);
+      } catch (IOException e) {
+        // Windows and some network file systems cannot sync a directory.
+      }
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.parley.node.gossip;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Host;
+import dev.parley.libp2p.StreamLimits;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.libp2p.pubsub.Topic;
+import dev.parley.libp2p.request.RequestOptions;
+import dev.parley.libp2p.request.Requests;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The audience of each neighbour: the peers to which it sends its own records directly. This node
+ * need not forward those records to them. A neighbour that lies delays only its own records.
+ */
+final class PeerAudiences {
+
+  static final String PROTOCOL = "/p2p-mes/audience/1.0.0";
+
+  /** The most peers in an answer. Further ones get the usual copies. */
+  static final int MAX_PEERS = 256;
+
+  /** An audience of this age is asked for again, with the neighbour's next record. */
+  static final long REFRESH_MILLIS = 15_000;
+
+  /** An audience of this age is no longer used. */
+  private static final long EXPIRY_MILLIS = 300_000;
+
+  /** How long this node repeats its own answer, so that a flood of requests costs little. */
+  private static final long ANSWER_MILLIS = 1_000;
+
+  private static final RequestOptions REQUEST =
+      RequestOptions.DEFAULT.withMaxLength(MAX_PEERS * Long.BYTES).withMaxPending(1);
+
+  private static final Predicate<PeerId> NOBODY = peer -> false;
+
+  /** What is known about one neighbour. */
+  private static final class Audience {
+    private long[] sortedIds = {};
+    private long refreshAt = Long.MIN_VALUE;
+    private long expiresAt = Long.MIN_VALUE;
+  }
+
+  private final Host host;
+  private final Topic topic;
+  private final Map<Connection, Audience> known = new HashMap<>();
+  private Buffer answer;
+  private long answerExpiresAt = Long.MIN_VALUE;
+
+  /** Begins to answer requests for this node's audience in a topic. */
+  PeerAudiences(Host host, Topic topic) {
+    this.host = host;
+    this.topic = topic;
+    Requests.serve(
+        host, PROTOCOL, new StreamLimits(2, 2), REQUEST, any -> Future.succeededFuture(answer()));
+  }
+
+  /** The audience of a neighbour that has just sent its own records, as far as it is known. */
+  Predicate<PeerId> of(PeerId origin) {
+    if (!takesPart(origin)) {
+      return NOBODY;
+    }
+    Connection connection = host.connection(origin);
+    if (!known.containsKey(connection)) {
+      known.keySet().removeIf(old -> host.connection(old.remotePeer()) != old);
+      known.put(connection, new Audience());
+    }
+    Audience audience = known.get(connection);
+    if (now() >= audience.refreshAt) {
+      refresh(origin, audience);
+    }
+    long[] ids = audience.sortedIds;
+    return now() < audience.expiresAt
+        ? peer -> Arrays.binarySearch(ids, shortId(peer)) >= 0
+        : NOBODY;
+  }
+
+  private void refresh(PeerId origin, Audience audience) {
+    audience.refreshAt = now() + REFRESH_MILLIS;
+    Requests.request(host, origin, PROTOCOL, Buffer.buffer(), REQUEST)
+        .otherwise(Buffer.buffer())
+        .onSuccess(
+            ids -> {
+              audience.sortedIds = sorted(ids);
+              audience.expiresAt = now() + EXPIRY_MILLIS;
+            });
+  }
+
+  private static long[] sorted(Buffer answer) {
+    long[] ids = new long[answer.length() / Long.BYTES];
+    Arrays.setAll(ids, i -> answer.getLong(i * Long.BYTES));
+    Arrays.sort(ids);
+    return ids;
+  }
+
+  /** Lists only peers that take part: others may penalize a mesh peer that forwards too little. */
+  private Buffer answer() {
+    if (now() >= answerExpiresAt) {
+      answerExpiresAt = now() + ANSWER_MILLIS;
+      answer = Buffer.buffer();
+      topic.peers().stream()
+          .filter(this::takesPart)
+          .limit(MAX_PEERS)
+          .forEach(peer -> answer.appendLong(shortId(peer)));
+    }
+    return answer.copy();
+  }
+
+  private boolean takesPart(PeerId peer) {
+    Connection connection = host.connection(peer);
+    return connection != null && connection.info() != null && connection.info().speaks(PROTOCOL);
+  }
+
+  /** The last 8 bytes of a peer id. They are part of its key, or of the key's hash. */
+  static long shortId(PeerId peer) {
+    byte[] id = peer.bytes();
+    return ByteBuffer.wrap(id).getLong(id.length - Long.BYTES);
+  }
+
+  private long now() {
+    return host.loop().now();
+  }
+}

@@ -1,0 +1,271 @@
+package dev.parley.node.http.api;
+
+import static dev.parley.client.Procedures.await;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.parley.base.Backoff;
+import dev.parley.base.Malformed;
+import dev.parley.node.bus.Query;
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.bus.network.P2pClient;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.Siblings;
+import dev.parley.node.http.server.AccessControl;
+import dev.parley.node.http.server.ClientIp;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.SignedRecord;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Lets a client read its own writes at any sibling. The response to a write names the record in a
+ * header, and the client sends that header with its next requests. A request waits until this node
+ * has those records too. For one event loop.
+ */
+public final class ReadYourWrites implements AccessControl {
+
+  /** The longest wait while all siblings are connected, so that the record must be on its way. */
+  static final long MAX_WAIT_MS = 5_000;
+
+  /** The longest wait otherwise: the record may be lost with the node that took it. */
+  static final long SHORT_WAIT_MS = 1_000;
+
+  /** Gossip is much faster than this. After it, the node asks its peers for the record. */
+  private static final long ASK_PEERS_MS = 250;
+
+  private static final Backoff PAUSES = new Backoff(2, 100);
+  static final int MAX_WAITING = 256;
+  static final int MAX_WAITING_PER_IP = 64;
+
+  /** Somebody who has just joined at a sibling is still a stranger here. */
+  static final int MAX_WAITING_STRANGERS = 64;
+
+  /**
+   * The writes that no request needs to wait for: the node has them, or has waited once in vain.
+   * Thread-safe.
+   */
+  public static final class Settled {
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private record Key(Address user, Query.Write write) {}
+
+    private final Cache<Key, Boolean> keys =
+        Caffeine.newBuilder().maximumSize(MAX_REMEMBERED).executor(Runnable::run).build();
+
+    void add(Address user, Query.Write write) {
+      keys.put(new Key(user, write), true);
+    }
+
+    boolean contains(Address user, Query.Write write) {
+      return keys.getIfPresent(new Key(user, write)) != null;
+    }
+  }
+
+  private final Vertx vertx;
+  private final Siblings siblings;
+  private final Settled settled;
+  private final Authenticator authenticator;
+  private final ClientIp clientIp;
+  private final ReaderClient reader;
+  private final P2pClient network;
+  private final Function<Address, Future<Boolean>> isStranger;
+  private final AccessControl next;
+  private final Map<Object, Integer> waitingByIp = new HashMap<>();
+  private int waiting;
+  private int waitingStrangers;
+  private NetworkState countedState;
+  private long connectedSiblings;
+
+  /**
+   * @param isStranger whether the node serves only its network, and a user is not in it
+   * @param next gets each call after the wait: the write may be the join that lets the user in
+   */
+  public ReadYourWrites(
+      Vertx vertx,
+      Siblings siblings,
+      Settled settled,
+      Authenticator authenticator,
+      ClientIp clientIp,
+      ReaderClient reader,
+      P2pClient network,
+      Function<Address, Future<Boolean>> isStranger,
+      AccessControl next) {
+    this.vertx = vertx;
+    this.siblings = siblings;
+    this.settled = settled;
+    this.authenticator = authenticator;
+    this.clientIp = clientIp;
+    this.reader = reader;
+    this.network = network;
+    this.isStranger = isStranger;
+    this.next = next;
+  }
+
+  @Override
+  public void enter(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (siblings.addresses().isEmpty()) {
+      next.enter(call, endpoint);
+      return;
+    }
+    Address user = call.credentials().user();
+    List<Query.Write> written = new ArrayList<>();
+    call.exchange().onWrite(record -> nameInResponse(call, written, record));
+    List<Query.Write> open =
+        WriteTokens.read(call.request().headers()).stream()
+            .filter(write -> mayWaitFor(call, write) && !settled.contains(user, write))
+            .toList();
+    if (open.isEmpty() || !isSigned(call, endpoint)) {
+      next.enter(call, endpoint);
+      return;
+    }
+    call.then(
+        missing(user, open),
+        missing -> {
+          if (missing.isEmpty()) {
+            next.enter(call, endpoint);
+          } else {
+            call.then(
+                isStranger.apply(user),
+                stranger ->
+                    call.then(await(call, missing, stranger), done -> next.enter(call, endpoint)));
+          }
+        });
+  }
+
+  /**
+   * Whoever has seen a record can send it again, so its signature does not show who is asking. Such
+   * a call waits only for ops: otherwise its delay would tell what the author has written.
+   */
+  private static boolean mayWaitFor(HttpCall call, Query.Write write) {
+    return call.endpoint().access() != Endpoint.Access.RECORD || write.domain() == Domain.MEMBERS;
+  }
+
+  /** A forger must not learn from the delay what a user has written. The entrance refuses him. */
+  private boolean isSigned(HttpCall call, Consumer<HttpCall> endpoint) {
+    try {
+      authenticator.verifyOnly(call, endpoint);
+      return true;
+    } catch (HttpError | Malformed refused) {
+      return false;
+    }
+  }
+
+  /** An op has no effect before the ops that it names, so those need no token. */
+  private void nameInResponse(HttpCall call, List<Query.Write> written, SignedRecord record) {
+    if (record instanceof MemberOp op) {
+      written.removeIf(earlier -> op.prev().contains(earlier.key()));
+    }
+    if (written.size() == WriteTokens.MAX_IN_RESPONSE) {
+      written.remove(0);
+    }
+    Query.Write write = Query.Write.of(record);
+    written.add(write);
+    settled.add(call.credentials().user(), write);
+    if (!call.response().headWritten()) {
+      WriteTokens.write(written, call.response().headers());
+    }
+  }
+
+  private Future<List<Query.Write>> missing(Address user, List<Query.Write> writes) {
+    return reader
+        .missingWrites(user, writes)
+        .onSuccess(
+            missing ->
+                writes.stream()
+                    .filter(write -> !missing.contains(write))
+                    .forEach(write -> settled.add(user, write)));
+  }
+
+  private Future<Void> await(HttpCall call, List<Query.Write> missing, boolean isStranger) {
+    Object ip = clientIp.of(call.request());
+    // Not 503, for which a load balancer would take the node out of service.
+    if (waitingByIp.getOrDefault(ip, 0) == MAX_WAITING_PER_IP) {
+      throw HttpError.rateLimited("IP address", 0);
+    }
+    if (isStranger && waitingStrangers == MAX_WAITING_STRANGERS) {
+      throw HttpError.rateLimited("address and others outside of the network", 0);
+    }
+    if (waiting == MAX_WAITING) {
+      throw HttpError.because(
+          ErrorCode.OVERLOADED, "too many requests wait for records of other nodes: try again");
+    }
+    int strangers = isStranger ? 1 : 0;
+    waitingStrangers += strangers;
+    waiting++;
+    waitingByIp.merge(ip, 1, Integer::sum);
+    return new Wait(call.credentials().user())
+        .pause(missing, 0)
+        .andThen(
+            ended -> {
+              waiting--;
+              waitingStrangers -= strangers;
+              waitingByIp.compute(ip, (key, count) -> count == 1 ? null : count - 1);
+            });
+  }
+
+  private long limitMs(NetworkState state) {
+    if (state != countedState) {
+      countedState = state;
+      connectedSiblings =
+          state.peers().stream().filter(peer -> siblings.find(peer.id()) != null).count();
+    }
+    return connectedSiblings < siblings.addresses().size() ? SHORT_WAIT_MS : MAX_WAIT_MS;
+  }
+
+  /** Polls the store. That costs nothing while nobody waits, unlike listening to every commit. */
+  private final class Wait {
+    private final Address user;
+
+    /** The sum of the pauses, so that a busy node does not give up before it has looked. */
+    private long waitedMs;
+
+    private long askPeersAtMs = ASK_PEERS_MS;
+
+    Wait(Address user) {
+      this.user = user;
+    }
+
+    Future<Void> pause(List<Query.Write> writes, int polls) {
+      return vertx
+          .timer(PAUSES.delay(polls))
+          .compose(paused -> missing(user, writes))
+          .compose(
+              missing ->
+                  missing.isEmpty()
+                      ? Future.succeededFuture()
+                      : network.state().compose(state -> goOn(missing, polls, limitMs(state))));
+    }
+
+    private Future<Void> goOn(List<Query.Write> missing, int polls, long limitMs) {
+      waitedMs += PAUSES.delay(polls);
+      if (waitedMs >= limitMs) {
+        missing.forEach(write -> settled.add(user, write));
+        return Future.succeededFuture();
+      }
+      if (waitedMs >= askPeersAtMs) {
+        askPeersAtMs = 4 * waitedMs;
+        missing.stream()
+            .collect(groupingBy(Query.Write::domain, mapping(Query.Write::key, toList())))
+            .forEach(network::askPeers);
+      }
+      return pause(missing, polls + 1);
+    }
+  }
+}

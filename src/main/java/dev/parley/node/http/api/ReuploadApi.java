@@ -1,0 +1,159 @@
+package dev.parley.node.http.api;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.Consent;
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.WriterClient;
+import dev.parley.node.export.RecordLine;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.request.JsonReader;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.codec.JsonWriter;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.SignedRecord;
+import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * The endpoint {@code POST /records}, by which a device hands back ops and messages that the node
+ * has lost. This class checks the signatures. The writer decides what the caller may hand back.
+ */
+public final class ReuploadApi {
+
+  private static final int MAX_RECORDS = 100;
+  private static final String MALFORMED = "malformed";
+
+  /** A record as the request has it. */
+  private record Entry(Domain domain, Hash id, byte[] json) {}
+
+  /** An entry with its verified record, or else with the code of its refusal. */
+  private record Checked(Hash id, SignedRecord record, String code) {}
+
+  private final Context context;
+  private final Authenticator authenticator;
+  private final WriterClient writer;
+  private final ReplayWaiter replays;
+
+  public ReuploadApi(
+      Context context, Authenticator authenticator, WriterClient writer, ReplayWaiter replays) {
+    this.context = context;
+    this.authenticator = authenticator;
+    this.writer = writer;
+    this.replays = replays;
+  }
+
+  public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.REUPLOAD, this::reupload);
+  }
+
+  private void reupload(HttpCall call) {
+    authenticator.requireRequest(call);
+    call.query();
+    List<Entry> entries = read(call.body());
+    authenticator.chargeBatch(call, entries.size());
+    Address caller = call.credentials().user();
+    // On a worker, one request at a time for each event loop.
+    call.then(
+        context.executeBlocking(() -> entries.stream().map(one -> check(one, caller)).toList()),
+        checked -> {
+          List<SignedRecord> records =
+              checked.stream().map(Checked::record).filter(Objects::nonNull).toList();
+          call.then(
+              replays.submit(() -> writer.reupload(caller, records)),
+              outcomes -> answer(call, checked, outcomes.iterator()));
+        });
+  }
+
+  /** The ops, then the messages. Only their ids are read here, so that each can fail alone. */
+  private static List<Entry> read(byte[] body) {
+    List<Entry> entries = new ArrayList<>();
+    List<Entry> messages = new ArrayList<>();
+    try (JsonReader in = JsonReader.open(body)) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "ops" ->
+              in.objects(MAX_RECORDS, () -> entries.add(read(in, body, Domain.MEMBERS, "op_id")));
+          case "messages" ->
+              in.objects(
+                  MAX_RECORDS, () -> messages.add(read(in, body, Domain.MESSAGES, "msg_id")));
+          default -> throw in.unknown();
+        }
+      }
+    }
+    entries.addAll(messages);
+    if (entries.size() > MAX_RECORDS) {
+      throw HttpError.invalid("body", "must have at most " + MAX_RECORDS + " records");
+    }
+    return entries;
+  }
+
+  private static Entry read(JsonReader in, byte[] body, Domain domain, String idField) {
+    int start = in.offset();
+    Hash id = null;
+    for (String field = in.nextField(); field != null; field = in.nextField()) {
+      if (field.equals(idField)) {
+        id = in.parsed(Hash::parse);
+      } else {
+        in.skip();
+      }
+    }
+    return new Entry(
+        domain, in.required(id, idField), Arrays.copyOfRange(body, start, in.offset() + 1));
+  }
+
+  private Checked check(Entry entry, Address caller) {
+    SignedRecord record;
+    try {
+      record = RecordLine.decode(entry.domain(), entry.json());
+    } catch (Malformed malformed) {
+      return new Checked(entry.id(), null, MALFORMED);
+    }
+    if (record instanceof Message && !record.author().equals(caller)) {
+      return new Checked(entry.id(), null, ErrorCode.USER_MISMATCH.toString());
+    }
+    // No successor is let in here. So an author could hide under a key that no admin can remove.
+    boolean isBadLeave =
+        record instanceof MemberOp op
+            && GroupOp.of(op).successor() != null
+            && (!Consent.isGiven(op) || op.author().equals(caller));
+    return authenticator.isSigned(record) && !isBadLeave
+        ? new Checked(entry.id(), record, null)
+        : new Checked(entry.id(), null, MALFORMED);
+  }
+
+  private static void answer(HttpCall call, List<Checked> checked, Iterator<Outcome> outcomes) {
+    JsonWriter json = new JsonWriter(64 + 128 * checked.size()).object().name("results").array();
+    for (Checked one : checked) {
+      json.object().field("id", one.id());
+      Outcome outcome = one.record() == null ? null : outcomes.next();
+      if (outcome == null || outcome.refusal() != null) {
+        json.field("status", "rejected");
+        json.field("code", outcome == null ? one.code() : codeOf(outcome.refusal()));
+      } else {
+        json.field("status", outcome.status() == Outcome.Status.STORED ? "accepted" : "known");
+        call.exchange().wrote(one.record());
+      }
+      json.end();
+    }
+    call.answer(200, json.endArray().end());
+  }
+
+  private static String codeOf(Refusal refusal) {
+    return refusal == Refusal.INVALID ? MALFORMED : HttpError.by(refusal).code().toString();
+  }
+}

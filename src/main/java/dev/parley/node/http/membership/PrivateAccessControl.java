@@ -1,0 +1,226 @@
+package dev.parley.node.http.membership;
+
+import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.bus.RosterStatus;
+import dev.parley.node.http.authentication.Authenticator;
+import dev.parley.node.http.operator.Operators;
+import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.ErrorCode;
+import dev.parley.node.http.request.HttpError;
+import dev.parley.node.http.server.AccessControl;
+import dev.parley.node.http.server.HttpCall;
+import dev.parley.protocol.Address;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The entrance of a private node, for one event loop. An endpoint that is not named here is for
+ * members only.
+ *
+ * <p>A request that names a known member goes straight to its endpoint, which verifies the
+ * signature. Any other is verified first, and only then looked up. So a forged request gets the
+ * same answer whether or not it names a member.
+ */
+public final class PrivateAccessControl implements AccessControl {
+
+  /** A refused request counts as so many requests of its IP address, and more for its body. */
+  private static final int REFUSAL_TOKENS = 10;
+
+  private static final int BODY_BYTES_A_TOKEN = 256;
+
+  private final Members members;
+  private final Operators operators;
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final GuestsApi guests;
+
+  public PrivateAccessControl(
+      Members members,
+      Operators operators,
+      Authenticator authenticator,
+      ReaderClient reader,
+      GuestsApi guests) {
+    this.members = members;
+    this.operators = operators;
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.guests = guests;
+  }
+
+  @Override
+  public void enter(HttpCall call, Consumer<HttpCall> endpoint) {
+    Address user = call.credentials().user();
+    call.exchange().onError(code -> penalize(call, code));
+    if (members.hasNode() && members.isCached(user) && !call.endpoint().isForOperators()) {
+      endpoint.accept(call);
+      return;
+    }
+    authenticator.verifyOnly(call, endpoint);
+    if (isForOperators(call.endpoint()) && operators.contains(call.credentials())) {
+      admitOperator(call, endpoint);
+    } else if (call.endpoint().isForOperators()) {
+      admitAdmin(call, endpoint);
+    } else if (members.hasNode()) {
+      lookUp(call, endpoint);
+    } else {
+      call.then(
+          reader.roster(),
+          roster -> {
+            members.update(roster);
+            lookUp(call, endpoint);
+          });
+    }
+  }
+
+  /**
+   * A body must be read and hashed before the node knows who sent it. So an IP address pays for
+   * that afterwards, and its next bodies are refused before they are read.
+   */
+  private void penalize(HttpCall call, ErrorCode code) {
+    boolean mayBeForged = code.status() <= 401;
+    if (mayBeForged || code.status() < 500 && !members.isCached(call.credentials().user())) {
+      authenticator.penalize(call, REFUSAL_TOKENS + call.body().length / BODY_BYTES_A_TOKEN);
+    }
+  }
+
+  /**
+   * An operator need not be a member, but a retired key is stolen. If the store cannot tell, the
+   * call fails. The key of the node's own commands always works.
+   */
+  private void admitOperator(HttpCall call, Consumer<HttpCall> endpoint) {
+    Address user = call.credentials().user();
+    if (operators.isMachine(user)) {
+      endpoint.accept(call);
+      return;
+    }
+    call.then(
+        reader.rosterOps(new RosterQuery.Retiring(user)),
+        retiring -> {
+          if (!retiring.isEmpty()) {
+            throw notInvited();
+          }
+          endpoint.accept(call);
+        });
+  }
+
+  /** The admins of the network operate all its nodes. */
+  private void admitAdmin(HttpCall call, Consumer<HttpCall> endpoint) {
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        found -> {
+          if (!found.get(0).isPerson()) {
+            refuseOutsider(call);
+            return;
+          }
+          if (found.get(0) == RosterStatus.ADMIN && !call.credentials().isForSibling()) {
+            call.exchange().markAsOperator();
+          }
+          endpoint.accept(call);
+        });
+  }
+
+  private static boolean isForOperators(Endpoint endpoint) {
+    return endpoint.maySign() || endpoint.isForOperators() || endpoint == Endpoint.STORAGE;
+  }
+
+  private void lookUp(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (members.roster().root() == null) {
+      throw HttpError.because(
+          ErrorCode.UNAVAILABLE, "this node does not have the roster of its network yet");
+    }
+    call.then(
+        members.outsiders(reader, List.of(call.credentials().user())),
+        outsiders -> {
+          if (outsiders.isEmpty()) {
+            admitMember(call, endpoint);
+          } else {
+            admitOutsider(call, endpoint);
+          }
+        });
+  }
+
+  private void admitMember(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (!members.hasNode() && !isAboutRoster(call)) {
+      throw nodeRemoved();
+    }
+    endpoint.accept(call);
+  }
+
+  /** Whether an admin may need this call to undo the removal of the node. */
+  private boolean isAboutRoster(HttpCall call) {
+    return switch (call.endpoint()) {
+      case OPS, READ_OPS, MEMBERS, INVITATIONS, LEAVE ->
+          call.chatParameter().equals(members.roster().id());
+      case NODE, READY, NETWORK, SUCCESSORS, IDENTITY, IDENTITIES, RECORD -> true;
+      default -> false;
+    };
+  }
+
+  private void admitOutsider(HttpCall call, Consumer<HttpCall> endpoint) {
+    boolean checksLink =
+        call.endpoint() == Endpoint.INVITATION
+            || call.endpoint() == Endpoint.JOIN
+            || call.endpoint() == Endpoint.SUCCEED;
+    if (checksLink && !members.hasNode()) {
+      throw nodeRemoved();
+    }
+    if (checksLink) {
+      endpoint.accept(call);
+    } else if (!members.hasNode() || !guests.serve(call)) {
+      admitIfWaiting(call, endpoint);
+    }
+  }
+
+  /** Who waits for approval may publish a name, so that the admins see who asks. */
+  private void admitIfWaiting(HttpCall call, Consumer<HttpCall> endpoint) {
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        found -> {
+          if (found.get(0) != RosterStatus.WAITING) {
+            refuseOutsider(call);
+          } else if (call.endpoint() == Endpoint.PUBLISH_IDENTITY && members.hasNode()) {
+            endpoint.accept(call);
+          } else {
+            throw waiting();
+          }
+        });
+  }
+
+  /** The holder of a key that was in learns why it is refused. The signature has been verified. */
+  private void refuseOutsider(HttpCall call) {
+    Address user = call.credentials().user();
+    call.then(
+        reader.rosterOps(new RosterQuery.Retiring(user)),
+        retiring -> {
+          if (!retiring.isEmpty()) {
+            throw HttpError.because(
+                    ErrorCode.NOT_INVITED, "a new key has taken the place of this one")
+                .withReason("replaced");
+          }
+          call.then(
+              reader.isFormerPerson(user),
+              wasIn -> {
+                throw wasIn ? notInvited().withReason("removed") : notInvited();
+              });
+        });
+  }
+
+  static HttpError notInvited() {
+    return HttpError.because(
+        ErrorCode.NOT_INVITED, "you are not in this network: ask one of its admins");
+  }
+
+  static HttpError waiting() {
+    return HttpError.because(
+            ErrorCode.NOT_INVITED, "you have asked to join, and no admin has approved that yet")
+        .withReason("waiting");
+  }
+
+  static HttpError nodeRemoved() {
+    return HttpError.because(
+        ErrorCode.NODE_REMOVED,
+        "the roster does not list this node, so it takes only changes of the roster: use another"
+            + " node of the network");
+  }
+}

@@ -1,0 +1,16 @@
+package dev.parley.node.http.server;
+
+import java.util.function.Consumer;
+
+/** Decides who may use the node. Every signed request passes it before its endpoint is called. */
+@FunctionalInterface
+public interface AccessControl {
+
+  /** Lets every key in. */
+  AccessControl OPEN = (call, endpoint) -> endpoint.accept(call);
+
+  /**
+   * Passes a call to its endpoint, now or later, or refuses it. The signature is not verified yet.
+   */
+  void enter(HttpCall call, Consumer<HttpCall> endpoint);
+}

@@ -1,0 +1,68 @@
+package dev.parley.node.membership;
+
+import dev.parley.libp2p.address.Multiaddr;
+import dev.parley.libp2p.address.WebSocketAddress;
+import dev.parley.node.CannotStart;
+import dev.parley.protocol.Access;
+
+/**
+ * How the settings of a process connect it with other machines, and what follows for its access.
+ *
+ * @param reason the first setting that lets other machines reach it, in words; null if none does
+ * @param bootstrap a bootstrap address on another machine; null if there is none
+ */
+public record AccessPolicy(String reason, Multiaddr bootstrap) {
+
+  /**
+   * Decides who may use a node.
+   *
+   * @param remembered what its data directory says
+   */
+  Access decide(MembershipOptions options, Access remembered) {
+    Access wanted = options.access();
+    if (options.join() != null && wanted != null && wanted != Access.PRIVATE) {
+      throw new CannotStart(
+          CannotStart.Reason.ACCESS,
+          "a node that joins by a link is private, so it cannot be %s: leave out one of the two"
+              .formatted(wanted));
+    }
+    if (remembered == Access.PRIVATE || options.join() != null) {
+      return Access.PRIVATE;
+    }
+    if (wanted == Access.OPEN || wanted == null && remembered == Access.OPEN) {
+      return Access.OPEN;
+    }
+    if (bootstrap != null) {
+      throw new CannotStart(
+          CannotStart.Reason.ACCESS,
+          ("the bootstrap address %s is on another machine. To join a private network, start with"
+                  + " --join LINK instead; to join an open one, add --open")
+              .formatted(
+                  bootstrap.isWebSocket() ? WebSocketAddress.of(bootstrap).url() : bootstrap));
+    }
+    if (wanted == Access.LOCAL && reason != null) {
+      throw new CannotStart(
+          CannotStart.Reason.ACCESS,
+          "access is local, but %s. Start with --private or --open".formatted(reason));
+    }
+    return wanted == Access.PRIVATE || reason != null ? Access.PRIVATE : Access.LOCAL;
+  }
+
+  /** Throws if a process without the store must not serve a node with this access. */
+  void requireFit(MembershipOptions options, Access node) {
+    String found = "the process with the role store runs a node that is " + node;
+    if (node == Access.LOCAL && (reason != null || bootstrap != null)) {
+      throw new CannotStart(
+          CannotStart.Reason.ACCESS,
+          "%s, but %s. Start that process with --private or --open"
+              .formatted(found, reason != null ? reason : "this one dials " + bootstrap));
+    }
+    boolean wantsPrivate = options.access() == Access.PRIVATE || options.join() != null;
+    if (wantsPrivate && node != Access.PRIVATE
+        || options.access() == Access.LOCAL && node == Access.OPEN) {
+      throw new CannotStart(
+          CannotStart.Reason.ACCESS,
+          found + ". It decides for the whole cluster: give --private or --join to that process");
+    }
+  }
+}

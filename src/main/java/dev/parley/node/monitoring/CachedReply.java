@@ -1,0 +1,53 @@
+package dev.parley.node.monitoring;
+
+import io.vertx.core.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Caches an answer of the store for {@code GET /node}, which everybody may call. For one context.
+ */
+public final class CachedReply<T> {
+
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Clients need a response from {@code GET /node} also while the store is busy. */
+  private static final long TIMEOUT_MS = 400;
+
+  private final Supplier<Future<T>> question;
+  private final LongSupplier nanoTime;
+  private T known;
+  private Future<T> asked;
+  private long askedAt;
+
+  /**
+   * @param initial what is given until the store has answered
+   */
+  public CachedReply(Supplier<Future<T>> question, T initial, LongSupplier nanoTime) {
+    this.question = question;
+    this.known = initial;
+    this.nanoTime = nanoTime;
+  }
+
+  /** The answer, at most a second old unless the store is busy. Never fails. */
+  public Future<T> latest() {
+    long now = nanoTime.getAsLong();
+    if (asked == null || now - askedAt > MAX_AGE_NANOS) {
+      askedAt = now;
+      asked =
+          question
+              .get()
+              .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+              .map(this::remember)
+              .otherwise(failure -> known);
+    }
+    return asked;
+  }
+
+  /** Returns the same object while nothing changes. */
+  private T remember(T answer) {
+    known = answer.equals(known) ? known : answer;
+    return known;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.parley.node.monitoring;
+
+import java.util.Locale;
+
+/**
+ * One answer to the question whether the network would survive a loss.
+ *
+ * @param text what is so, in a sentence or two
+ * @param step what mends it; null if nothing has to be done
+ * @param timeMs the time that the text is about, in milliseconds since 1970; 0 if there is none
+ */
+public record RecoveryCheck(Topic topic, Risk risk, String text, String step, long timeMs) {
+
+  /** What a fact is about. */
+  public enum Topic {
+    ADMINS("run/private#make-somebody-an-admin"),
+    NODES("run/second-server"),
+    BACKUP("run/data#backups"),
+    COPY("run/data#a-copy-elsewhere"),
+    ROOT_KEY("run/bad-days#before-anything-happens"),
+    RESTORE("run/data#restore-a-backup"),
+    VERSION("run/upgrade");
+
+    private final String help;
+
+    Topic(String help) {
+      this.help = help;
+    }
+
+    /** The page of the documentation that explains it. */
+    public String help() {
+      return "/docs/" + help;
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The metrics give a risk as its ordinal. */
+  public enum Risk {
+    OK,
+    /** It could be better. */
+    NOTE,
+    /** One bad day could end the network. */
+    WARNING;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  static RecoveryCheck ok(Topic topic, String text, long timeMs) {
+    return new RecoveryCheck(topic, Risk.OK, text, null, timeMs);
+  }
+}

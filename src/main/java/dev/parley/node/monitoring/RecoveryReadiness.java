@@ -1,0 +1,274 @@
+package dev.parley.node.monitoring;
+
+import dev.parley.crypto.Signatures;
+import dev.parley.node.bus.RecoveryState;
+import dev.parley.node.bus.network.NetworkState;
+import dev.parley.node.monitoring.RecoveryCheck.Risk;
+import dev.parley.node.monitoring.RecoveryCheck.Topic;
+import dev.parley.protocol.Address;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Judges whether the network would survive the loss of this machine or of an admin's phone. Doctor,
+ * the admin's page and the metrics all show these facts.
+ */
+public final class RecoveryReadiness {
+
+  /** Longer than a restart or an upgrade of another node. */
+  private static final long AWAY_MS = TimeUnit.MINUTES.toMillis(5);
+
+  /** A busy node is equal to this one only in quiet moments. */
+  private static final long BEHIND_MS = TimeUnit.DAYS.toMillis(1);
+
+  /** Weekly backups are still in time. */
+  private static final long OLD_BACKUP_MS = TimeUnit.DAYS.toMillis(8);
+
+  private static final long OLD_VERSION_MS = TimeUnit.DAYS.toMillis(183);
+  private static final int NODES_NAMED = 5;
+
+  /** Another node, with the time at which it last had the same records as this one. */
+  private record Replica(String name, long equalAt, Risk risk) {}
+
+  private final NodeDescription node;
+  private final RecoveryState.Saved saved;
+  private final RecoveryState.Roster roster;
+  private final long nowMs;
+  private final List<Replica> replicas;
+
+  private RecoveryReadiness(
+      NodeDescription node, RecoveryState state, NetworkState network, long nowMs) {
+    this.node = node;
+    this.saved = state.saved();
+    this.roster = state.roster();
+    this.nowMs = nowMs;
+    this.replicas = roster == null ? List.of() : replicas(network);
+  }
+
+  /**
+   * @param state null if the store does not answer; then no fact is known
+   */
+  public static List<RecoveryCheck> facts(
+      NodeDescription node, RecoveryState state, NetworkState network, long nowMs) {
+    return state == null ? List.of() : new RecoveryReadiness(node, state, network, nowMs).facts();
+  }
+
+  private List<RecoveryCheck> facts() {
+    List<RecoveryCheck> facts = new ArrayList<>();
+    if (roster != null && roster.nodes().isEmpty()) {
+      facts.add(emptyNode());
+    } else if (roster != null) {
+      facts.addAll(List.of(admins(), nodes()));
+    }
+    facts.add(backup());
+    if (saved.backupMs() != 0 || saved.copyMs() != 0) {
+      facts.add(copy());
+    }
+    if (roster != null && (saved.hasRootKey() || !roster.nodes().isEmpty())) {
+      facts.add(rootKey());
+    }
+    if (saved.restoredMs() != 0) {
+      facts.add(restore());
+    }
+    facts.add(version());
+    return facts;
+  }
+
+  private static RecoveryCheck emptyNode() {
+    return new RecoveryCheck(
+        Topic.NODES,
+        Risk.WARNING,
+        "This node is empty. It waits for another node to bring the people and their messages.",
+        "Check that another node runs and can reach this one, and that the restored keys are those of the lost server.",
+        0);
+  }
+
+  private RecoveryCheck admins() {
+    return switch (roster.admins()) {
+      case 0 ->
+          new RecoveryCheck(
+              Topic.ADMINS,
+              Risk.WARNING,
+              "The network has no admin.",
+              "Run `parley network invite --admin`, and open the link.",
+              0);
+      case 1 ->
+          new RecoveryCheck(
+              Topic.ADMINS,
+              Risk.NOTE,
+              "The network has one admin.",
+              "Make a second person an admin, in case a phone gets lost.",
+              0);
+      default ->
+          RecoveryCheck.ok(Topic.ADMINS, "The network has " + roster.admins() + " admins.", 0);
+    };
+  }
+
+  /** The other nodes, the worst first. */
+  private List<Replica> replicas(NetworkState network) {
+    Address self = Signatures.addressOf(node.id());
+    Set<String> connected =
+        network.peers().stream().map(NetworkState.Peer::id).collect(Collectors.toSet());
+    Map<String, Long> equalAt =
+        network.contacts().stream()
+            .collect(Collectors.toMap(NetworkState.Contact::id, NetworkState.Contact::equalAt));
+    return roster.nodes().stream()
+        .filter(other -> !other.address().equals(self))
+        .map(
+            other -> {
+              long time = equalAt.getOrDefault(other.peerId(), 0L);
+              return new Replica(
+                  other.name(), time, riskOf(time, connected.contains(other.peerId())));
+            })
+        .sorted(Comparator.comparing(Replica::risk).reversed().thenComparing(Replica::equalAt))
+        .toList();
+  }
+
+  private Risk riskOf(long equalAt, boolean isConnected) {
+    if (isConnected && equalAt == 0) {
+      return Risk.NOTE;
+    }
+    return isWithin(equalAt, isConnected ? BEHIND_MS : AWAY_MS) ? Risk.OK : Risk.WARNING;
+  }
+
+  private RecoveryCheck nodes() {
+    if (replicas.isEmpty()) {
+      return new RecoveryCheck(
+          Topic.NODES,
+          Risk.NOTE,
+          "This is the only node.",
+          "Add a second one, also at home, with `parley network invite --for-node`.",
+          0);
+    }
+    String text =
+        replicas.stream().limit(NODES_NAMED).map(this::describe).collect(Collectors.joining(" "));
+    if (replicas.size() > NODES_NAMED) {
+      text += " And " + HumanFormat.count(replicas.size() - NODES_NAMED, "more node") + ".";
+    }
+    Replica worst = replicas.get(0);
+    String step =
+        switch (worst.risk()) {
+          case OK -> null;
+          case NOTE -> "Wait until it has caught up.";
+          case WARNING ->
+              "Check that the other node runs and has a connection. If it is gone for good, remove"
+                  + " it from the network.";
+        };
+    long oldest = replicas.stream().mapToLong(Replica::equalAt).min().orElseThrow();
+    return new RecoveryCheck(Topic.NODES, worst.risk(), text, step, oldest);
+  }
+
+  private String describe(Replica replica) {
+    return replica.equalAt() == 0
+        ? "The node %s has not been seen with everything yet.".formatted(replica.name())
+        : "The node %s last held everything %s.".formatted(replica.name(), ago(replica.equalAt()));
+  }
+
+  private RecoveryCheck backup() {
+    long time = saved.backupMs();
+    String text = time == 0 ? "There is no backup." : "The last backup was made " + ago(time) + ".";
+    if (isRecent(time)) {
+      return RecoveryCheck.ok(Topic.BACKUP, text, time);
+    }
+    String step =
+        "Run `parley backup`. With the setting backup.directory, the node makes them itself.";
+    boolean isOnlyFact = time == 0 && saved.copyMs() == 0;
+    return new RecoveryCheck(Topic.BACKUP, isOnlyFact ? lossRisk() : Risk.NOTE, text, step, time);
+  }
+
+  private RecoveryCheck copy() {
+    long time = saved.copyMs();
+    String text =
+        time == 0
+            ? "The backups are only on this machine, and would be lost with it."
+            : "The last backup on another disk was made " + ago(time) + ".";
+    if (isRecent(time)) {
+      return RecoveryCheck.ok(Topic.COPY, text, time);
+    }
+    String step = "Copy the backups to another machine, and then run `parley backup --copied DIR`.";
+    return new RecoveryCheck(Topic.COPY, lossRisk(), text, step, time);
+  }
+
+  private boolean isRecent(long backupMs) {
+    return backupMs != 0 && isWithin(backupMs, OLD_BACKUP_MS);
+  }
+
+  /** A time far ahead is from a wrong clock, and would look fresh for ever. */
+  private boolean isWithin(long timeMs, long ageMs) {
+    return Math.abs(nowMs - timeMs) < ageMs;
+  }
+
+  /** Without a backup elsewhere, only another node keeps the records when this disk fails. */
+  private Risk lossRisk() {
+    boolean hasReplica = replicas.stream().anyMatch(replica -> replica.risk() == Risk.OK);
+    return roster == null || hasReplica ? Risk.NOTE : Risk.WARNING;
+  }
+
+  private RecoveryCheck rootKey() {
+    long time = saved.rootKeySavedMs();
+    if (time != 0) {
+      String where = saved.hasRootKey() ? "" : " It is not on this node.";
+      return RecoveryCheck.ok(
+          Topic.ROOT_KEY, "The root key was saved " + ago(time) + "." + where, time);
+    }
+    if (!saved.hasRootKey() && replicas.isEmpty()) {
+      return new RecoveryCheck(
+          Topic.ROOT_KEY,
+          Risk.NOTE,
+          "No node has the root key. Unless you keep it elsewhere, it is lost.",
+          "Keep at least two admins: without that key, nobody can replace the last one.",
+          0);
+    }
+    if (!saved.hasRootKey()) {
+      return RecoveryCheck.ok(
+          Topic.ROOT_KEY,
+          "The root key is not on this node, which cannot tell whether it was saved.",
+          0);
+    }
+    return new RecoveryCheck(
+        Topic.ROOT_KEY,
+        Risk.WARNING,
+        "The root key was never saved. It is only on this machine and, in the clear, in its backups.",
+        "Run `parley save-keys`, and print the text.",
+        0);
+  }
+
+  private RecoveryCheck restore() {
+    return new RecoveryCheck(
+        Topic.RESTORE,
+        Risk.NOTE,
+        ("This node was restored from a backup that was made %s. Later joins, removals and messages"
+                + " are undone until a node or a device that knows them has connected.")
+            .formatted(ago(saved.restoredMs())),
+        "Ask the admins to open the page: until then a removed person may be in again.",
+        saved.restoredMs());
+  }
+
+  private RecoveryCheck version() {
+    long time = node.releasedMs();
+    String text = "Version %s was released %s.".formatted(node.version(), ago(time));
+    if (nowMs - time < OLD_VERSION_MS) {
+      return RecoveryCheck.ok(Topic.VERSION, text, time);
+    }
+    boolean isUrgent = roster != null && nowMs - time > 2 * OLD_VERSION_MS;
+    return new RecoveryCheck(
+        Topic.VERSION,
+        isUrgent ? Risk.WARNING : Risk.NOTE,
+        text,
+        "Upgrade: a newer version has the security fixes of Java and of the libraries.",
+        time);
+  }
+
+  private String ago(long timeMs) {
+    long minutes = TimeUnit.MILLISECONDS.toMinutes(nowMs - timeMs);
+    if (minutes < 2) {
+      return isWithin(timeMs, BEHIND_MS) ? "a moment ago" : "at a date in the future";
+    }
+    return (minutes < 120 ? minutes + " minutes" : HumanFormat.time(nowMs - timeMs)) + " ago";
+  }
+}

@@ -1,0 +1,40 @@
+package dev.parley.node.push;
+
+import dev.parley.node.bus.Notification;
+import dev.parley.protocol.Hash;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a user's pushes were about: the latest unread news of each chat. A push has no content, so
+ * the browser asks for this. Thread-safe.
+ */
+final class RecentNotifications {
+
+  static final int MAX_CHATS = 16;
+
+  private final List<Notification> all = new ArrayList<>();
+
+  synchronized void add(Notification news) {
+    Notification old = in(news.chat());
+    all.remove(old);
+    all.add(0, old != null && old.hlc() > news.hlc() ? old : news);
+    if (all.size() > MAX_CHATS) {
+      all.remove(MAX_CHATS);
+    }
+  }
+
+  /** The news of a chat, or null. */
+  synchronized Notification in(Hash chat) {
+    return all.stream().filter(news -> news.chat().equals(chat)).findAny().orElse(null);
+  }
+
+  synchronized void markRead(Hash chat, long position) {
+    all.removeIf(news -> news.chat().equals(chat) && news.hlc() <= position);
+  }
+
+  /** That of the latest push first. */
+  synchronized List<Notification> list() {
+    return List.copyOf(all);
+  }
+}

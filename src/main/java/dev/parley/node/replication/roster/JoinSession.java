@@ -1,0 +1,216 @@
+package dev.parley.node.replication.roster;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.Guest;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.RosterQuery;
+import dev.parley.node.replication.roster.JoinRequest.Verdict;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The join protocol with one guest. The side that dialled says hello. If either side refuses, both
+ * show what they may of their rosters, and it says hello once more.
+ */
+final class JoinSession {
+
+  /** Requests of a guest since it last brought a new op. */
+  private static final int MAX_REQUESTS = 24;
+
+  /** What all visits share. */
+  interface Shared {
+
+    /**
+     * Runs the tasks of all guests one after the other, so that a link's last use is taken once.
+     */
+    <T> Future<T> inTurn(Supplier<Future<T>> task);
+
+    /** Whether the removal of this peer may be looked up now, which reads the whole roster. */
+    boolean mayLookUpRemoval(PeerId peer);
+
+    /** Tells the operator of a peer that has dialled this node in vain. */
+    void refused(PeerId peer, String reason);
+  }
+
+  private final JoinContext context;
+  private final RosterNodes nodes;
+  private final Shared shared;
+  private final Guest guest;
+  private final Connection connection;
+  private final PeerId peer;
+  private final GuestOps shown;
+
+  /** Whether the guest has proved that it knows the network id. */
+  private boolean sameNetwork;
+
+  /** Whether the guest would admit this node. */
+  private boolean accepted;
+
+  private boolean hasShown;
+  private int requests;
+
+  JoinSession(JoinContext context, Shared shared, Guest guest) {
+    this.context = context;
+    this.nodes = context.nodes();
+    this.shared = shared;
+    this.guest = guest;
+    this.connection = guest.connection();
+    this.peer = connection.remotePeer();
+    this.shown =
+        new GuestOps(context.network(), nodes.addressOf(peer), context.store(), context.verifier());
+  }
+
+  /** Asks a peer that this node has dialled to admit it. */
+  void start() {
+    hello()
+        .compose(
+            done ->
+                done ? Future.succeededFuture(true) : exchangeRosters().compose(both -> hello()))
+        .onComplete(
+            admitted -> {
+              if (!admitted) {
+                guest.refuse(refusal());
+              }
+            },
+            failure -> guest.refuse(explain(failure)));
+  }
+
+  /** Returns whether both sides have admitted each other. */
+  private Future<Boolean> hello() {
+    Hash proof = JoinRequest.Hello.proof(context.network(), context.host().peerId(), peer);
+    return nodes
+        .refresh()
+        .map(fresh -> new JoinRequest.Hello(proof, nodes.accepts(peer)))
+        .compose(
+            hello ->
+                context
+                    .ask(connection, hello)
+                    .map(answer -> answered(hello, Verdict.decode(answer))));
+  }
+
+  private boolean answered(JoinRequest.Hello hello, Verdict verdict) {
+    if (verdict == Verdict.OTHER_NETWORK) {
+      throw new Libp2pException(Reason.DENIED, "it belongs to another private network");
+    }
+    sameNetwork = true;
+    accepted = verdict == Verdict.ACCEPTED;
+    if (accepted && hello.accepts()) {
+      guest.admit();
+    }
+    return accepted && hello.accepts();
+  }
+
+  private Future<Void> exchangeRosters() {
+    return context.ask(connection, new JoinRequest.Show(List.of())).compose(done -> show());
+  }
+
+  private String refusal() {
+    return nodes.accepts(peer)
+        ? "its roster does not have this node"
+        : "it is not a node in this node's roster";
+  }
+
+  private static String explain(Throwable failure) {
+    return failure instanceof Libp2pException known && known.reason() == Reason.UNSUPPORTED
+        ? "it is not a node of a private network, and this node is"
+        : String.valueOf(failure.getMessage());
+  }
+
+  /** Answers a request of the guest. Any failure ends the visit. */
+  Future<Buffer> answer(Buffer request) {
+    return Future.succeededFuture(request)
+        .map(JoinRequest::decode)
+        .compose(this::answer)
+        .onFailure(
+            failure -> guest.refuse("a request of the peer failed: " + failure.getMessage()));
+  }
+
+  private Future<Buffer> answer(JoinRequest request) {
+    if (++requests > MAX_REQUESTS) {
+      throw new Malformed("requests", "are too many");
+    } else if (request instanceof JoinRequest.Hello hello && !connection.isInitiator()) {
+      return greet(hello).map(Verdict::encode);
+    } else if (request instanceof JoinRequest.Has has && sameNetwork) {
+      return context.answer(has);
+    } else if (request instanceof JoinRequest.Ops ops && sameNetwork) {
+      return shared.inTurn(() -> take(ops)).map(Buffer.buffer());
+    } else if (request instanceof JoinRequest.Show && sameNetwork) {
+      return show().map(Buffer.buffer());
+    }
+    throw new Malformed("request", "is out of order");
+  }
+
+  private Future<Verdict> greet(JoinRequest.Hello hello) {
+    if (!hello
+        .proof()
+        .equals(JoinRequest.Hello.proof(context.network(), peer, context.host().peerId()))) {
+      shared.refused(peer, "it belongs to another private network");
+      return Future.succeededFuture(Verdict.OTHER_NETWORK);
+    }
+    boolean isSecond = sameNetwork;
+    sameNetwork = true;
+    accepted = hello.accepts();
+    return nodes
+        .refresh()
+        .map(
+            fresh -> {
+              boolean accepts = nodes.accepts(peer);
+              if (accepts && accepted) {
+                guest.admitOnFirstUse();
+              } else if (isSecond) {
+                shared.refused(peer, refusal());
+              }
+              return accepts ? Verdict.ACCEPTED : Verdict.NOT_A_NODE;
+            });
+  }
+
+  private Future<Void> take(JoinRequest.Ops ops) {
+    if (connection.isClosed()) {
+      return Future.succeededFuture();
+    }
+    return shown
+        .take(ops.ops())
+        .map(
+            anyNew -> {
+              if (anyNew) {
+                requests = 0;
+                guest.renew();
+              }
+              return null;
+            });
+  }
+
+  /** Shows the roster to a node that refuses this one, and a removed node only its removal. */
+  private Future<Void> show() {
+    if (hasShown) {
+      return Future.succeededFuture();
+    }
+    hasShown = true;
+    return nodes
+        .refresh()
+        .compose(fresh -> tips())
+        .compose(tips -> MissingOpsSender.show(context.store(), this::send, tips, List.of()));
+  }
+
+  private Future<List<Hash>> tips() {
+    if (nodes.accepts(peer)) {
+      return accepted ? Future.succeededFuture(List.of()) : nodes.tipsFor(peer);
+    }
+    Address address = nodes.addressOf(peer);
+    return address != null && shared.mayLookUpRemoval(peer)
+        ? context.store().ops(new RosterQuery.RemovalsOf(address))
+        : Future.succeededFuture(List.of());
+  }
+
+  private Future<Buffer> send(JoinRequest request) {
+    guest.renew();
+    return context.ask(connection, request);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.parley.node.store.group;
+
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.OpPosition;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.records.MemberOp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The past of a new op, as far as it differs from the past of the heads. It may have more: loose
+ * ops, and ops outside the trunk. It may have less: see {@link UnseenOps}.
+ */
+final class OpAncestors {
+
+  /** The most ancestors to read that are not in the past of the heads. */
+  private static final int MAX_UNCOVERED = 64;
+
+  private final GroupRows rows;
+  private final Hash chat;
+  private final List<Hash> heads;
+  private final List<Hash> named;
+
+  /** The ancestors that are not in the past of the heads, each after its own ancestors. */
+  private final Map<Hash, OpPosition> uncovered = new LinkedHashMap<>();
+
+  /** The covered ops at which the walk has stopped. */
+  private final Map<Hash, OpPosition> covered = new HashMap<>();
+
+  private final List<GroupOp> outside = new ArrayList<>();
+  private int visited;
+  private Hash missing;
+  private Optional<Set<Hash>> unseen;
+
+  OpAncestors(GroupRows rows, Hash chat, List<Hash> heads, List<Hash> named) {
+    this.rows = rows;
+    this.chat = chat;
+    this.heads = heads;
+    this.named = named;
+    walk(named);
+  }
+
+  /** Returns false if the walk cannot go on. */
+  private boolean walk(List<Hash> ids) {
+    return ids.stream().allMatch(id -> place(id) != null || visit(id));
+  }
+
+  private boolean visit(Hash id) {
+    OpPosition place = rows.place(chat, id);
+    if (place != null && place.part() == OpPosition.Part.COVERED) {
+      covered.put(id, place);
+      return true;
+    }
+    if (++visited > MAX_UNCOVERED) {
+      return false;
+    }
+    if (place != null && place.isInTrunk()) {
+      return walk(place.prev()) && uncovered.put(id, place) == null;
+    }
+    MemberOp stored = rows.op(chat, id);
+    missing = stored == null ? id : rows.awaitedBy(chat, id);
+    if (missing != null || !walk(stored.prev())) {
+      return false;
+    }
+    GroupOp op = GroupOp.of(stored);
+    outside.add(op);
+    uncovered.put(id, OpPosition.after(places(op.prev()), op, OpPosition.Part.COVERED));
+    return true;
+  }
+
+  private OpPosition place(Hash id) {
+    return covered.getOrDefault(id, uncovered.get(id));
+  }
+
+  private List<OpPosition> places(List<Hash> ids) {
+    return ids.stream().map(this::place).toList();
+  }
+
+  /** An ancestor that the node lacks, null if none was found. */
+  Hash missing() {
+    return missing;
+  }
+
+  /** Whether the walk has given up. Then nothing else is known. */
+  boolean isTooLarge() {
+    return visited > MAX_UNCOVERED;
+  }
+
+  OpPosition placeOf(GroupOp op, OpPosition.Part part) {
+    return OpPosition.after(places(named), op, part);
+  }
+
+  Map<Hash, OpPosition> uncovered() {
+    return uncovered;
+  }
+
+  /** The ancestors that are outside the trunk, each after its own ancestors. */
+  List<GroupOp> outside() {
+    return outside;
+  }
+
+  /** The covered ops that are not in this past; null if there are too many to find them. */
+  Set<Hash> unseen() {
+    if (unseen == null) {
+      unseen = Optional.ofNullable(UnseenOps.of(rows, chat, heads, covered.keySet()));
+    }
+    return unseen.orElse(null);
+  }
+
+  /**
+   * Whether an op of the trunk is known to be in this past. False proves nothing if {@link #unseen}
+   * is null.
+   */
+  boolean contains(Hash id) {
+    return place(id) != null || isCovered(id) && unseen() != null && !unseen().contains(id);
+  }
+
+  /** Whether an op is in the past of the heads. */
+  boolean isCovered(Hash id) {
+    OpPosition place = rows.place(chat, id);
+    return place != null && place.part() == OpPosition.Part.COVERED;
+  }
+}

@@ -1,0 +1,244 @@
+package dev.parley.node.store.write;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.TokenBuckets;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.RosterStatus;
+import dev.parley.node.bus.RosterSummary;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.db.StoreException;
+import dev.parley.node.store.db.StoreOptions;
+import dev.parley.node.store.group.RosterTracker;
+import dev.parley.node.store.rows.AuthorBytes;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.FileRows;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.HybridClock;
+import dev.parley.protocol.records.Domain;
+import dev.parley.protocol.records.FileRecord;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.Pieces;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.Term;
+import java.util.List;
+import java.util.Map;
+import org.rocksdb.RocksDBException;
+
+/**
+ * What a node refuses its own clients to save space and traffic: files and large messages above the
+ * quota or on a low disk, too many small records above the quota, and too many messages, ops,
+ * identities or read positions in a day. Records from peers are never checked, since all nodes must
+ * store the same. For the writer's thread.
+ */
+public final class ClientQuotas {
+
+  /**
+   * The most content of a message that is not large. The largest grant of chat keys has 23.4 KiB.
+   */
+  static final int MAX_SHORT_BYTES = 24 * 1024;
+
+  /** What a user above the quota may still store at once, and then again each day. */
+  static final int MAX_BYTES_A_DAY = 1_000_000;
+
+  /** The same for anybody's ops in the groups of a private node: about 9 000, or 900 pictures. */
+  private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
+
+  /** The daily allowance for identities at a private node: 58 of the largest. */
+  private static final int MAX_IDENTITY_BYTES_A_DAY = 500_000;
+
+  /** The daily allowance for read positions at a private node: about 9 000. */
+  private static final int MAX_READ_BYTES_A_DAY = 5_000_000;
+
+  /**
+   * The daily allowance for messages at a private node: the grants of 70 keys for 1 000 readers.
+   */
+  private static final int MAX_MESSAGE_BYTES_A_DAY = 100_000_000;
+
+  /** How many listed groups a member who is no admin may ask for in a day. */
+  private static final int MAX_LISTED_GROUPS_A_DAY = 3;
+
+  /** An op also pays for each row that the writer scans for it, even if it is refused. */
+  private static final int BYTES_A_ROW = 10;
+
+  /** How many users each of these limits remembers. */
+  private static final int MAX_USERS = 10_000;
+
+  private static final int DAY_SECONDS = 86_400;
+
+  /** Removals have an allowance of their own, so that nothing else uses it up. */
+  private record OpAllowance(Address user, boolean isForRemovals) {}
+
+  private final Database database;
+  private final Batch batch;
+  private final HybridClock clock;
+  private final RosterTracker roster;
+  private final RosterRows rosterRows;
+  private final FileRows files;
+  private final TokenBuckets<Address> allowances = daily(MAX_BYTES_A_DAY);
+  private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_A_DAY);
+
+  /** Replaced and erased records cost no quota, but other devices have downloaded them. */
+  private final Map<Domain, TokenBuckets<Address>> trafficAllowances =
+      Map.of(
+          Domain.MESSAGES,
+          daily(MAX_MESSAGE_BYTES_A_DAY),
+          Domain.IDENTITY,
+          daily(MAX_IDENTITY_BYTES_A_DAY),
+          Domain.READS,
+          daily(MAX_READ_BYTES_A_DAY));
+
+  /** A token is a second, so a full bucket is a day. */
+  private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
+
+  private boolean isDiskLow;
+
+  /** The earlier keys of users, as of a version of the roster. */
+  private final Map<Address, List<Address>> predecessors = new BoundedMap<>(MAX_USERS);
+
+  private long rosterVersion;
+
+  ClientQuotas(Database database, Batch batch, HybridClock clock, RosterTracker roster) {
+    this.database = database;
+    this.batch = batch;
+    this.clock = clock;
+    this.roster = roster;
+    this.rosterRows = new RosterRows(database);
+    this.files = new FileRows(database);
+  }
+
+  private static <K> TokenBuckets<K> daily(int bytes) {
+    return new TokenBuckets<>(bytes / DAY_SECONDS, bytes, MAX_USERS);
+  }
+
+  void setDiskLow(boolean isLow) {
+    isDiskLow = isLow;
+  }
+
+  /** The length of the largest file before encryption; 0 for no limit. */
+  public static long largestFile(RosterSummary network, StoreOptions options) {
+    return network.id() == null ? options.files().largest() : network.settings().largestFile();
+  }
+
+  /** Why a client's record is refused; null if it is not. */
+  Refusal check(SignedRecord record) throws RocksDBException {
+    return check(record, null);
+  }
+
+  /**
+   * The same for a record that may be another user's.
+   *
+   * @param sender whose daily allowances pay for it; null for those of its author
+   */
+  Refusal check(SignedRecord record, Address sender) throws RocksDBException {
+    RosterSummary network = roster.current();
+    if (record instanceof MemberOp op && sender == null && network.node(op.author()) != null) {
+      return ofOwnOp(op);
+    }
+    long fileBytes = 0;
+    if (record instanceof FileRecord file) {
+      FileRecord first = files.first(file.ref(), batch);
+      if (first != null && file.isWithdrawal()) {
+        // Each file is withdrawn only once, and its record has paid for that.
+        return null;
+      }
+      fileBytes = first == null ? file.size() : 0;
+      long largest = largestFile(network, database.options());
+      if (largest > 0 && fileBytes > Pieces.sizeFor(Math.min(largest, Pieces.MAX_SIZE))) {
+        return Refusal.FILE_TOO_LARGE;
+      }
+    }
+    boolean isLarge =
+        fileBytes > 0 || record instanceof Message && record.contentBytes() > MAX_SHORT_BYTES;
+    long quota = network.id() == null ? 0 : network.settings().quota();
+    Address payer = quota > 0 ? payer(record) : null;
+    int bytes = AuthorBytes.sizeOf(record);
+    boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
+    if (record instanceof MemberOp op && network.id() != null) {
+      // In the roster only admins, links and leaves write, and a lock-out must always work.
+      if (op.chat().equals(network.id()) || takesNoSpace(op)) {
+        return null;
+      } else if (!opAllowances.tryTake(allowanceOf(op, sender), bytes, clock.nowMs())) {
+        return Refusal.TOO_MANY_OPS;
+      } else if (op.type() == OpType.REMOVE) {
+        return null;
+      }
+    }
+    TokenBuckets<Address> traffic =
+        network.id() == null ? null : trafficAllowances.get(record.domain());
+    if (traffic != null
+        && !traffic.tryTake(sender == null ? record.author() : sender, bytes, clock.nowMs())) {
+      return record instanceof Message ? Refusal.TOO_MANY_MESSAGES : Refusal.TOO_MANY_UPDATES;
+    }
+    if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
+      return null;
+    }
+    if (isLarge) {
+      return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
+    }
+    return allowances.tryTake(sender == null ? payer : sender, bytes, clock.nowMs())
+        ? null
+        : Refusal.TOO_FAST_ABOVE_QUOTA;
+  }
+
+  /** No member may use up what the node needs to maintain its listed groups. */
+  private Refusal ofOwnOp(MemberOp op) {
+    Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
+    boolean isAllowed =
+        founder == null
+            || rosterRows.standing(founder) == RosterStatus.ADMIN
+            || listedGroups.tryTake(founder, DAY_SECONDS / MAX_LISTED_GROUPS_A_DAY, clock.nowMs());
+    return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
+  }
+
+  /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */
+  void chargeWork(MemberOp op, Address sender, long scannedRows) {
+    if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
+      int bytes = (int) Math.min(MAX_OP_BYTES_A_DAY, scannedRows * BYTES_A_ROW);
+      opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
+    }
+  }
+
+  private OpAllowance allowanceOf(MemberOp op, Address sender) {
+    return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
+  }
+
+  /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */
+  private Address payer(SignedRecord record) {
+    return record instanceof MemberOp op
+            && op.type() == OpType.ADD
+            && op.role() == Role.MEMBER
+            && !rosterRows.standing(op.author()).isPerson()
+        ? op.target()
+        : record.author();
+  }
+
+  /** With the user's earlier keys: otherwise each new key would bring a new quota. */
+  private long bytesOf(Address user) {
+    if (rosterVersion != roster.current().version()) {
+      rosterVersion = roster.current().version();
+      predecessors.clear();
+    }
+    try {
+      long bytes = batch.bytesOf(user);
+      for (Address earlier :
+          predecessors.computeIfAbsent(user, rosterRows.retired()::predecessors)) {
+        bytes += batch.bytesOf(earlier);
+      }
+      return bytes;
+    } catch (StoreException damaged) {
+      // The node warns of the table. Until its repair, the user may write.
+      return 0;
+    }
+  }
+
+  /** Whether the record is stored already, or replaces an identity or a read position. */
+  private boolean takesNoSpace(SignedRecord record) throws RocksDBException {
+    batch.flushIfTouched(record.key());
+    return database.get(Column.seen(record.domain()), record.key().view()) != null;
+  }
+}

@@ -1,0 +1,200 @@
+package dev.parley.node.store.write;
+
+import dev.parley.node.bus.Outcome;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.db.Database;
+import dev.parley.node.store.group.MemberWrites;
+import dev.parley.node.store.group.ReuploadPermissions;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DirectiveRows;
+import dev.parley.node.store.rows.GroupRows;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.Visibility;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.Group;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.SignedRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Applies the ops and messages that a device hands back in one request. Each is checked like a
+ * client's record, and then stored like a peer's. The messages must be the caller's own.
+ */
+final class ReuploadWriter {
+
+  /** How long after its signed time a message is taken back. */
+  static final long MAX_AGE_MS = 30 * Hlc.DAY_MS;
+
+  private final RecordWrites writes;
+  private final MemberWrites members;
+  private final Database database;
+  private final Batch batch;
+  private final GroupRows groups;
+  private final ClientQuotas limits;
+  private final ReuploadPermissions permissions;
+  private final Address caller;
+  private final Predicate<SignedRecord> fits;
+  private final Map<Hash, Outcome> outcomes = new HashMap<>();
+
+  ReuploadWriter(
+      RecordWrites writes,
+      Database database,
+      Batch batch,
+      ClientQuotas limits,
+      Address caller,
+      Predicate<SignedRecord> fits) {
+    this.writes = writes;
+    this.members = writes.groups();
+    this.database = database;
+    this.batch = batch;
+    this.groups = new GroupRows(database);
+    this.limits = limits;
+    this.permissions = new ReuploadPermissions(database, caller);
+    this.caller = caller;
+    this.fits = fits;
+  }
+
+  List<Outcome> apply(List<SignedRecord> records) throws RocksDBException {
+    batch.write();
+    for (SignedRecord record : records) {
+      if (outcomes.containsKey(record.key())) {
+        continue;
+      }
+      Outcome outcome = ifSettled(record);
+      if (outcome == null) {
+        outcome = record instanceof MemberOp op ? apply(op) : apply((Message) record);
+      }
+      outcomes.put(record.key(), outcome);
+    }
+    return records.stream().map(record -> outcomes.get(record.key())).toList();
+  }
+
+  /** The outcome of a record that is known, or that nobody may store now; otherwise null. */
+  private Outcome ifSettled(SignedRecord record) throws RocksDBException {
+    batch.flushIfTouched(record.key());
+    Refusal refusal = writes.refusalOfStamped(record);
+    byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
+    if (seen != null && refusal != Refusal.PURGED) {
+      return ifInEffect(record, Outcome.known(record.key(), IndexEntry.of(seen).hlc()));
+    }
+    if (refusal == null && !fits.test(record)) {
+      refusal = Refusal.DISK_FULL;
+    }
+    return refusal == null ? null : Outcome.refused(record.key(), refusal);
+  }
+
+  /** A stored op has no effect before the replay of its group has ended. */
+  private Outcome ifInEffect(SignedRecord record, Outcome outcome) {
+    return record instanceof MemberOp op && members.lag(op.chat()) == Refusal.GROUP_BUSY
+        ? Outcome.refused(op.key(), Refusal.GROUP_BUSY)
+        : outcome;
+  }
+
+  private Outcome apply(Message message) throws RocksDBException {
+    Refusal refusal = refusalOf(message);
+    return refusal == null
+        ? writes.apply(message, Source.REPLICA)
+        : Outcome.refused(message.key(), refusal);
+  }
+
+  private Refusal refusalOf(Message message) throws RocksDBException {
+    if (DirectiveRows.isErased(database, message)) {
+      return Refusal.ERASED;
+    }
+    if (!permissions.isInNetwork(caller)) {
+      return Refusal.NOT_INVITED;
+    }
+    Refusal refusal =
+        message.kind() == ChatKind.DM
+            ? null
+            : groups.refusal(message.chat(), message.kind(), caller, permissionFor(message));
+    return refusal == null ? limits.check(message) : refusal;
+  }
+
+  /** What would be shown as the words of a channel's admin must come from a present one. */
+  private BiPredicate<Group, Role> permissionFor(Message message) {
+    boolean isErasure = !message.directive().erases().isEmpty();
+    return isErasure || Visibility.isResponse(database, message) ? Group::maySend : Group::mayWrite;
+  }
+
+  /** Stores an op together with the held ops that it vouches for, or none of them. */
+  private Outcome apply(MemberOp op) throws RocksDBException {
+    List<MemberOp> past = new ArrayList<>();
+    Refusal refusal = refusalOf(op, past);
+    for (MemberOp earlier : past) {
+      refusal = refusal == null ? limits.check(earlier, caller) : refusal;
+    }
+    if (refusal != null) {
+      return Outcome.refused(op.key(), refusal);
+    }
+    for (MemberOp earlier : past) {
+      outcomes.put(earlier.key(), store(earlier));
+    }
+    return store(op);
+  }
+
+  /**
+   * @param past receives the held ops that must be stored before it
+   */
+  private Refusal refusalOf(MemberOp op, List<MemberOp> past) throws RocksDBException {
+    Refusal refusal = members.lag(op.chat());
+    if (refusal != null) {
+      return refusal;
+    }
+    if (op.type() == OpType.CREATE) {
+      return orByLimits(op, permissions.ofCreate(op));
+    }
+    if (groups.row(op.chat()) == null) {
+      return Refusal.STALE_PREV;
+    }
+    if (permissions.isLimited(op)) {
+      if (permissions.isCallerAdmin(op.chat())
+          && !permissions.isVoid(op)
+          && permissions.heldBefore(op).isEmpty()) {
+        return orByLimits(op, permissions.ofLimited(op.chat(), List.of(op)));
+      }
+      permissions.hold(op);
+      return Refusal.NOT_ADMIN;
+    }
+    // The caller pays before the walk through the op's past, whatever that finds.
+    refusal = orByLimits(op, permissions.atFirstSight(op));
+    if (refusal != null) {
+      return refusal;
+    }
+    if (permissions.isAuthorizedByAdmin(op)) {
+      past.addAll(permissions.heldBefore(op));
+      refusal = permissions.ofLimited(op.chat(), past);
+    } else if (!permissions.takesAddBack(op)) {
+      refusal = Refusal.STALE_PREV;
+    }
+    return refusal == null ? permissions.ofKeyChange(op) : refusal;
+  }
+
+  private Refusal orByLimits(MemberOp op, Refusal refusal) throws RocksDBException {
+    return refusal == null ? limits.check(op, caller) : refusal;
+  }
+
+  /** Writes at once, since each later record may depend on the op. */
+  private Outcome store(MemberOp op) throws RocksDBException {
+    long scanned = members.scannedRows();
+    Outcome outcome = writes.apply(op, Source.REPLICA);
+    batch.write();
+    limits.chargeWork(op, caller, members.scannedRows() - scanned);
+    permissions.release(op);
+    return ifInEffect(op, outcome);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.parley.node.sync;
+
+import dev.parley.base.Malformed;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.node.bus.SyncResponse;
+import dev.parley.node.sync.wire.SyncCodec;
+import dev.parley.node.sync.wire.SyncRequest;
+import io.vertx.core.Future;
+
+/** Asks this node itself what it would answer a peer. */
+final class LoopbackChannel implements SyncChannel {
+
+  private final SyncServer server;
+
+  LoopbackChannel(SyncServer server) {
+    this.server = server;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The codec decodes the type that belongs to the request.
+  public <A extends SyncResponse> Future<A> ask(SyncRequest<A> request) {
+    return server
+        .answer(SyncCodec.encode(request))
+        .map(
+            encoded -> {
+              SyncResponse answer;
+              try {
+                answer = SyncCodec.decodeAnswer(request, encoded);
+              } catch (Malformed e) {
+                throw new Libp2pException(Reason.VIOLATION, e.getMessage());
+              }
+              if (answer instanceof SyncResponse.Error error) {
+                throw new Libp2pException(Reason.UNSUPPORTED, error.message());
+              }
+              return (A) answer;
+            });
+  }
+}

@@ -1,0 +1,54 @@
+/** Which ops a device hands back to a node, and in which order. */
+import type { Op } from '../group';
+import { isLimited } from '../records';
+import type { WireOp } from '../wire';
+import { resolved } from './resolve';
+
+export const isSigned = (op: Op | WireOp): op is WireOp => 'sig' in op;
+
+/**
+ * The missing ops that a node would take, each after its past. A node takes a join from a member only together with an
+ * admin's op that names it, so such ops form one unit.
+ * @param isAdmin whether the user is an admin of this group, who may hand back any join
+ */
+export function opsToReupload(
+  ops: readonly (Op | WireOp)[],
+  missing: ReadonlySet<string>,
+  isAdmin: boolean,
+): WireOp[][] {
+  const state = resolved(ops);
+  if (!state) return [];
+  const byId = new Map(ops.map(op => [op.op_id, op]));
+  const isJoin = ({ author, prev = [] }: Op): boolean => {
+    const add = prev.length === 1 ? byId.get(prev[0]!) : undefined;
+    return add?.op === 'add' && add.target === author && isLimited(add.role);
+  };
+  const { counting, ends } = state;
+  const lacking = ops.filter(isSigned).filter(({ op_id }) => missing.has(op_id));
+  const wanted = lacking.filter(op => ends.has(op.op_id) || (counting.has(op.op_id) && (isAdmin || !isJoin(op))));
+  const ordered = withAncestors(
+    wanted.sort((a, b) => a.ts - b.ts),
+    new Map(lacking.map(op => [op.op_id, op])),
+  );
+  // A join follows only its link's add, so it can wait for the first op that names it.
+  const joins = new Map(ordered.filter(isJoin).map(op => [op.op_id, op]));
+  const taken = (id: string): WireOp[] => {
+    const join = joins.get(id);
+    joins.delete(id);
+    return join ? [...join.prev!.flatMap(taken), join] : [];
+  };
+  const units = ordered.filter(op => !isJoin(op)).map(op => [...(op.prev ?? []).flatMap(taken), op]);
+  return [...units, ...[...joins.values()].map(join => [join])];
+}
+
+/** Lists ops, each after those of its ancestors that are among `left`. A chain can be too long for a recursion. */
+function withAncestors(ops: readonly WireOp[], left: Map<string, WireOp>): WireOp[] {
+  const ordered: WireOp[] = [];
+  const stack = [...ops].reverse();
+  for (let op; (op = stack.at(-1));) {
+    const parents = left.has(op.op_id) ? (op.prev ?? []).flatMap(id => left.get(id) ?? []) : [];
+    if (parents.length > 0) stack.push(...parents);
+    else if (left.delete(stack.pop()!.op_id)) ordered.push(op);
+  }
+  return ordered;
+}

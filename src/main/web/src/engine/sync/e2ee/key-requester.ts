@@ -1,0 +1,138 @@
+/** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
+import { blake3 } from '@noble/hashes/blake3.js';
+import type { Address, ChatId, Time } from '../../../model';
+import { hex, utf8 } from '../../base/bytes';
+import { KEY_REQUEST } from '../../protocol/content';
+import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
+import { encodeKeyRequest, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
+import { compareHlc, timeOf } from '../../protocol/records';
+import { isDeleted } from '../../store/chat-state';
+import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
+import { expiryMs } from '../../store/retention';
+import { cutoffOf, roundOf } from '../history-state';
+import type { Ingest } from '../ingest';
+import { postUnshown } from '../post';
+import { isFormerDialog, type Session } from '../session';
+import type { GrantReader } from './grant-reader';
+import { KeySearch } from './key-search';
+import { NO_REQUESTS } from './standing-requests';
+import type { Waiting } from './undecrypted';
+
+/** A grant and its message can overtake each other between nodes. */
+const PATIENCE_MS = 5_000;
+const REQUEST_EVERY_MS = 60_000;
+/** Somebody who has just joined has no grants to wait for. */
+const NEWCOMER_MS = 60_000;
+
+/** Each author's newest key, then each author's next, and so on: one member's made-up ids crowd out no others. */
+export function idsInTurn(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'>[]): string[] {
+  const byAuthor = new Map<Address, Set<string>>();
+  const ranked = newestFirst.map(({ author, keyId }) => {
+    const ids = byAuthor.get(author) ?? new Set();
+    byAuthor.set(author, ids.add(keyId));
+    return { keyId, rank: ids.size };
+  });
+  return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ keyId }) => keyId))].slice(0, MAX_REQUESTED_KEYS);
+}
+
+export interface AskerParts {
+  readonly session: Session;
+  readonly ingest: Ingest;
+  readonly grants: GrantReader;
+  readonly messages: Messages;
+}
+
+export class KeyRequester {
+  /** Since when keys are missing in each chat. */
+  private readonly missingSince = new Map<ChatId, Time>();
+
+  constructor(private readonly parts: AskerParts) {}
+
+  /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
+  async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
+    const { session, ingest, messages } = this.parts;
+    const chat = session.store.tables.chat.at(id).peek()!;
+    await ingest.openWaiting(id);
+    if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
+    const [notFound, facts] = [await this.searchGrants(chat), await messages.loadFacts(id)];
+    const missing = idsInTurn(notFound.filter(one => !isForOthers(facts, one)));
+    if (missing.length === 0) this.missingSince.delete(id);
+    if (!mayPost || !mayRespond(facts, session.self, NOW)) return undefined;
+    const requests = await this.loadRequests(id);
+    if (missing.length > 0) return this.ask(chat, missing, requests);
+    if (requests.sent?.answers) await this.send(chat, { answers: 0, keyIds: [] }, requests);
+    return undefined;
+  }
+
+  /** Reads the grants that could open a waiting message. Returns the messages that still wait, the newest first. */
+  private async searchGrants(chat: Chat): Promise<Waiting[]> {
+    const { session, ingest, grants } = this.parts;
+    const { account, keyRequests } = session.store.tables;
+    const { failedSearch: previous } = (await keyRequests.read(chat.id)) ?? NO_REQUESTS;
+    const secretHash = hex(blake3(utf8(account.at('me').peek()?.secret ?? '')));
+    const search = new KeySearch(previous, secretHash, roundOf(session, chat), session.env.now());
+    let waiting = await this.waitingIn(chat);
+    while (await grants.readPage(chat, { since: search.since(waiting) })) {
+      await ingest.openWaiting(chat.id);
+      waiting = await this.waitingIn(chat);
+    }
+    const failedSearch = search.outcome(waiting);
+    if (failedSearch !== previous) await keyRequests.change(chat.id, (old = NO_REQUESTS) => ({ ...old, failedSearch }));
+    return waiting;
+  }
+
+  /** The undecrypted messages that the nodes still keep, the newest first. */
+  private async waitingIn(chat: Chat): Promise<Waiting[]> {
+    const { session, ingest } = this.parts;
+    const [now, cutoff] = [session.env.now(), cutoffOf(session)];
+    return (await ingest.undecrypted.of(chat.id))
+      .filter(one => timeOf(one.hlc) >= cutoff || chat.pinCheck?.renewed.includes(one.id))
+      .filter(one => (one.until ?? Infinity) > now && !isDeleted(chat, one))
+      .sort((a, b) => compareHlc(b.hlc, a.hlc));
+  }
+
+  /** Stores that the device's request has an answer, since that grant is not read again after a restart. */
+  private async loadRequests(id: ChatId): Promise<KeyRequests> {
+    const { session, grants } = this.parts;
+    const { keyRequests } = session.store.tables;
+    const requests = (await keyRequests.read(id)) ?? NO_REQUESTS;
+    const { sent } = requests;
+    if (!sent || sent.isAnswered || compareHlc(grants.lastAnswer(id), sent.hlc) <= 0) return requests;
+    return (await keyRequests.change(id, (old = requests) => ({ ...old, sent: { ...sent, isAnswered: true } })))!;
+  }
+
+  private async ask(chat: Chat, keyIds: string[], requests: KeyRequests): Promise<number | undefined> {
+    const now = this.parts.session.env.now();
+    if (!this.missingSince.has(chat.id)) this.missingSince.set(chat.id, now);
+    const answers = this.answersToAskFor(keyIds, requests);
+    if (!answers) return undefined;
+    const isNewcomer = now - timeOf(chat.joined ?? '0') < NEWCOMER_MS;
+    const due = Math.max(
+      isNewcomer ? 0 : this.missingSince.get(chat.id)! + PATIENCE_MS,
+      Math.min(requests.sent?.asked ?? 0, now) + REQUEST_EVERY_MS,
+    );
+    if (due > now) return due - now;
+    await this.send(chat, { answers, keyIds }, requests);
+    return undefined;
+  }
+
+  /** The `answers` of the request that is due; 0 if the standing one will do. */
+  private answersToAskFor(keyIds: readonly string[], { sent, standing }: KeyRequests): number {
+    const { session } = this.parts;
+    if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return 1;
+    if (sent.isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
+    // Another device of the user may have withdrawn it. If that one asks too, its answers reach both.
+    const isWithdrawn = standing.some(one => one.author === session.self && one.ts > sent.ts && one.answers === 0);
+    return isWithdrawn || keyIds.some(key => !sent.keyIds.includes(key)) ? sent.answers : 0;
+  }
+
+  private async send(chat: Chat, request: KeyRequest, { sent: before }: KeyRequests): Promise<void> {
+    const { session } = this.parts;
+    const fields = { msg_type: KEY_REQUEST, text: '', control: encodeKeyRequest(request) };
+    const replacedTs = Math.min(before?.ts ?? 0, session.env.now());
+    const { msg_id: id, ts, hlc } = await postUnshown(session, chat, fields, { replacedTs });
+    const sent: SentRequest = { ...request, id, ts, hlc, asked: request.answers ? ts : before!.asked };
+    await session.store.tables.keyRequests.change(chat.id, (old = NO_REQUESTS) => ({ ...old, sent }));
+  }
+}

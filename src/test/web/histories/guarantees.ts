@@ -1,0 +1,133 @@
+/** What the promise says about the messages of one chat: who must see what, who must not, and its exceptions. */
+import { isSent } from './app';
+import { MINUTE } from './clock';
+import { TIMER_MS } from './user-actions';
+import type { Chronicle, Deed, Person, Room, Standing, Text, Update } from './record';
+import type { View } from './view';
+import type { World } from './world';
+
+/**
+ * Why a device may lack a message, or show it differently. The first two are no exemptions, since nothing was promised.
+ * Each other one is counted, and a story asserts it by this name. None may concern who gets a key.
+ */
+export type Excuse =
+  | 'it was never shown as sent'
+  | 'it was written for others'
+  | 'it has disappeared'
+  | 'it had expired before the device could fetch it'
+  | 'its author was no member'
+  | 'the nodes have lost it, and its author is out'
+  | 'the nodes have lost its file, and Java keeps no copy'
+  | 'the nodes have lost its first attempt'
+  | 'the nodes have lost its reader’s first join'
+  | 'the tab was killed before it had stored the file'
+  | 'its writer did not know of the reader';
+
+export class Promised {
+  private readonly record: Chronicle;
+
+  /** @param members who is in the chat now, and in the network */
+  constructor(
+    private readonly world: World,
+    private readonly room: Room,
+    private readonly members: ReadonlySet<Person>,
+    private readonly views: readonly View[],
+  ) {
+    this.record = world.record;
+  }
+
+  private standing(person: Person, deed: Deed | Text): Standing {
+    return this.record.standing(this.room, person, deed, 'stamps' in deed ? deed.stamps : []);
+  }
+
+  /** In a dialog, both must be in the network for a message to be sent or handed back. */
+  private needed({ device }: Deed): Person[] {
+    return this.room.admin ? [device.person] : [...this.room.members.get(0)!];
+  }
+
+  /** Whether the nodes had to take a message. */
+  wasAllowed(deed: Deed): boolean {
+    return this.needed(deed).every(person => this.standing(person, deed) === 'in');
+  }
+
+  isLostForGood(deed: Deed | Text): boolean {
+    return (
+      !this.needed(deed).every(person => this.members.has(person)) &&
+      this.record.mayBeLost(deed, this.world.servers.nodes, 'stamps' in deed ? deed.stamps : [])
+    );
+  }
+
+  /** The Java client does not keep the bytes of a file, so it cannot upload them again. */
+  mayLackFile(text: Text): boolean {
+    return text.device.kind === 'Java' && this.record.mayBeLost(text, this.world.servers.nodes);
+  }
+
+  /** The first attempt of a text that was sent twice gives it its place, and may lack its timer. Nobody can hand it back. */
+  mayLackFirstAttempt(text: Text): boolean {
+    return text.stamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
+  }
+
+  private mayDisappear({ disappears, hadTimer }: Text): boolean {
+    return disappears === undefined ? hadTimer || this.room.timerSince !== undefined : disappears < Infinity;
+  }
+
+  /** Whether its timer has run out. */
+  hasDisappeared(text: Text): boolean {
+    const end = text.disappears ?? text.time + TIMER_MS - MINUTE;
+    return this.mayDisappear(text) && end <= this.world.clock.now();
+  }
+
+  /** Whether all members may read a text and its changes, whenever they came. */
+  private isShared(text: Text): boolean {
+    return this.room.hasHistory && !this.mayDisappear(text);
+  }
+
+  isForbidden(text: Text, person: Person): boolean {
+    const cameLater = this.room.changes.some(one => one.person === person && one.isIn && one.time > text.time);
+    const isForLater = cameLater && this.isShared(text);
+    return person !== text.device.person && this.standing(person, text) === 'out' && !isForLater;
+  }
+
+  /** Why a member need not see a text; undefined if the member must. */
+  excuse(text: Text, reader: Person): Excuse | undefined {
+    const [own] = this.views.find(view => view.device === text.device)!.texts.get(text.name) ?? [];
+    if (own ? !isSent(own) : !text.done) return 'it was never shown as sent';
+    const notCounted = this.notCounted(text, text, reader);
+    if (notCounted === 'it was written for others') return notCounted;
+    if (this.hasDisappeared(text)) return 'it has disappeared';
+    const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
+    if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
+      return 'its author was no member';
+    return this.isLostForGood(text) ? 'the nodes have lost it, and its author is out' : notCounted;
+  }
+
+  /** The same for an edit, a reaction, a vote or a delete of a text. */
+  excuseOfChange(change: Deed, text: Text, reader: Person): Excuse | undefined {
+    if (!change.done) return 'it was never shown as sent';
+    if (this.isLostForGood(change)) return 'the nodes have lost it, and its author is out';
+    // An author's delete is not encrypted.
+    const isPlain = text.deletes.includes(change) && change.device.person === text.device.person;
+    const notCounted = isPlain ? undefined : this.notCounted(change, text, reader);
+    return notCounted ?? (this.wasAllowed(change) ? undefined : 'its author was no member');
+  }
+
+  private notCounted(deed: Deed, text: Text, reader: Person): Excuse | undefined {
+    if (this.isShared(text) || reader === deed.device.person) return undefined;
+    const standing = this.standing(reader, deed);
+    if (standing === 'in') return undefined;
+    return standing === 'out' ? 'it was written for others' : 'its writer did not know of the reader';
+  }
+}
+
+/**
+ * The values that something may have in the end. An update that must count rules out those that its device had made or
+ * shown before. Of concurrent ones, any may win.
+ */
+export function possibleValues(first: string, updates: readonly Update[], mustCount: (update: Update) => boolean) {
+  const follows = (later: Update, earlier: Update): boolean =>
+    updates.indexOf(earlier) < updates.indexOf(later) &&
+    ((earlier.done && earlier.device === later.device) || (earlier.value !== '' && later.replaces === earlier.value));
+  const counting = updates.filter(mustCount);
+  const left = updates.filter(update => !counting.some(later => follows(later, update)));
+  return [...(counting.length > 0 ? [] : [first]), ...left.map(({ value }) => value)];
+}

@@ -1,0 +1,97 @@
+/** Ends a round with a verdict, and tells what has gone wrong. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { MINUTE } from './clock';
+import { ENGINE } from './engine';
+import { type Finding, type Verdict, verdictOn } from './verdict';
+import { World } from './world';
+
+/** The pauses after which the judge looks again. They are longer than any pause of the engine before a retry. */
+const PATIENCE_MS = [2 * MINUTE, 10 * MINUTE];
+const TOLD_FINDINGS = 3;
+
+export class BrokenPromise extends Error {
+  constructor(
+    world: World,
+    readonly findings: readonly Finding[],
+  ) {
+    const kinds = [...new Set(findings.map(({ kind }) => kind))];
+    const counts = kinds.map(kind => `${findings.filter(one => one.kind === kind).length} ${kind}`);
+    const firsts = kinds.map(kind => findings.find(one => one.kind === kind)!).slice(0, TOLD_FINDINGS);
+    super([`the promise is broken: ${counts.join(', ')}`, ...firsts.map(one => storyOf(world, one))].join('\n\n'));
+    Object.defineProperty(this, 'findings', { enumerable: false });
+    findings.forEach(one => world.trace(headOf(one)));
+  }
+}
+
+const headOf = ({ kind, device, room, what }: Finding): string =>
+  `${kind.toUpperCase()} on ${device!.name}${room ? ` in ${room.name}` : ''}: ${what}`;
+
+/** The steps that concern a finding: faults of the nodes and of the devices in question, the chat's ops, the text. */
+function storyOf({ story, record }: World, finding: Finding): string {
+  const { device, room, text } = finding;
+  const userActions = text
+    ? [text, ...text.edits, ...text.reactions, ...text.votes, ...text.deletes, ...text.pins]
+    : [];
+  const devices = [device, ...userActions.map(deed => deed.device)];
+  const since = text?.round ?? record.round;
+  const lines = story.filter(one => {
+    if (one.text) return one.text === text;
+    if (one.room) return one.room === room;
+    return one.round >= since && (!one.device || devices.includes(one.device));
+  });
+  return [headOf(finding), ...lines.map(({ line }) => `  ${line}`)].join('\n');
+}
+
+/** Ends all faults, lets time pass, and throws unless every device shows what was promised. */
+export async function judge(world: World): Promise<Verdict> {
+  await world.heal();
+  await world.settle();
+  let verdict = await verdictOn(world);
+  for (const ms of PATIENCE_MS) {
+    if (verdict.findings.length === 0) break;
+    world.trace(`the judge waits, because of ${headOf(verdict.findings[0]!)}`);
+    world.repeatedVerdicts++;
+    await world.settle(ms);
+    verdict = await verdictOn(world);
+  }
+  if (verdict.findings.length > 0) throw new BrokenPromise(world, verdict.findings);
+  for (const [excuse, names] of verdict.exceptions)
+    world.exemptions.set(excuse, new Set([...(world.exemptions.get(excuse) ?? []), ...names]));
+  return verdict;
+}
+
+/** After the verdict everybody reads everything, and the next round begins. */
+export async function endRound(world: World): Promise<Verdict> {
+  const verdict = await judge(world);
+  const { members, views } = verdict;
+  world.tell('all devices show what they should');
+  for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
+  for (const { device, messages } of views) for (const { id } of messages) device.read.add(id);
+  await world.rest();
+  world.record.round++;
+  members.forEach((people, room) => room.members.set(world.record.round, people));
+  return verdict;
+}
+
+/** What was only in memory must not matter. */
+export async function judgeAfterRestart(world: World): Promise<Verdict> {
+  await judge(world);
+  world.tell('all devices restart');
+  world.devices.forEach(device => device.kill());
+  return judge(world);
+}
+
+/** Runs a history in a new world. After a failure, a file with this name has all its steps and requests. */
+export async function inWorld<T>(name: string, nodes: number, history: (world: World) => Promise<T>): Promise<T> {
+  const world = new World(nodes);
+  try {
+    return await history(world);
+  } catch (error) {
+    writeFileSync(join(process.env.TEST_REPORTS!, `${name}.log`), world.log.join('\n'));
+    writeFileSync(join(process.env.TEST_REPORTS!, 'engine.js'), ENGINE);
+    throw error;
+  } finally {
+    await world.end();
+  }
+}
