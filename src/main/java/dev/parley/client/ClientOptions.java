@@ -136,16 +136,6 @@ public final class ClientOptions {
         retry);
   }
 
-  /** Each node's share of {@link #requestTimeout}. */
-  public Duration nodeTimeout() {
-    return requestTimeout.dividedBy(nodes.size());
-  }
-
-  /** How long a node may answer nothing at all, if there is another one: 9 s by default. */
-  public Duration hangTimeout() {
-    return requestTimeout.multipliedBy(3).dividedBy(10);
-  }
-
   private static void requireBase(URI url) {
     boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
     if (!http

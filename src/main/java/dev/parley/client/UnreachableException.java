@@ -4,8 +4,6 @@ import dev.parley.base.HttpsProxy;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.base.TlsFailure;
-import io.vertx.core.http.HttpClosedException;
-import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -44,19 +42,6 @@ public final class UnreachableException extends RuntimeException {
     } catch (Malformed unusable) {
       return new UnreachableException(url, unusable);
     }
-  }
-
-  /** Whether a connection was established, so that the node may have received the request. */
-  public boolean isConnected() {
-    return !(getCause() instanceof ConnectException || getCause() instanceof UnknownHostException);
-  }
-
-  /** Whether an established connection has ended before the response did. */
-  public boolean isBrokenOff() {
-    Throwable cause = root(this);
-    return isConnected()
-        && !(cause instanceof TimeoutException || cause instanceof SocketTimeoutException)
-        && (cause instanceof HttpClosedException || cause instanceof IOException);
   }
 
   /** This machine resolves the name of the proxy alone, and connects to nothing else. */

@@ -7,7 +7,7 @@ import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.BusCodec;
 import dev.parley.node.bus.CommittedMessages;
 import dev.parley.node.config.NodeOptions;
-import dev.parley.node.site.Resources;
+import dev.parley.node.config.Release;
 import dev.parley.node.startup.Closers;
 import dev.parley.node.startup.NodeParts;
 import dev.parley.node.startup.NodeVerticle;
@@ -23,7 +23,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.ext.web.Router;
 import java.net.URI;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 @Stable
 @NullMarked
 public final class Parley {
-
-  /** The version, and the time of its release. */
-  private static final List<String> RELEASE = Resources.text("/version.txt").lines().toList();
 
   private final Vertx vertx;
   private final NodeParts parts;
@@ -82,13 +78,9 @@ public final class Parley {
         : failure;
   }
 
-  /** The version of Parley. It isn't read from the manifest, which may be another program's. */
+  /** Returns the version of Parley, such as {@code 1.0.0}. */
   public static String version() {
-    return RELEASE.get(0);
-  }
-
-  public static Instant released() {
-    return Instant.parse(RELEASE.get(1));
+    return Release.CURRENT.version();
   }
 
   /** Returns the libp2p peer id of this node, which clients sign their requests for. */

@@ -7,7 +7,12 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpClosedException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -47,7 +52,7 @@ final class Attempts {
           ? refusal.status() >= 502 && refusal.status() <= 504
           : OF_ONE_NODE.contains(refusal.code());
     }
-    return failure instanceof UnreachableException absent && absent.isBrokenOff();
+    return failure instanceof UnreachableException absent && isConnectionLost(absent);
   }
 
   void failed(URI node, Throwable failure) {
@@ -56,7 +61,7 @@ final class Attempts {
     }
     boolean answered =
         failure instanceof ApiException refusal && !INCONCLUSIVE.contains(refusal.code());
-    boolean sent = !(failure instanceof UnreachableException absent) || absent.isConnected();
+    boolean sent = !(failure instanceof UnreachableException absent) || wasConnected(absent);
     if (sent && !answered) {
       unconfirmed.add(node);
     }
@@ -89,5 +94,22 @@ final class Attempts {
         unconfirmed.isEmpty()
             ? failure
             : new UnconfirmedException(id.get(), ts.getAsLong(), failure));
+  }
+
+  /** Whether a connection was established, so that the node may have received the request. */
+  private static boolean wasConnected(UnreachableException failure) {
+    return !(failure.getCause() instanceof ConnectException
+        || failure.getCause() instanceof UnknownHostException);
+  }
+
+  /** Whether an established connection has ended before the response did. */
+  private static boolean isConnectionLost(UnreachableException failure) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return wasConnected(failure)
+        && !(cause instanceof SocketTimeoutException)
+        && (cause instanceof HttpClosedException || cause instanceof IOException);
   }
 }

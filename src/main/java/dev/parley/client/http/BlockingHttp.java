@@ -54,7 +54,7 @@ public final class BlockingHttp implements HttpTransport.Http {
   private Answer exchange(
       URI node, String method, String path, Map<String, String> headers, byte[] body, int maxBytes)
       throws IOException {
-    long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
+    long deadline = System.nanoTime() + Timeouts.perNode(options).toNanos();
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
@@ -84,8 +84,8 @@ public final class BlockingHttp implements HttpTransport.Http {
   private long readTimeoutMs(URI node, String path) {
     boolean isProbe =
         path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
-    long wholeMs = options.nodeTimeout().toMillis();
-    return isProbe ? Math.min(wholeMs, options.hangTimeout().toMillis()) : wholeMs;
+    long wholeMs = Timeouts.perNode(options).toMillis();
+    return isProbe ? Math.min(wholeMs, Timeouts.unresponsive(options).toMillis()) : wholeMs;
   }
 
   private static HttpURLConnection connection(URI url) throws IOException {

@@ -188,7 +188,7 @@ public final class HttpTransport {
                 isStream(response)
                     ? Future.succeededFuture(response)
                     : VertxHttp.collect(response, MAX_ANSWER_BYTES)
-                        .timeout(options.nodeTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                        .timeout(Timeouts.perNode(options).toMillis(), TimeUnit.MILLISECONDS)
                         .eventually(() -> response.request().reset())
                         .map(answer -> notStream(node, answer)))
         .recover(failure -> unreachable(node, failure));

@@ -60,7 +60,7 @@ public final class VertxHttp implements HttpTransport.Http {
         new HangWatch(
             vertx,
             nodes,
-            options.hangTimeout(),
+            Timeouts.unresponsive(options),
             node -> transfer(node, "GET", "/node", Map.of(), null));
   }
 
@@ -84,7 +84,7 @@ public final class VertxHttp implements HttpTransport.Http {
       Map<String, String> headers,
       byte[] body,
       int maxBytes) {
-    long timeout = options.nodeTimeout().toMillis();
+    long timeout = Timeouts.perNode(options).toMillis();
     return request(client, node, target.setIdleTimeout(timeout))
         // A piece of a file may rightly take long.
         .map(request -> client == http ? hangs.watch(node, request) : request)
@@ -95,7 +95,7 @@ public final class VertxHttp implements HttpTransport.Http {
 
   @Override
   public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
-    long timeout = options.nodeTimeout().toMillis();
+    long timeout = Timeouts.perNode(options).toMillis();
     return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
         .compose(
             request ->
@@ -200,7 +200,7 @@ public final class VertxHttp implements HttpTransport.Http {
     private volatile long quietUntilNanos = System.nanoTime();
 
     /**
-     * @param timeout see {@link ClientOptions#hangTimeout}
+     * @param timeout see {@link Timeouts#unresponsive}
      */
     HangWatch(Vertx vertx, NodeList nodes, Duration timeout, Function<URI, Future<?>> probe) {
       this.vertx = vertx;

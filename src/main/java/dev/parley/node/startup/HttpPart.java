@@ -1,7 +1,6 @@
 package dev.parley.node.startup;
 
 import dev.parley.node.CannotStart;
-import dev.parley.node.Parley;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.certificates.CertificateVerticle;
 import dev.parley.node.certificates.CertificateVerticle.Listener;
@@ -11,6 +10,7 @@ import dev.parley.node.config.HttpsSettings;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.config.OperatorKey;
+import dev.parley.node.config.Release;
 import dev.parley.node.config.UrlFile;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
@@ -176,8 +176,8 @@ public final class HttpPart implements NodePart {
             .withPush(options.http().push().withDirectory(options.data())),
         new NodeDescription(
             key.node().id(),
-            Parley.version(),
-            Parley.released().toEpochMilli(),
+            Release.CURRENT.version(),
+            Release.CURRENT.time().toEpochMilli(),
             extensions.ports(),
             options.membership().url(),
             formerUrls),

@@ -11,7 +11,6 @@ import dev.parley.node.store.rows.Column;
 import dev.parley.node.store.rows.DirectiveRows;
 import dev.parley.node.store.rows.FileRows;
 import dev.parley.node.store.rows.IndexEntry;
-import dev.parley.node.store.rows.IndexedMessage;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.node.store.rows.MessageKeys;
 import dev.parley.protocol.Hash;

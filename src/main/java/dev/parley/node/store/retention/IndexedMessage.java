@@ -1,8 +1,14 @@
-package dev.parley.node.store.rows;
+package dev.parley.node.store.retention;
 
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.inbox.InboxRows;
+import dev.parley.node.store.rows.Batch;
+import dev.parley.node.store.rows.Column;
+import dev.parley.node.store.rows.DirectiveRows;
+import dev.parley.node.store.rows.IndexEntry;
+import dev.parley.node.store.rows.MessageKeys;
+import dev.parley.node.store.rows.MessageValue;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;

@@ -1,0 +1,19 @@
+package dev.parley.client.http;
+
+import dev.parley.client.ClientOptions;
+import java.time.Duration;
+
+/** The timeouts that are derived from {@link ClientOptions#requestTimeout}. */
+final class Timeouts {
+  private Timeouts() {}
+
+  /** Returns each node's share of the request timeout. */
+  static Duration perNode(ClientOptions options) {
+    return options.requestTimeout().dividedBy(options.nodes().size());
+  }
+
+  /** Returns how long a node may send nothing before the client fails over: 9 s by default. */
+  static Duration unresponsive(ClientOptions options) {
+    return options.requestTimeout().multipliedBy(3).dividedBy(10);
+  }
+}
