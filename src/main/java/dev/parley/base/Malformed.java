@@ -42,7 +42,7 @@ public final class Malformed extends RuntimeException {
     return start;
   }
 
-  /** The protocol's name of the invalid field; null if the input has no fields. */
+  /** Returns the protocol's name of the invalid field; null if the input has no fields. */
   public @Nullable String field() {
     return field;
   }

@@ -1,2 +1,2 @@
-/** Utilities for all packages: encodings, hashes, rate limits and files. */
+/** General-purpose building blocks: encodings, hashes, backoff, rate limiting and secret files. */
 package dev.parley.base;

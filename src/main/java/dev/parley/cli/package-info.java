@@ -1,2 +1,2 @@
-/** The command line: {@code main}, and one class per command. */
+/** The entry point of the command line. Each subpackage implements one group of commands. */
 package dev.parley.cli;

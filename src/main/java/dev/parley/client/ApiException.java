@@ -57,22 +57,22 @@ public final class ApiException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** The HTTP status. */
+  /** Returns the HTTP status. */
   public int status() {
     return status;
   }
 
-  /** The stable error code of the API; empty if something other than a node responded. */
+  /** Returns the stable error code of the API; empty if something other than a node responded. */
   public String code() {
     return code;
   }
 
-  /** Whether a failure is an error response with this code. */
+  /** Returns whether a failure is an error response with this code. */
   public static boolean hasCode(Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code.equals(code);
   }
 
-  /** Whether a node refuses the user because no admin has approved the user yet. */
+  /** Returns whether a request failed because the user is still waiting for an admin's approval. */
   public static boolean isWaiting(Throwable failure) {
     return failure instanceof ApiException refusal && isWaiting(refusal.code, refusal.problem);
   }
@@ -83,12 +83,12 @@ public final class ApiException extends RuntimeException {
         && "waiting".equals(problem.getValue("reason"));
   }
 
-  /** Whether the user has done this too often today, so that a retry is of no use. */
+  /** Returns whether a daily rate limit was exceeded, so that an immediate retry cannot succeed. */
   public boolean isDailyLimit() {
     return code.equals("rate_limited") && "daily_limit".equals(problem().getValue("reason"));
   }
 
-  /** Whether the node would refuse the request again, also later and with a new signature. */
+  /** Returns whether the error is permanent: a retry fails too, even with a new signature. */
   public boolean isFinal() {
     boolean mayPass = status == 408 || status == 429 || code.equals("stale_timestamp");
     return status / 100 == 4 && !code.isEmpty() && !mayPass;
@@ -98,21 +98,21 @@ public final class ApiException extends RuntimeException {
     return detail;
   }
 
-  /** The invalid fields, if the code is {@code validation}. */
+  /** Returns the invalid fields, if the code is {@code validation}. */
   public List<FieldError> errors() {
     return errors == null ? List.of() : errors;
   }
 
   /**
-   * How far the node's clock is ahead of this machine's, to the second; null unless the code is
-   * {@code stale_timestamp}. It was more than {@link ClientOptions#maxClockCorrection}: set the
-   * clock.
+   * Returns how far the node's clock is ahead of the local one, if the code is {@code
+   * stale_timestamp}. The skew exceeds {@link ClientOptions#maxClockCorrection}, so a clock must be
+   * corrected.
    */
   public @Nullable Duration clockSkew() {
     return clockSkew;
   }
 
-  /** The body of the response: some codes have further fields. */
+  /** Returns the body of the response: some codes have further fields. */
   public JsonObject problem() {
     return problem == null ? new JsonObject() : problem;
   }

@@ -51,7 +51,7 @@ public final class ClientOptions {
     this.retry = retry;
   }
 
-  /** For a client of one node. */
+  /** Returns the default options for a single node. */
   public static ClientOptions of(URI node, SigningKey key) {
     return of(List.of(node), key);
   }
@@ -121,8 +121,8 @@ public final class ClientOptions {
   }
 
   /**
-   * Repeats each request for up to this time while the nodes are unreachable or busy. A repeated
-   * message is not stored twice. By default, a request fails after one attempt at each node.
+   * Retries each request with backoff for up to this duration while the nodes are unreachable or
+   * busy. Retries are idempotent. By default, a request fails after one attempt at each node.
    */
   public ClientOptions withRetry(Duration retry) {
     return new ClientOptions(
@@ -148,49 +148,47 @@ public final class ClientOptions {
     }
   }
 
-  /**
-   * The URLs of one or more nodes, {@code http://host:port} or {@code https://host:port}. The
-   * client uses the first, and moves on to the next when a node fails.
-   */
+  /** Returns the base URLs of the nodes. The client uses the first, and fails over to the next. */
   public List<URI> nodes() {
     return nodes;
   }
 
-  /** The user's key, which signs all requests. */
+  /** Returns the user's key, which signs all requests. */
   public SigningKey key() {
     return key;
   }
 
-  /** The signature version: 1 for plain, 2 for Ethereum's {@code personal_sign}. */
+  /** Returns the signature version: 1 for plain, 2 for Ethereum's {@code personal_sign}. */
   public int signatureVersion() {
     return signatureVersion;
   }
 
-  /** Limit for opening a connection. */
   public Duration connectTimeout() {
     return connectTimeout;
   }
 
-  /** Limit from the request to the end of its response. Several nodes share it. */
+  /**
+   * Returns the timeout for a whole request, including its response. It is divided among the nodes.
+   */
   public Duration requestTimeout() {
     return requestTimeout;
   }
 
-  /** The source of signed times. */
+  /** Returns the clock from which requests and records get their signed time. */
   public InstantSource clock() {
     return clock;
   }
 
   /**
-   * The limit for correcting the signed time by the node's clock, after a node has refused it. A
-   * dishonest node can shift the user's signed times by this much, and delay the erasure of expired
-   * messages for as long.
+   * Returns the limit for correcting the signed time by the node's clock, after a node has refused
+   * it. A dishonest node can shift the user's signed times by this much, and delay the erasure of
+   * expired messages for as long.
    */
   public Duration maxClockCorrection() {
     return maxClockCorrection;
   }
 
-  /** For how long a request is repeated; see {@link #withRetry}. */
+  /** Returns how long a request is retried; see {@link #withRetry}. */
   public Duration retry() {
     return retry;
   }

@@ -29,42 +29,46 @@ public interface ConversationPage {
 
     ChatKind kind();
 
-    /** The other user of a dialog, null otherwise. */
+    /** Returns the other user, if the conversation is a dialog. */
     @Nullable Address peer();
 
-    /** The title of a group or channel, empty for a dialog. */
+    /** Returns the title of a group or channel, empty for a dialog. */
     String title();
 
     /**
-     * Whether the user has done something in it, or has read in a group after being added again;
-     * otherwise it is a request.
+     * Returns whether the user has accepted the conversation by acting in it. Until then, it is a
+     * message request.
      */
     boolean accepted();
 
-    /** The hlc of the newest message as the node reports it, 0 if there is none. */
+    /**
+     * Returns the HLC timestamp of the newest message as the node reports it, 0 if there is none.
+     */
     long lastHlc();
 
-    /** The newest message; null if there is none, or if it was too long for the list. */
+    /**
+     * Returns the newest message, unless the chat is empty or the message is too long for the list.
+     */
     @Nullable Preview last();
 
     int unread();
 
-    /** Whether there are more unread messages than {@code unread}. */
+    /** Returns whether there are more unread messages than {@code unread}. */
     boolean unreadCapped();
 
-    /** The hlc up to which the user has read. */
+    /** Returns the HLC timestamp up to which the user has read. */
     long readPosition();
 
-    /** How far the peer has read, null if unknown and in groups. */
+    /** Returns the other user's read position in a dialog, if it is known. */
     @Nullable ReadPosition peerRead();
 
-    /** The recipient for a reply. */
+    /** Returns the recipient for a reply. */
     default Recipient recipient() {
       Address peer = peer();
       return peer == null ? new Recipient.Group(chat()) : new Recipient.Peer(peer);
     }
 
-    /** The time of the newest message in Unix milliseconds, 0 if there is none. */
+    /** Returns the time of the newest message in Unix milliseconds, 0 if there is none. */
     default long activityMs() {
       Preview last = last();
       return last == null ? Hlc.physicalMs(lastHlc()) : last.ts();
@@ -84,13 +88,13 @@ public interface ConversationPage {
 
     int type();
 
-    /** The first 140 characters. */
+    /** Returns the first 140 characters. */
     String text();
 
-    /** The control bytes; empty if there are none. */
+    /** Returns the control bytes; empty if there are none. */
     Bytes control();
 
-    /** What the message says. */
+    /** Parses the content of the previewed message. */
     default Content content() {
       return Content.of(Draft.of(text(), type(), control()));
     }
@@ -98,6 +102,6 @@ public interface ConversationPage {
 
   List<Conversation> conversations();
 
-  /** The cursor of the next page, null at the end. */
+  /** Returns the cursor of the next page, null at the end. */
   @Nullable String next();
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface GroupClient {
 
-  /** A client that encrypts adds nobody to a group of this size, and nodes let nobody join it. */
+  /** The maximum size of a group. Encrypting clients enforce it for adds, and nodes for joins. */
   int MAX_MEMBERS = Limits.GROUP_MEMBERS;
 
   /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
@@ -48,8 +48,8 @@ public interface GroupClient {
   Future<Receipt> add(Hash chat, Address target, Role role);
 
   /**
-   * Removes a member. That ends the member's links; those who came by them stay. It may fail with
-   * {@link ManyJoinsException}.
+   * Removes a member and revokes the member's invite links; their invitees stay. The future may
+   * fail with {@link ManyJoinsException}.
    */
   Future<Receipt> remove(Hash chat, Address target);
 
@@ -68,8 +68,8 @@ public interface GroupClient {
   Future<Receipt> setTimer(Hash chat, Duration timer);
 
   /**
-   * Sets whether new members see earlier messages. That opens neither what was written while it was
-   * off, nor disappearing messages.
+   * Sets whether new members can read earlier messages. Messages written while sharing was off, and
+   * disappearing messages, are never shared.
    */
   Future<Receipt> setHistory(Hash chat, boolean isOn);
 
@@ -81,14 +81,13 @@ public interface GroupClient {
    */
   Future<Receipt> setPicture(Hash chat, byte[] file);
 
-  /** The picture; empty if there is none that is safe to decode. */
+  /** Returns the picture; empty if there is none that is safe to decode. */
   Future<Optional<byte[]>> picture(Hash chat);
 
-  /** Removes the user from the group. */
   Future<Receipt> leave(Hash chat);
 
   /**
-   * A page of a group's members, as reported by the node.
+   * Returns a page of a group's members, as reported by the node.
    *
    * @param after the {@code next} of the page before, null for the first
    */

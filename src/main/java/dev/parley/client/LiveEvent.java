@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 public sealed interface LiveEvent {
 
   /**
-   * The cursor for resuming the stream after this event, even after a restart of the program. Null
-   * until a node has answered.
+   * Returns the cursor for resuming the stream after this event, even after a restart of the
+   * program. Null until a node has answered.
    */
   @Nullable String cursor();
 
-  /** A message. */
+  /** A new message has arrived in one of the user's chats. */
   non-sealed interface NewMessage extends LiveEvent {
 
-    /** The recipient for a reply. */
+    /** Returns the recipient for a reply. */
     Recipient chat();
 
-    /** Whether the user sent it, from here or from another device. */
+    /** Returns whether the user sent the message, from any device. */
     boolean own();
 
     SignedMessage message();
@@ -38,16 +38,16 @@ public sealed interface LiveEvent {
   /** A change to a group, or to the user's own role in a private network. */
   non-sealed interface GroupChange extends LiveEvent {
 
-    /** The user's current role in the group; null if the user is not a member. */
+    /** Returns the user's current role in the group; null if the user is not a member. */
     @Nullable Role standing();
 
-    /** The id of the group, or of the network. */
+    /** Returns the id of the group, or of the network. */
     Hash chat();
 
-    /** Who has made the change. */
+    /** Returns the user who signed the op. */
     Address author();
 
-    /** Whether it is about a private network, which is no conversation. */
+    /** Returns whether the op belongs to the roster of a private network rather than to a chat. */
     boolean isOfNetwork();
   }
 
@@ -58,23 +58,23 @@ public sealed interface LiveEvent {
 
     Address reader();
 
-    /** The hlc of the last message read. */
+    /** Returns the HLC timestamp of the last message read. */
     long position();
 
-    /** When a node received this position, in Unix milliseconds. */
+    /** Returns when a node received this read position, in Unix milliseconds. */
     long timeMs();
   }
 
   /** A new identity of the user, or of somebody with whom the user chats. */
   non-sealed interface NewIdentity extends LiveEvent {
 
-    /** Whose name, picture or key may have changed. */
+    /** Returns the user whose name, picture or encryption key may have changed. */
     Address user();
   }
 
   /**
-   * Somebody else is typing. Show it for {@link #SHOWN}, or until a message of that user arrives.
-   * It is never delivered again, and its cursor is that of the event before it.
+   * Another user is typing. Show an indicator for {@link #SHOWN}, or until that user's message
+   * arrives. This event is never replayed, and has the cursor of the previous event.
    */
   non-sealed interface Typing extends LiveEvent {
 
@@ -84,7 +84,9 @@ public sealed interface LiveEvent {
 
     Address author();
 
-    /** The signed time. A message with a later one may arrive first, and ends the typing. */
+    /**
+     * Returns the signed time. Ignore the event if a message with a later time has already arrived.
+     */
     long ts();
   }
 

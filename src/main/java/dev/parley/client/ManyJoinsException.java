@@ -4,9 +4,10 @@ import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A change was not made, because it would confirm unusually many joins. Revoking a link or removing
- * its maker keeps those who came by it, and all clients then load these joins for good. Ask the
- * user. Then throw them out instead, or try again with {@link ParleyClient#allowingManyJoins}.
+ * A membership change was not made, because it would permanently confirm unusually many joins.
+ * Revoking an invite link or removing its creator keeps the invitees, whose ops every client must
+ * then load. Ask the user, and then either remove the invitees or retry with {@link
+ * ParleyClient#allowingManyJoins}.
  */
 @Stable
 @NullMarked

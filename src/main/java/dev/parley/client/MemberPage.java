@@ -16,29 +16,28 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface MemberPage {
 
-  /** One member. */
   interface Member {
 
     Address address();
 
     Role role();
 
-    /** The hlc at which the membership began. */
+    /** Returns the HLC timestamp at which the membership began. */
     long since();
 
-    /** The user or the link that gave the member the current role. */
+    /** Returns the user or the link that gave the member the current role. */
     Address addedBy();
 
-    /** The maker of that link; null if it was a user. */
+    /** Returns the creator of the invite link, if the member joined by one. */
     @Nullable Address inviter();
 
-    /** An admin's rank; an admin can remove admins with a higher number. 0 for a member. */
+    /** Returns an admin's rank; an admin can remove admins with a higher number. 0 for a member. */
     int rank();
 
-    /** How far the member has read, null if unknown. */
+    /** Returns the member's read position, if it is known. */
     @Nullable ReadPosition read();
 
-    /** The user who added the member, or who made the link by which the member came. */
+    /** Returns the user who added the member, or who created the member's invite link. */
     default Address invitedBy() {
       return Objects.requireNonNullElse(inviter(), addedBy());
     }
@@ -50,11 +49,11 @@ public interface MemberPage {
 
   String title();
 
-  /** The ops that the next op must reference. */
+  /** Returns the ops that the next op must reference. */
   List<Hash> heads();
 
   List<Member> members();
 
-  /** The cursor of the next page, null at the end. */
+  /** Returns the cursor of the next page, null at the end. */
   @Nullable String next();
 }

@@ -36,12 +36,12 @@ public final class MessageFilter {
     return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false, null);
   }
 
-  /** The oldest messages after a cursor, or of the whole chat if it is null. */
+  /** Selects messages in ascending order, after a cursor or else from the start of the chat. */
   public static MessageFilter since(@Nullable String cursor, int limit) {
     return new MessageFilter(limit, cursor, 0, Long.MAX_VALUE, true, null);
   }
 
-  /** The next page, after one whose {@code next} is {@code cursor}. */
+  /** Returns the next page, after one whose {@code next} is {@code cursor}. */
   public MessageFilter next(@Nullable String cursor) {
     return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
   }
@@ -51,7 +51,10 @@ public final class MessageFilter {
     return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, addressee);
   }
 
-  /** The same range of the messages whose {@code to} names this user. */
+  /**
+   * Restricts the filter to addressed messages, such as key grants, whose {@code to} lists this
+   * user.
+   */
   public MessageFilter addressedTo(Address user) {
     return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, user);
   }
@@ -73,32 +76,35 @@ public final class MessageFilter {
     return oldestFirst ? query.append("&order=asc").toString() : query.toString();
   }
 
-  /** Maximum number of messages, 1 to 500. */
+  /** Returns the maximum number of messages, 1 to 500. */
   public int limit() {
     return limit;
   }
 
-  /** The {@code next} of the previous page, or an hlc in decimal; null for the first page. */
+  /**
+   * Returns the {@code next} of the previous page, or an HLC timestamp in decimal; null for the
+   * first page.
+   */
   public @Nullable String after() {
     return after;
   }
 
-  /** Earliest time of the hlc, in Unix milliseconds. */
+  /** Returns the earliest time of the HLC timestamp, in Unix milliseconds. */
   public long fromMs() {
     return fromMs;
   }
 
-  /** Latest time of the hlc; {@link Long#MAX_VALUE} for no limit. */
+  /** Returns the latest time of the HLC timestamp; {@link Long#MAX_VALUE} for no limit. */
   public long toMs() {
     return toMs;
   }
 
-  /** The order; otherwise newest first. */
+  /** Returns whether messages are listed in ascending order. */
   public boolean oldestFirst() {
     return oldestFirst;
   }
 
-  /** Selects the messages that are addressed to this user; null for all others. */
+  /** Returns the user set by {@link #addressedTo}. Without one, addressed messages are excluded. */
   public @Nullable Address addressee() {
     return addressee;
   }

@@ -15,21 +15,24 @@ public interface MessagePage {
   /** A message that does not verify. */
   interface Rejected {
 
-    /** The id by which the node sent it. */
+    /** Returns the id that the node claimed for the message. */
     String id();
 
     String reason();
   }
 
-  /** Messages whose id and signature this client has verified. */
+  /** Returns the messages whose id and signature this client has verified. */
   List<SignedMessage> messages();
 
-  /** Messages that did not verify; do not show them to users. */
+  /** Returns the messages that did not verify; do not show them to users. */
   List<Rejected> rejected();
 
-  /** The cursor of the next page, null at the end. */
+  /** Returns the cursor of the next page, null at the end. */
   @Nullable String next();
 
-  /** How far the peer of a dialog has read, as the node says; null if unknown and in groups. */
+  /**
+   * Returns the other user's read position in a dialog, if the node reports one. It is not
+   * verified.
+   */
   @Nullable ReadPosition peerRead();
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface ParleyClient {
 
-  /** The most identities that a node returns for one request. */
+  /** The maximum number of identities that a node returns for one request. */
   int IDENTITIES_PER_REQUEST = 256;
 
   /** Creates a client. It connects with the first request. */
@@ -43,10 +43,13 @@ public interface ParleyClient {
     return ParleyClientImpl.blocking(options);
   }
 
-  /** The user's address. */
+  /** Returns the user's address. */
   Address address();
 
-  /** The current state of the node and its network, as in {@code GET /node}. It is not signed. */
+  /**
+   * Returns the current state of the node and its network, as in {@code GET /node}. It is not
+   * signed.
+   */
   Future<JsonObject> status();
 
   /**
@@ -55,15 +58,17 @@ public interface ParleyClient {
    */
   Future<JsonObject> signedStatus();
 
-  /** The state of the node with its problems and their remedies, for an operator of the node. */
+  /**
+   * Returns the node's health report, with problems and remedies. Only operators are authorized.
+   */
   Future<JsonObject> overview();
 
-  /** Sends a message. */
+  /** Signs and sends a message without encrypting it. */
   Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern);
 
   /**
-   * Whether the node has stored a message or op of this user. Useful if the response to a write was
-   * lost.
+   * Returns whether the node has stored a message or op of this user. Useful if the response to a
+   * write was lost.
    *
    * @param id the {@link Receipt#key}, which the author can compute before sending
    */
@@ -86,23 +91,23 @@ public interface ParleyClient {
   ReadStream<Conversation> allConversations(int pageSize);
 
   /**
-   * Marks all messages up to {@code hlc} as read. If it is in the future, because a node's clock
-   * was ahead, the position is the current time.
+   * Marks all messages up to {@code HLC timestamp} as read. If it is in the future, because a
+   * node's clock was ahead, the position is the current time.
    */
   Future<Receipt> markRead(Recipient with, long hlc);
 
   /**
-   * Tells the others in a chat that the user is typing. Call it for each keystroke: it sends at
-   * most one signal in four seconds, and does not repeat one that fails.
+   * Sends a typing indicator. Call it for each keystroke: it is throttled to one in four seconds,
+   * and never retried.
    */
   Future<Void> typing(Recipient chat);
 
-  /** The groups and channels of the user. */
+  /** Returns the client for creating and changing groups and channels. */
   GroupClient groups();
 
   /**
-   * A client on the same connections that never fails with {@link ManyJoinsException}. Use it for
-   * one change, after the user has agreed.
+   * Returns a client on the same connections that never fails with {@link ManyJoinsException}. Use
+   * it for one change, after the user has agreed.
    */
   ParleyClient allowingManyJoins();
 
@@ -113,22 +118,22 @@ public interface ParleyClient {
    */
   Future<Receipt> renewGroup(Hash chat, Set<Address> without);
 
-  /** The events that concern the user, from now on. */
+  /** Streams the events that concern the user, from now on. */
   ReadStream<LiveEvent> events();
 
   /**
-   * The events that concern the user: messages, changes to groups, read positions, identities and
-   * typing, without duplicates. The stream connects when it gets a handler, even if it is paused,
-   * and disconnects when the handler is set to null. It reconnects automatically, also to another
-   * node, and resumes where it stopped. It fails only if the nodes refuse the user, and ends when
-   * the client or its Vert.x is closed.
+   * Streams the events that concern the user: messages, changes to groups, read positions,
+   * identities and typing, without duplicates. The stream connects when it gets a handler, even if
+   * it is paused, and disconnects when the handler is set to null. It reconnects automatically,
+   * also to another node, and resumes where it stopped. It fails only if the nodes refuse the user,
+   * and ends when the client or its Vert.x is closed.
    *
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now
    */
   ReadStream<LiveEvent> events(@Nullable String after);
 
-  /** The time that this client signs, in Unix milliseconds. */
+  /** Returns the current time as this client would sign it, in Unix milliseconds. */
   long nowMs();
 
   /** Closes the client's connections. */

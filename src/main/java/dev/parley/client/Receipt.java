@@ -9,24 +9,25 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Receipt {
 
-  /** The record's id, as computed by this client. */
+  /** Returns the record's id, as computed by this client. */
   Hash key();
 
-  /**
-   * The chat of the record. Only an identity has none, and no stable method returns its receipt.
-   */
+  /** Returns the chat to which the record belongs. */
   Hash chat();
 
-  /** The signed time. */
+  /** Returns the signed time. */
   long ts();
 
-  /** The record's hybrid logical timestamp, 0 for a read position. */
+  /** Returns the record's hybrid logical timestamp, 0 for a read position. */
   long hlc();
 
   /** {@code accepted}, {@code committed}, {@code replicated} or {@code known}. */
   String status();
 
-  /** Whether a second node has confirmed the record. Only {@link WriteConcern#REPLICATED} asks. */
+  /**
+   * Returns whether a sibling has acknowledged the record. That requires {@link
+   * WriteConcern#REPLICATED}.
+   */
   default boolean isReplicated() {
     return status().equals("replicated");
   }

@@ -51,13 +51,15 @@ public sealed interface Recipient {
     }
   }
 
-  /** The path prefix of the recipient's endpoints. */
+  /** Returns the path prefix of the recipient's endpoints. */
   String path();
 
-  /** The chat that {@code self} has with the recipient. */
+  /** Returns the chat that {@code self} has with the recipient. */
   Hash chat(Address self);
 
-  /** The chat of a message, as one of its readers or its author names it. */
+  /**
+   * Returns the chat of a message from the viewpoint of {@code self}: the group, or the other user.
+   */
   static Recipient of(SignedMessage message, Address self) {
     if (message.kind() != ChatKind.DM) {
       return new Group(message.chat());

@@ -14,9 +14,12 @@ public interface Sent {
 
   boolean isEncrypted();
 
-  /** Whether later members of the group may get its key. */
+  /** Returns whether future members of the group may obtain the message's key. */
   boolean isShared();
 
-  /** Members who cannot read it yet, because they have no key. */
+  /**
+   * Returns the members who cannot read the message yet, because they have no public encryption
+   * key.
+   */
   List<Address> excluded();
 }

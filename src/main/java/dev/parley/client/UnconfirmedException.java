@@ -25,12 +25,12 @@ public final class UnconfirmedException extends RuntimeException {
     this.ts = ts;
   }
 
-  /** The signed time of the message; 0 for ops. */
+  /** Returns the signed time of the message; 0 for ops. */
   long ts() {
     return ts;
   }
 
-  /** The id of the message or op; for several ops, the id of the first. */
+  /** Returns the id of the message or op; for several ops, the id of the first. */
   public Hash id() {
     return id;
   }

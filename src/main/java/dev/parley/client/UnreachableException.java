@@ -32,7 +32,9 @@ public final class UnreachableException extends RuntimeException {
     super("cannot reach " + what, cause);
   }
 
-  /** For a request that has used the proxy of the environment, if there is one for this URL. */
+  /**
+   * Creates the exception for a failed request. The message names the HTTPS proxy, if one was used.
+   */
   public static UnreachableException ofRequest(URI url, Throwable cause) {
     try {
       return HttpsProxy.forUrl(url)

@@ -3,17 +3,17 @@ package dev.parley.client;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
-/** How long a send waits. */
+/** The durability that a write must reach before the node acknowledges it. */
 @Stable
 @NullMarked
 public enum WriteConcern {
-  /** Until the node has stored the message. */
+  /** The node has written the message to its write-ahead log. */
   ACCEPTED(""),
-  /** Until the message is safe on the node's disk. */
+  /** The node has flushed the message to disk (fsync). */
   COMMITTED("?wait=committed"),
   /**
-   * Until a second node has committed the message too, for a second at most. The send also succeeds
-   * if none has: check {@link Receipt#isReplicated}.
+   * A sibling has committed the message too. After a timeout of one second the send succeeds
+   * anyway, so check {@link Receipt#isReplicated}.
    */
   REPLICATED("?wait=replicated");
 
@@ -23,7 +23,7 @@ public enum WriteConcern {
     this.query = query;
   }
 
-  /** The query string that requests this concern in the HTTP API; may be empty. */
+  /** Returns the query string that requests this concern in the HTTP API; may be empty. */
   public String query() {
     return query;
   }

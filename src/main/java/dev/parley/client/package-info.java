@@ -1,5 +1,5 @@
 /**
- * The Java client for a node's HTTP API. It signs all requests and verifies all records, so it need
- * not trust the node.
+ * The low-level Java client for a node's HTTP API; start with {@link ParleyClient}. The client
+ * signs every request and verifies every record, so a node cannot forge messages.
  */
 package dev.parley.client;

@@ -1,2 +1,5 @@
-/** Protocols of other projects that Parley also speaks. Neither node nor client needs them. */
+/**
+ * Compatibility with the protocols of other projects. Neither the node nor the client depends on
+ * this package.
+ */
 package dev.parley.compat;

@@ -16,16 +16,16 @@ import java.util.Base64;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A link that lets its holder into a group or a network: {@code https://HOST/#join=CODE}. The code
- * is a secret, since the invitation's key derives from it.
+ * An invite link to a group or a network: {@code https://HOST/#join=CODE}. The code is a bearer
+ * secret, from which the invitation's signing key is derived.
  */
 @Stable
 @NullMarked
 public final class JoinLink {
 
-  /** Where a link leads. Its number in the code is its ordinal plus one. */
+  /** The destination of an invite link. It is encoded as the ordinal plus one. */
   public enum Form {
-    /** To the network, and to a dialog with the link's maker. */
+    /** The network, and a dialog with the link's creator. */
     PERSON,
     /** To a group, and to the network if need be. */
     GROUP,
@@ -46,9 +46,9 @@ public final class JoinLink {
   }
 
   /**
-   * Reads a link.
+   * Parses an invite link.
    *
-   * @throws Malformed if it is none; the message does not quote the code
+   * @throws Malformed if the link is invalid; the message does not quote the secret code
    */
   public static JoinLink parse(String link) {
     int mark = link.indexOf(MARK);
@@ -85,7 +85,9 @@ public final class JoinLink {
     throw new Malformed("link", "is incomplete or damaged: copy all of it");
   }
 
-  /** The address of the node that the link names. It works at the network's other nodes too. */
+  /**
+   * Returns the address of the node that the link names. It works at the network's other nodes too.
+   */
   public URI node() {
     return node;
   }
@@ -94,28 +96,31 @@ public final class JoinLink {
     return Form.values()[code[0] - 1];
   }
 
-  /** The maker's address, or the first 16 bytes of the id of the group or the network. */
+  /**
+   * Returns the destination: the creator's address, or the first 16 bytes of the group or network
+   * id.
+   */
   public Bytes lead() {
     return Bytes.of(Arrays.copyOfRange(code, 1 + SECRET_BYTES, code.length));
   }
 
-  /** Whether the link leads to this group or network. */
+  /** Returns whether the link leads to this group or network. */
   public boolean leadsTo(Hash chat) {
     return form() != Form.PERSON && Arrays.equals(lead().view(), lead(form(), chat));
   }
 
-  /** The invitation's key. */
+  /** Returns the invitation's key. */
   public SigningKey key() {
     return SigningKey.of(hash("parley/link/1", code));
   }
 
-  /** The whole link, with its secret. */
+  /** Returns the whole link, with its secret. */
   public String url() {
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(code);
     return BaseUrl.resolve(node, "/") + MARK + text;
   }
 
-  /** Without the code, so that a log never contains it. */
+  /** Omits the secret code, to keep it out of logs. */
   @Override
   public String toString() {
     return "JoinLink[" + node + "]";

@@ -23,7 +23,7 @@ public final class SigningKey {
   }
 
   /**
-   * The key with these 32 bytes.
+   * Returns the key with these 32 bytes.
    *
    * @throws InvalidKey if they are not a number from 1 to the order of the curve
    */
@@ -56,12 +56,12 @@ public final class SigningKey {
     return Signature.of(curve.signRecoverable(TextDigest.of(version, text), privateKey));
   }
 
-  /** A copy of the 32 secret bytes. */
+  /** Returns a copy of the 32 secret bytes. */
   public byte[] privateKey() {
     return privateKey.clone();
   }
 
-  /** The address, so that a log never contains the key. */
+  /** Shows only the address, to keep the private key out of logs. */
   @Override
   public String toString() {
     return "SigningKey[" + address + "]";

@@ -1,2 +1,5 @@
-/** Keccak-256, ECDSA over secp256k1, and the keys of users and nodes: in memory and on disk. */
+/**
+ * Signing keys and signature verification (ECDSA over secp256k1, Keccak-256), key files, recovery
+ * words and invite links.
+ */
 package dev.parley.crypto;

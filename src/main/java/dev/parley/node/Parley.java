@@ -42,7 +42,7 @@ public final class Parley {
   private final String deployment;
   private final AtomicBoolean isCloseRequested = new AtomicBoolean();
 
-  /** Its future has no context, so what is chained to it goes on when the Vert.x is closed. */
+  /** Has no Vert.x context, so its handlers still run after Vert.x is closed. */
   private final Promise<Void> closed = Promise.promise();
 
   private Parley(Vertx vertx, NodeParts parts, Closers closers, String deployment) {
@@ -108,8 +108,8 @@ public final class Parley {
 
   /**
    * Returns the event-bus address {@code parley.PEERID.committed}, to which the node publishes
-   * {@link CommittedMessages} after each commit. Unlike {@link #committed}, it has no
-   * back-pressure, and a message is published again if a peer has it with an earlier timestamp.
+   * {@link CommittedMessages} after each commit. Unlike {@link #committed}, it has no backpressure,
+   * and a message is published again if a peer has it with an earlier timestamp.
    */
   public String committedAddress() {
     return Addresses.of(peerId()).committed();
@@ -130,12 +130,12 @@ public final class Parley {
     return parts.http().router();
   }
 
-  /** The node's own HTTP port; -1 if it has none, and after closing. */
+  /** Returns the node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
     return closers.isClosing() ? -1 : parts.http().port();
   }
 
-  /** The node's HTTPS port; -1 if it has no domain, and after closing. */
+  /** Returns the node's HTTPS port; -1 if it has no domain, and after closing. */
   public int httpsPort() {
     return closers.isClosing() ? -1 : parts.http().httpsPort();
   }
@@ -148,32 +148,32 @@ public final class Parley {
     return httpsPort() < 0 ? Future.succeededFuture() : parts.http().certified();
   }
 
-  /** Who may use the node. */
+  /** Returns the access mode: local, private or open. */
   public Access access() {
     return parts.store().membership().access();
   }
 
-  /** The id of the node's private network; null unless the node is private. */
+  /** Returns the id of the node's private network; null unless the node is private. */
   public @Nullable Hash networkId() {
     return parts.store().membership().network();
   }
 
   /**
-   * The link that makes the first admin of the private network that this node has founded. Whoever
-   * joins by it also becomes the operator. Each start makes a new one and revokes the last. Null
-   * once one has been used, and at every other node.
+   * Returns the invite link for the first admin and operator of the private network that this node
+   * has created. Each start replaces the link. It is absent once one has been used, and at other
+   * nodes.
    */
   public @Nullable JoinLink firstLink() {
     return parts.store().firstLink();
   }
 
   /**
-   * Makes a user a member of the node's private network, without a link. It changes nothing for
-   * somebody who is in already, or at a node that is not private. Somebody who was removed comes
-   * back.
+   * Adds a user to the node's private network without an invite link, even one who was removed. The
+   * call is idempotent, and has no effect at a node that is not private.
    *
-   * <p>The root key signs this. So the future fails with an {@link IllegalStateException} unless
-   * this process has the role store and {@code root.key} is in its data directory.
+   * <p>The op is signed with the root key, so the future fails with an {@link
+   * IllegalStateException} unless this process has the role {@code store} and {@code root.key} is
+   * in its data directory.
    */
   public Future<Void> admit(Address user) {
     Objects.requireNonNull(user, "user");
@@ -186,8 +186,9 @@ public final class Parley {
   }
 
   /**
-   * The one-time code: the first user who enters it on the operator's page becomes the operator.
-   * Null if there already is an operator, at a private node, and in a process without the store.
+   * Returns the one-time code: the first user who enters it on the operator's page becomes the
+   * operator. Null if there already is an operator, at a private node, and in a process without the
+   * store.
    */
   public @Nullable String operatorCode() {
     return parts.http().operatorCode();
@@ -205,15 +206,17 @@ public final class Parley {
     return urls;
   }
 
-  /** The addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role. */
+  /**
+   * Returns the addresses for peers, such as {@code /ip4/…/tcp/…/p2p/…}; empty without that role.
+   */
   public List<String> peerAddresses() {
     return parts.p2p().reachable().stream().map(Multiaddr::toString).toList();
   }
 
   /**
-   * Stops the servers, waits for the writer and closes the database. The Vert.x stays open. A
-   * second call waits for the first. With {@code http.drain_seconds}, the node first serves for
-   * that long while it is not ready.
+   * Shuts down gracefully: stops the servers, drains the writer and closes the database. Vert.x
+   * stays open, and a second call waits for the first. With {@code http.drain_seconds}, the node
+   * first fails its readiness probe for that long while it keeps serving.
    */
   public Future<Void> close() {
     if (isCloseRequested.getAndSet(true)) {

@@ -37,15 +37,15 @@ public interface ParleyOptions {
   Path data();
 
   /**
-   * Says who may use the node. Without this, it is local if no other machine can reach it, and
-   * private otherwise. A data directory that has been private stays private.
+   * Sets the access mode. By default a node is local if no other machine can reach it, and private
+   * otherwise. A data directory that has been private stays private.
    */
   ParleyOptions withAccess(Access access);
 
   /** Joins a private network by a link for nodes. Does nothing if the node has joined it before. */
   ParleyOptions withJoinLink(JoinLink link);
 
-  /** Sets where people reach the node, for links and for the list of nodes. */
+  /** Sets the node's public URL, which appears in invite links and in the list of nodes. */
   ParleyOptions withUrl(URI url);
 
   /**

@@ -31,7 +31,7 @@ public final class ParleyVerticle extends VerticleBase {
   public ParleyVerticle() {}
 
   /**
-   * The node that this instance has started.
+   * Returns the node that this instance has started.
    *
    * @throws IllegalStateException before the deployment has succeeded, and if another instance of
    *     the same deployment has started the node

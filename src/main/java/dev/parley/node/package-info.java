@@ -1,6 +1,9 @@
 /**
- * A whole node: its settings, its parts, and the API to embed it. {@link
- * dev.parley.node.startup.NodeParts} lists the parts in the order in which they start. Their
- * verticles talk over the event bus.
+ * The API for embedding a node; start with {@link Parley}.
+ *
+ * <p>Four verticles do the main work, and talk over the event bus: {@code http} authenticates and
+ * serves clients, {@code store} persists records, {@code gossip} broadcasts them, and {@code sync}
+ * reconciles them with peers. {@link dev.parley.node.startup.NodeParts} lists all components in
+ * start order.
  */
 package dev.parley.node;

@@ -4,18 +4,18 @@ import dev.parley.base.Stable;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** Who may use a node. */
+/** The access mode of a node, which decides who is authorized to use it. */
 @Stable
 @NullMarked
 public enum Access {
-  /** Every key, but only from the node's own machine. */
+  /** Any user, but only from the node's own machine. */
   LOCAL,
   /** The people and nodes of the network's roster. */
   PRIVATE,
-  /** Every key, from anywhere. */
+  /** Any user, from anywhere. */
   OPEN;
 
-  /** The name in JSON and in the settings. */
+  /** Returns the name in JSON and in the settings. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -20,7 +20,7 @@ public final class Address extends Bytes {
     return new Address(exactly(LENGTH, value, "address"));
   }
 
-  /** Reads {@code 0x} and 40 hex digits of any case. */
+  /** Parses {@code 0x} and 40 hex digits of any case. */
   public static Address parse(String text) {
     if (!text.startsWith("0x")) {
       throw new Malformed("address", "must be 0x and 40 hex digits");

@@ -63,12 +63,12 @@ public class Bytes implements Comparable<Bytes> {
     return value.length == 0;
   }
 
-  /** A copy that the caller may change. */
+  /** Returns a copy that the caller may change. */
   public final byte[] toArray() {
     return value.clone();
   }
 
-  /** The bytes without copying, for hot paths. The caller must not change them. */
+  /** Returns the bytes without copying, for hot paths. The caller must not change them. */
   public final byte[] view() {
     return value;
   }

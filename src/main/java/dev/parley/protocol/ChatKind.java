@@ -26,7 +26,7 @@ public enum ChatKind {
     return ALL[number];
   }
 
-  /** The name in JSON. */
+  /** Returns the name in JSON. */
   @Override
   public String toString() {
     return text;

@@ -19,7 +19,7 @@ public final class Hash extends Bytes {
     return new Hash(exactly(LENGTH, value, "hash"));
   }
 
-  /** Reads 64 hex digits. */
+  /** Parses 64 hex digits. */
   public static Hash parse(String text) {
     return new Hash(parseHex(text, 0, LENGTH, "hash"));
   }

@@ -34,7 +34,7 @@ public final class NodeId extends Bytes {
     return new NodeId(value);
   }
 
-  /** The peer id of a compressed public key. */
+  /** Returns the peer id of a compressed public key. */
   public static NodeId ofPublicKey(byte[] compressed) {
     exactly(KEY_LENGTH, compressed, "public key");
     byte[] value = Arrays.copyOf(PREFIX, LENGTH);
@@ -42,12 +42,12 @@ public final class NodeId extends Bytes {
     return of(value);
   }
 
-  /** Reads base58btc. */
+  /** Parses base58btc. */
   public static NodeId parse(String text) {
     return of(Base58.decode(text, LENGTH));
   }
 
-  /** The compressed public key inside. */
+  /** Returns the compressed public key inside. */
   public byte[] publicKey() {
     return Arrays.copyOfRange(view(), PREFIX.length, LENGTH);
   }

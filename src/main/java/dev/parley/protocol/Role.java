@@ -5,7 +5,7 @@ import dev.parley.base.Stable;
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** The role that an op gives or takes; the ordinal is its number on the wire. */
+/** The role that an op grants or revokes; the ordinal is its number on the wire. */
 @Stable
 @NullMarked
 public enum Role {
@@ -27,12 +27,12 @@ public enum Role {
     return ALL[number];
   }
 
-  /** Whether it is {@link #INVITATION} or {@link #NODE}. */
+  /** Returns whether it is {@link #INVITATION} or {@link #NODE}. */
   public boolean isLimited() {
     return this == INVITATION || this == NODE;
   }
 
-  /** The name in JSON. */
+  /** Returns the name in JSON. */
   @Override
   public String toString() {
     return text;

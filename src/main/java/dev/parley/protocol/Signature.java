@@ -34,12 +34,12 @@ public final class Signature extends Bytes {
     return new Signature(value);
   }
 
-  /** Reads 130 hex digits, with or without {@code 0x}. */
+  /** Parses 130 hex digits, with or without {@code 0x}. */
   public static Signature parse(String text) {
     return of(parseHex(text, text.startsWith("0x") ? 2 : 0, LENGTH, "sig"));
   }
 
-  /** The recovery id that v claims: 0 or 1. */
+  /** Returns the recovery id that v claims: 0 or 1. */
   public int recoveryId() {
     int v = at(64);
     return v >= 27 ? v - 27 : v;

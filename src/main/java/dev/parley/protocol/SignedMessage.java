@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public interface SignedMessage {
 
-  /** The id of the message. */
+  /** Returns the id of the message. */
   Hash key();
 
   Address author();
@@ -18,21 +18,21 @@ public interface SignedMessage {
 
   ChatKind kind();
 
-  /** The recipient in a dialog; null in groups and channels. */
+  /** Returns the recipient in a dialog; null in groups and channels. */
   @Nullable Address peer();
 
-  /** The HLC timestamp, which orders the messages of a chat. */
+  /** Returns the HLC timestamp, which orders the messages of a chat. */
   long hlc();
 
-  /** When the author signed the message, in Unix milliseconds. */
+  /** Returns when the author signed the message, in Unix milliseconds. */
   long ts();
 
-  /** The {@code msg_type}; 0 for a regular message. */
+  /** Returns the {@code msg_type}; 0 for a regular message. */
   int type();
 
-  /** The text; empty if the message is encrypted or has none. */
+  /** Returns the text; empty if the message is encrypted or has none. */
   String text();
 
-  /** Opaque bytes, such as ciphertext; empty if absent. */
+  /** Returns opaque bytes, such as ciphertext; empty if absent. */
   Bytes control();
 }

@@ -55,7 +55,7 @@ public final class ChatClient {
     this.delegate = delegate;
   }
 
-  /** Wraps an object of the API with futures. */
+  /** Wraps a future-based client. */
   public static ChatClient newInstance(dev.parley.client.chat.ChatClient delegate) {
     return new ChatClient(delegate);
   }
@@ -70,12 +70,12 @@ public final class ChatClient {
     return new ChatClient(dev.parley.client.chat.ChatClient.of(client.getDelegate(), storage));
   }
 
-  /** The same object in the API with futures. */
+  /** Returns the wrapped future-based client. */
   public dev.parley.client.chat.ChatClient getDelegate() {
     return delegate;
   }
 
-  /** The user's address. */
+  /** Returns the user's address. */
   public Address address() {
     return delegate.address();
   }
@@ -105,17 +105,17 @@ public final class ChatClient {
     return single(() -> delegate.send(to, content));
   }
 
-  /** Answers a message in its chat. Readers see the message quoted above the answer. */
+  /** Replies to a message. Readers see the original quoted above the reply. */
   public Single<Sent> reply(ChatMessage to, String text) {
     return single(() -> delegate.reply(to, text));
   }
 
-  /** Reacts to a message; an empty emoji takes the reaction back. */
+  /** Reacts to a message; an empty emoji retracts the reaction. */
   public Single<Sent> react(Recipient chat, Hash id, String emoji) {
     return single(() -> delegate.react(chat, id, emoji));
   }
 
-  /** Votes in a poll; no option takes the vote back. */
+  /** Votes in a poll; no option retracts the vote. */
   public Single<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
     return single(() -> delegate.vote(chat, id, options));
   }
@@ -145,12 +145,15 @@ public final class ChatClient {
     return single(() -> delegate.read(file));
   }
 
-  /** The bytes of a file from one position to before another, with backpressure. */
+  /**
+   * Streams a byte range of a file with backpressure, from {@code from} inclusive to {@code to}
+   * exclusive.
+   */
   public Flowable<Buffer> stream(FileDownload file, long from, long to) {
     return flowable(() -> delegate.stream(file, from, to));
   }
 
-  /** Ends an upload. Disposing of the call that sends it does not. */
+  /** Cancels an upload. Disposing of the subscription that sends it does not. */
   public Completable cancel(FileUpload file) {
     return completable(() -> delegate.cancel(file));
   }
@@ -169,7 +172,7 @@ public final class ChatClient {
     return single(() -> delegate.unpin(group, id));
   }
 
-  /** The pinned messages of a group, the newest pin first. */
+  /** Returns the pinned messages of a group, the newest pin first. */
   public Single<List<ChatMessage>> pinned(Hash group) {
     return single(() -> delegate.pinned(group));
   }
@@ -179,47 +182,49 @@ public final class ChatClient {
     return single(() -> delegate.setHistory(group, isOn));
   }
 
-  /** The time after which new messages in a chat disappear; zero for never. */
+  /** Returns the time after which new messages in a chat disappear; zero for never. */
   public Single<Duration> timer(Recipient chat) {
     return single(() -> delegate.timer(chat));
   }
 
-  /** One message with its changes; empty if it is not found. */
+  /** Returns one message with its changes; empty if it is not found. */
   public Maybe<ChatMessage> message(Recipient chat, Hash id) {
     return maybe(() -> delegate.message(chat, id));
   }
 
-  /** The texts and files that others write, from the subscription on. Disposing disconnects. */
+  /**
+   * Streams the texts and files that others write, from the subscription on. Disposing disconnects.
+   */
   public Flowable<ChatMessage> incoming() {
     return flowable(() -> delegate.incoming());
   }
 
-  /** Everything that happens in the user's chats, from the subscription on. */
+  /** Streams everything that happens in the user's chats, from the subscription on. */
   public Flowable<ChatEvent> events() {
     return flowable(() -> delegate.events());
   }
 
-  /** The events after the one with this {@link ChatEvent#cursor}. */
+  /** Streams the events after the one with this {@link ChatEvent#cursor}. */
   public Flowable<ChatEvent> events(@Nullable String after) {
     return flowable(() -> delegate.events(after));
   }
 
-  /** A page of messages of a chat. It comes from the storage if no node answers. */
+  /** Returns a page of messages of a chat. It comes from the storage if no node responds. */
   public Single<ReadResult<ChatPage>> messages(Recipient with, MessageFilter filter) {
     return single(() -> delegate.messages(with, filter));
   }
 
-  /** The messages that people see, of that page and of all pages after it. */
+  /** Streams the visible messages, of that page and of all pages after it. */
   public Flowable<ChatMessage> allMessages(Recipient with, MessageFilter filter) {
     return flowable(() -> delegate.allMessages(with, filter));
   }
 
-  /** A page of conversations, without hidden ones; {@code after} is null for the first. */
+  /** Returns a page of conversations, without hidden ones; {@code after} is null for the first. */
   public Single<ReadResult<ConversationPage>> conversations(int limit, @Nullable String after) {
     return single(() -> delegate.conversations(limit, after));
   }
 
-  /** The conversations of all pages, latest activity first. */
+  /** Streams the conversations of all pages, latest activity first. */
   public Flowable<Conversation> allConversations(int pageSize) {
     return flowable(() -> delegate.allConversations(pageSize));
   }
@@ -234,7 +239,7 @@ public final class ChatClient {
     return single(() -> delegate.search(words, filter));
   }
 
-  /** The same in one chat, of one author, or both; null means all. */
+  /** Searches the stored messages, optionally restricted to one chat or one author. */
   public Single<ChatPage> search(
       String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter) {
     return single(() -> delegate.search(words, chat, author, filter));
@@ -245,7 +250,7 @@ public final class ChatClient {
     return single(() -> delegate.markRead(chat, position));
   }
 
-  /** The names of the users who have one. A name proves nothing. */
+  /** Returns the display names of these users. Anybody can choose any name. */
   public Single<Map<Address, String>> names(Collection<Address> users) {
     return single(() -> delegate.names(users));
   }
@@ -255,7 +260,7 @@ public final class ChatClient {
     return single(() -> delegate.findChat(name));
   }
 
-  /** The title, the members and the latest changes of a group or channel. */
+  /** Returns the title, the members and the latest changes of a group or channel. */
   public Single<GroupDetails> group(Hash chat) {
     return single(() -> delegate.group(chat));
   }
@@ -265,7 +270,7 @@ public final class ChatClient {
     return maybe(() -> delegate.knownGroup(chat));
   }
 
-  /** Makes a link into a group or channel of which the user is an admin. */
+  /** Creates an invite link to a group or channel of which the user is an admin. */
   public Single<JoinLink> invite(Hash group, int uses, Duration lifetime) {
     return single(() -> delegate.invite(group, uses, lifetime));
   }
@@ -275,22 +280,21 @@ public final class ChatClient {
     return maybe(() -> delegate.join(link));
   }
 
-  /** Turns a link into a group off. Those who came by it stay. */
+  /** Revokes an invite link of a group. Its invitees remain members. */
   public Completable revoke(Hash group, JoinLink link) {
     return completable(() -> delegate.revoke(group, link));
   }
 
-  /** Hides a user on all of this user's devices. Nobody learns of it. */
+  /** Blocks a user on all devices of this account. The blocked user is not notified. */
   public Completable block(Address user) {
     return completable(() -> delegate.block(user));
   }
 
-  /** Shows a blocked user again. */
   public Completable unblock(Address user) {
     return completable(() -> delegate.unblock(user));
   }
 
-  /** The blocked users, ordered by address. */
+  /** Returns the blocked users, ordered by address. */
   public Single<Set<Address>> blocked() {
     return single(() -> delegate.blocked());
   }
@@ -310,12 +314,14 @@ public final class ChatClient {
     return completable(() -> delegate.setName(name));
   }
 
-  /** Marks the user as a bot: people see that, and other bots do not hear it. */
+  /**
+   * Permanently marks the user as a bot. Clients show a badge, and other bots skip its messages.
+   */
   public Completable markAsBot() {
     return completable(() -> delegate.markAsBot());
   }
 
-  /** Those of the users who are marked as bots. */
+  /** Returns those of the users who are marked as bots. */
   public Single<Set<Address>> bots(Collection<Address> users) {
     return single(() -> delegate.bots(users));
   }

@@ -35,12 +35,12 @@ public final class GroupClient {
     this.delegate = delegate;
   }
 
-  /** Wraps an object of the API with futures. */
+  /** Wraps a future-based client. */
   public static GroupClient newInstance(dev.parley.client.GroupClient delegate) {
     return new GroupClient(delegate);
   }
 
-  /** The same object in the API with futures. */
+  /** Returns the wrapped future-based client. */
   public dev.parley.client.GroupClient getDelegate() {
     return delegate;
   }
@@ -65,7 +65,6 @@ public final class GroupClient {
     return single(() -> delegate.remove(chat, target));
   }
 
-  /** Changes the title. */
   public Single<Receipt> setTitle(Hash chat, String title) {
     return single(() -> delegate.setTitle(chat, title));
   }
@@ -75,22 +74,20 @@ public final class GroupClient {
     return single(() -> delegate.setPicture(chat, file));
   }
 
-  /** The picture, if there is one. */
   public Maybe<byte[]> picture(Hash chat) {
     return maybe(() -> delegate.picture(chat));
   }
 
-  /** Removes the user from the group. */
   public Single<Receipt> leave(Hash chat) {
     return single(() -> delegate.leave(chat));
   }
 
-  /** A page of members, as reported by the node; {@code after} is null for the first. */
+  /** Returns a page of members, as reported by the node; {@code after} is null for the first. */
   public Single<MemberPage> members(Hash chat, int limit, @Nullable String after) {
     return single(() -> delegate.members(chat, limit, after));
   }
 
-  /** The members of all pages, as reported by the node. */
+  /** Streams the members of all pages, as reported by the node. */
   public Flowable<Member> allMembers(Hash chat, int pageSize) {
     return flowable(() -> delegate.allMembers(chat, pageSize));
   }

@@ -30,7 +30,7 @@ public final class Outbox {
     return new Outbox(dev.parley.client.chat.Outbox.create(chat.getDelegate(), listener));
   }
 
-  /** Starts to send the entries that earlier programs have left. */
+  /** Resumes sending the entries of earlier runs. */
   public Completable start() {
     return completable(delegate::start);
   }

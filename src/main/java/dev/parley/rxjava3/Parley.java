@@ -57,13 +57,13 @@ public final class Parley {
     }
   }
 
-  /** The same node in the API with futures. */
+  /** Returns the wrapped future-based node. */
   public dev.parley.node.Parley getDelegate() {
     return delegate;
   }
 
   /**
-   * Returns the messages that the node commits from the subscription on, with back-pressure; see
+   * Returns the messages that the node commits from the subscription on, with backpressure; see
    * {@link dev.parley.node.Parley#committed}.
    */
   public Flowable<SignedMessage> committed() {
@@ -85,17 +85,19 @@ public final class Parley {
     return delegate.listeners();
   }
 
-  /** A new router with the node's API and pages, to mount on the application's own server. */
+  /**
+   * Returns a new router with the node's API and pages, to mount on the application's own server.
+   */
   public Router router() {
     return Router.newInstance(delegate.router());
   }
 
-  /** The node's own HTTP port; -1 if it has none, and after closing. */
+  /** Returns the node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
     return delegate.httpPort();
   }
 
-  /** The node's HTTPS port; -1 if it has no domain, and after closing. */
+  /** Returns the node's HTTPS port; -1 if it has no domain, and after closing. */
   public int httpsPort() {
     return delegate.httpsPort();
   }
@@ -105,17 +107,20 @@ public final class Parley {
     return completable(delegate::certified);
   }
 
-  /** Who may use the node. */
+  /** Returns the access mode: local, private or open. */
   public Access access() {
     return delegate.access();
   }
 
-  /** The id of the node's private network; null unless the node is private. */
+  /** Returns the id of the node's private network; null unless the node is private. */
   public @Nullable Hash networkId() {
     return delegate.networkId();
   }
 
-  /** The link that makes the first admin of a new private network; null once one has been used. */
+  /**
+   * Returns the link that makes the first admin of a new private network; null once one has been
+   * used.
+   */
   public @Nullable JoinLink firstLink() {
     return delegate.firstLink();
   }
@@ -125,12 +130,12 @@ public final class Parley {
     return completable(() -> delegate.admit(user));
   }
 
-  /** The one-time code that makes a user the operator; null if there is an operator. */
+  /** Returns the one-time code that makes a user the operator; null if there is an operator. */
   public @Nullable String operatorCode() {
     return delegate.operatorCode();
   }
 
-  /** The addresses for peers; empty without that role. */
+  /** Returns the addresses for peers; empty without that role. */
   public List<String> peerAddresses() {
     return delegate.peerAddresses();
   }

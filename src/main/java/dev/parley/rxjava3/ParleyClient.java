@@ -41,7 +41,7 @@ public final class ParleyClient {
     this.delegate = delegate;
   }
 
-  /** Wraps an object of the API with futures. */
+  /** Wraps a future-based client. */
   public static ParleyClient newInstance(dev.parley.client.ParleyClient delegate) {
     return new ParleyClient(delegate);
   }
@@ -51,22 +51,22 @@ public final class ParleyClient {
     return new ParleyClient(dev.parley.client.ParleyClient.create(vertx.getDelegate(), options));
   }
 
-  /** The same object in the API with futures. */
+  /** Returns the wrapped future-based client. */
   public dev.parley.client.ParleyClient getDelegate() {
     return delegate;
   }
 
-  /** The user's address. */
+  /** Returns the user's address. */
   public Address address() {
     return delegate.address();
   }
 
-  /** The time that this client signs, in Unix milliseconds. */
+  /** Returns the time that this client signs, in Unix milliseconds. */
   public long nowMs() {
     return delegate.nowMs();
   }
 
-  /** The current state of the node and its network, as in {@code GET /node}. */
+  /** Returns the current state of the node and its network, as in {@code GET /node}. */
   public Single<JsonObject> status() {
     return single(() -> delegate.status());
   }
@@ -76,7 +76,9 @@ public final class ParleyClient {
     return single(() -> delegate.signedStatus());
   }
 
-  /** The state of the node with its problems and their remedies, for an operator of the node. */
+  /**
+   * Returns the node's health report, with problems and remedies. Only operators are authorized.
+   */
   public Single<JsonObject> overview() {
     return single(() -> delegate.overview());
   }
@@ -86,37 +88,37 @@ public final class ParleyClient {
     return single(() -> delegate.send(to, draft, concern));
   }
 
-  /** Whether the node has stored a message or op of this user. */
+  /** Returns whether the node has stored a message or op of this user. */
   public Single<Boolean> isStored(Hash id) {
     return single(() -> delegate.isStored(id));
   }
 
-  /** A page of verified messages of a chat. */
+  /** Returns a page of verified messages of a chat. */
   public Single<MessagePage> messages(Recipient with, MessageFilter filter) {
     return single(() -> delegate.messages(with, filter));
   }
 
-  /** The verified messages of that page and of all pages after it. */
+  /** Streams the verified messages of that page and of all pages after it. */
   public Flowable<SignedMessage> allMessages(Recipient with, MessageFilter filter) {
     return flowable(() -> delegate.allMessages(with, filter));
   }
 
-  /** A page of the user's conversations; {@code after} is null for the first. */
+  /** Returns a page of the user's conversations; {@code after} is null for the first. */
   public Single<ConversationPage> conversations(int limit, @Nullable String after) {
     return single(() -> delegate.conversations(limit, after));
   }
 
-  /** The conversations of all pages, latest activity first. */
+  /** Streams the conversations of all pages, latest activity first. */
   public Flowable<Conversation> allConversations(int pageSize) {
     return flowable(() -> delegate.allConversations(pageSize));
   }
 
-  /** Marks all messages up to {@code hlc} as read. */
+  /** Marks all messages up to {@code HLC timestamp} as read. */
   public Single<Receipt> markRead(Recipient with, long hlc) {
     return single(() -> delegate.markRead(with, hlc));
   }
 
-  /** The groups and channels of the user. */
+  /** Returns the groups and channels of the user. */
   public GroupClient groups() {
     return GroupClient.newInstance(delegate.groups());
   }
@@ -126,17 +128,17 @@ public final class ParleyClient {
     return single(() -> delegate.renewGroup(chat, without));
   }
 
-  /** The events that concern the user, from the subscription on. Disposing disconnects. */
+  /** Streams the events that concern the user, from the subscription on. Disposing disconnects. */
   public Flowable<LiveEvent> events() {
     return flowable(() -> delegate.events());
   }
 
-  /** The events after the one with this {@link LiveEvent#cursor}. */
+  /** Streams the events after the one with this {@link LiveEvent#cursor}. */
   public Flowable<LiveEvent> events(@Nullable String after) {
     return flowable(() -> delegate.events(after));
   }
 
-  /** A client on the same connections that confirms any number of joins. */
+  /** Returns a client on the same connections that confirms any number of joins. */
   public ParleyClient allowingManyJoins() {
     return newInstance(delegate.allowingManyJoins());
   }

@@ -1,2 +1,5 @@
-/** The node and its clients for RxJava 3: nothing happens until a subscription makes the call. */
+/**
+ * RxJava 3 wrappers of the node and the clients. Results are cold: each subscription makes the
+ * call.
+ */
 package dev.parley.rxjava3;

@@ -1,2 +1,4 @@
-/** Loops whose steps return futures of Vert.x, and timers that run only while there is work. */
+/**
+ * Asynchronous control flow on Vert.x: loops over futures, paginated streams and on-demand timers.
+ */
 package dev.parley.base.async;

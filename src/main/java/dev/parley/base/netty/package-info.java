@@ -1,5 +1,5 @@
 /**
- * Access to Netty below Vert.x. The public API of Vert.x does not offer it, so this package uses
- * its internal API; check it at each upgrade of Vert.x.
+ * Access to the Netty layer below Vert.x. This package uses internal Vert.x APIs, so review it at
+ * each Vert.x upgrade.
  */
 package dev.parley.base.netty;

@@ -1,2 +1,4 @@
-/** ECDSA over secp256k1 by libsecp256k1 where it runs, else by BouncyCastle. */
+/**
+ * ECDSA over secp256k1, implemented by the native libsecp256k1 with Bouncy Castle as the fallback.
+ */
 package dev.parley.base.secp256k1;

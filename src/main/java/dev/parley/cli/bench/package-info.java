@@ -1,2 +1,2 @@
-/** The commands that measure a node. */
+/** The {@code parley bench} commands, which measure a node's throughput and latency. */
 package dev.parley.cli.bench;

@@ -1,4 +1,2 @@
-/**
- * The gateway {@code parley bot}, which lets Telegram's bots and Slack's webhooks talk in chats.
- */
+/** The bot gateway, {@code parley bot}: it serves the Telegram Bot API and Slack-style webhooks. */
 package dev.parley.cli.bot;

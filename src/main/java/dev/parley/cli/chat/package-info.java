@@ -1,2 +1,2 @@
-/** The commands for chatting. */
+/** The {@code parley chat} commands, which send and read messages from terminals and scripts. */
 package dev.parley.cli.chat;

@@ -1,2 +1,2 @@
-/** The commands for direct sessions with p2p-chat. */
+/** The commands {@code parley listen} and {@code parley connect}, for direct p2p-chat sessions. */
 package dev.parley.cli.direct;

@@ -1,2 +1,2 @@
-/** The commands and files for a user's signing key. */
+/** The {@code parley key} commands, and the unlocking of a user's key file. */
 package dev.parley.cli.key;

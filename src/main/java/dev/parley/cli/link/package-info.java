@@ -1,2 +1,2 @@
-/** What the commands for links share: their options, and how links are shown. */
+/** Options and output formats that the commands for invite links share. */
 package dev.parley.cli.link;

@@ -1,2 +1,5 @@
-/** {@code parley network}: the people, nodes and settings of a private network. */
+/**
+ * The {@code parley network} commands, which administer the users, nodes and settings of a private
+ * network.
+ */
 package dev.parley.cli.network;

@@ -1,2 +1,2 @@
-/** The commands that run, inspect and repair a node. */
+/** The operator's commands, which run, inspect, back up and repair a node. */
 package dev.parley.cli.node;

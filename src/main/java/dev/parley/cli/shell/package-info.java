@@ -1,2 +1,2 @@
-/** What all commands share: arguments, the terminal, output, errors and logging. */
+/** Infrastructure for all commands: argument parsing, terminal I/O, error handling and logging. */
 package dev.parley.cli.shell;

@@ -54,7 +54,7 @@ public final class Account {
 
   private volatile @Nullable Object node;
 
-  /** Null until it is needed. */
+  /** Opened lazily. */
   private @Nullable ChatStorage storage;
 
   private Account(Path file, byte[] content, SigningKey key) {
@@ -118,9 +118,9 @@ public final class Account {
   }
 
   /**
-   * The node that the file remembers; empty if it remembers none.
+   * Returns the node URL that is saved in the key file, if any.
    *
-   * @throws InvalidKey if the file has something else in its place
+   * @throws InvalidKey if the saved value is not a valid URL
    */
   public Optional<URI> node() {
     try {
@@ -131,7 +131,7 @@ public final class Account {
   }
 
   /**
-   * Writes a node into the file, in place of the one that it remembers.
+   * Saves a node URL in the key file, replacing the previous one.
    *
    * @throws IllegalArgumentException if a client could not use this URL
    */
@@ -148,9 +148,9 @@ public final class Account {
   }
 
   /**
-   * What this device stores for the user, in the encrypted database {@code FILE.db} beside the key
-   * file. A new device gets the secret from the key file, and a secret that is made or replaced
-   * later is written into it.
+   * Returns the device's local storage, the encrypted database {@code FILE.db} beside the key file.
+   * A new device reads the encryption secret from the key file, and a new secret is written back to
+   * it.
    */
   public synchronized ChatStorage storage() {
     if (storage == null) {
@@ -162,7 +162,7 @@ public final class Account {
     return storage;
   }
 
-  /** The device has the secret too, so it goes on working with a key file that it can't write. */
+  /** Tolerates a read-only key file, because the database also holds the secret. */
   private void saveSecret(JsonObject copy) {
     try {
       write(SECRET, copy);
@@ -172,7 +172,7 @@ public final class Account {
     }
   }
 
-  /** It has a lock of its own, since the storage calls it while that is locked. */
+  /** Uses a separate lock, because the storage calls this method while holding its own. */
   private void write(String field, Object value) throws IOException {
     synchronized (opened) {
       replace(field, value);
@@ -206,7 +206,7 @@ public final class Account {
         return json;
       }
     } catch (DecodeException e) {
-      // The message below says it without quoting the file.
+      // Reported below, without quoting the file's content.
     }
     throw new InvalidKey("a wallet is a JSON object, this is not");
   }

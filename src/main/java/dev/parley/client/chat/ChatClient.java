@@ -42,7 +42,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for chatting: it encrypts, verifies, quotes what replies answer, and hides blocked
+ * The high-level client: it encrypts and verifies messages, stores them locally, and hides blocked
  * users. Thread-safe; no method blocks, unless it is built on {@link ParleyClient#blocking}.
  *
  * <pre>{@code
@@ -64,26 +64,25 @@ public interface ChatClient {
     return ChatClientImpl.of(client, storage);
   }
 
-  /** The user's address. */
+  /** Returns the user's address. */
   Address address();
 
   /** Creates and changes groups and channels. */
   GroupClient groups();
 
   /**
-   * Publishes the user's public key, so that others can send encrypted messages. A user who has no
-   * keys gets new ones. It does nothing if the node has the key, so a program can call it at each
-   * start.
+   * Publishes the user's public encryption key, and generates one if the user has none. The call is
+   * idempotent, so an application can make it at each start.
    *
-   * @return fails with {@link MissingKeysException} if another device has the keys and this one has
-   *     not, and with {@link RefusedException} while the node cannot tell
+   * @return fails with {@link MissingKeysException} if only another device has the private key, and
+   *     with {@link RefusedException} while the node is still syncing
    */
   Future<Void> publishKey();
 
   /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
   Future<Sent> send(Recipient to, String text);
 
-  /** Answers a message in its chat. Readers see the message quoted above the answer. */
+  /** Replies to a message. Readers see the original quoted above the reply. */
   Future<Sent> reply(ChatMessage to, String text);
 
   /**
@@ -105,7 +104,7 @@ public interface ChatClient {
   /**
    * Reacts to a message. It replaces the user's earlier reaction to it.
    *
-   * @param emoji one emoji, or empty to take the reaction back
+   * @param emoji one emoji, or empty to retract the reaction
    * @return fails with {@link RefusedException} if the {@link #message} is not found, or if other
    *     clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
@@ -114,7 +113,7 @@ public interface ChatClient {
   /**
    * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. It replaces the user's earlier vote.
    *
-   * @param options the indexes of the chosen options, from 0; none takes the vote back
+   * @param options the indexes of the chosen options, from 0; none retracts the vote
    * @return fails with {@link RefusedException} if the {@link #message} is not found or is no poll,
    *     and with {@link Malformed} if the poll does not allow these options
    */
@@ -144,12 +143,15 @@ public interface ChatClient {
   Future<byte[]> read(FileDownload file);
 
   /**
-   * The bytes of a file from one position to before another. The stream begins when it gets a
-   * handler, and stops when the handler is set to null.
+   * Streams a byte range of a file, from {@code from} inclusive to {@code to} exclusive. The
+   * download starts when a handler is set, and stops on {@code handler(null)}.
    */
   ReadStream<Buffer> stream(FileDownload file, long from, long to);
 
-  /** Ends an upload, so that its message fails. It has no effect once the message is on its way. */
+  /**
+   * Cancels an upload, so that sending its message fails. It has no effect once the message is
+   * being posted.
+   */
   Future<Void> cancel(FileUpload file);
 
   /**
@@ -161,48 +163,49 @@ public interface ChatClient {
   Future<Receipt> setTimer(Recipient chat, Duration timer);
 
   /**
-   * Sets whether new members of a group or channel see earlier messages. It is for admins, and
-   * opens neither what was written while it was off, nor disappearing messages.
+   * Sets whether new members of a group or channel can read earlier messages. Only admins are
+   * authorized. Messages written while sharing was off, and disappearing messages, are never
+   * shared.
    */
   Future<Receipt> setHistory(Hash group, boolean isOn);
 
-  /** The time after which new messages in a chat disappear; zero for never. It asks the node. */
+  /** Fetches the duration after which new messages in a chat disappear; zero for never. */
   Future<Duration> timer(Recipient chat);
 
   /**
-   * The texts and files that others write to the user from now on, in all chats, but not those of
-   * {@linkplain #bots bots}. An undecrypted message comes when its key does. One that cannot be
-   * processed is left out. The log warns of that, and of each outage. Use {@link #events} to see
-   * these too, or to resume after a restart.
+   * Streams the texts and files that other users send from now on, in all chats, except those of
+   * {@linkplain #bots bots}. An undecryptable message is emitted when its key arrives. Messages
+   * that cannot be processed are skipped and logged, and outages are logged. Use {@link #events} to
+   * handle these yourself, or to resume after a restart.
    *
-   * <p>The stream fails with a {@link MissingKeysException} if the user's keys were made or
-   * replaced on another device, since it could decrypt nothing. It also fails if the storage is
-   * damaged, and waits while the disk is full.
+   * <p>The stream fails with {@link MissingKeysException} if the user's keys were created or
+   * replaced on another device. It also fails if the storage is corrupt, and waits while the disk
+   * is full.
    */
   ReadStream<ChatMessage> incoming();
 
-  /** Everything that happens in the user's chats from now on. */
+  /** Streams all events in the user's chats from now on. */
   ReadStream<ChatEvent> events();
 
   /**
-   * The same after a cursor. The stream connects and reconnects as {@link
-   * ParleyClient#events(String)} does. After a {@link LiveEvent.Resync} the client compares all
-   * chats with the node, and tells the messages that it has missed.
+   * Streams all events in the user's chats after a cursor. The stream connects and reconnects as
+   * {@link ParleyClient#events(String)} does. After a {@link LiveEvent.Resync} the client syncs all
+   * chats, and emits the missed messages.
    *
-   * @param after the {@link ChatEvent#cursor} of the last event that was handled; null to begin now
+   * @param after the {@link ChatEvent#cursor} of the last handled event; null to begin now
    */
   ReadStream<ChatEvent> events(@Nullable String after);
 
   /**
-   * Lists messages of a chat, after their edits, reactions and deletes. The limit counts the
-   * messages that people see. The client first fetches what it lacks for this page, and then reads
-   * its storage. So the page also has what nodes have deleted since, and it is there if no node
-   * answers.
+   * Lists a chat's messages with their edits, reactions and deletes applied. The limit counts
+   * visible messages. The client first downloads the missing messages and then reads its local
+   * storage, so the page includes messages that have expired on the nodes, and is available
+   * offline.
    *
-   * <p>A page in the past needs the later messages too, since they may change it. One call fetches
-   * at most 20 000. See {@link ChatPage#hasAllChanges}.
+   * <p>An old page also needs all later messages, because they may edit it. One call downloads at
+   * most 20 000; see {@link ChatPage#hasAllChanges}.
    *
-   * @return fails if no node answers and nothing is stored
+   * @return fails if no node responds and nothing is stored
    */
   Future<ReadResult<ChatPage>> messages(Recipient with, MessageFilter filter);
 
@@ -210,8 +213,8 @@ public interface ChatClient {
   ReadStream<ChatMessage> allMessages(Recipient with, MessageFilter filter);
 
   /**
-   * One message with its changes, such as the one that a reply quotes. It is looked for in about
-   * the latest 20 000 of the chat. Empty if it is not there, is hidden, or has disappeared.
+   * Finds one message by id among about the latest 20 000 of a chat, with its changes applied. The
+   * result is empty if the message is missing, hidden or has disappeared.
    */
   Future<Optional<ChatMessage>> message(Recipient chat, Hash id);
 
@@ -229,41 +232,41 @@ public interface ChatClient {
   ReadStream<Conversation> allConversations(int pageSize);
 
   /**
-   * Fetches all messages of the accepted chats into the storage, the newest first, and hands back
-   * what the node has lost. The next call skips what the device has.
+   * Syncs all accepted chats into the local storage, newest messages first, and re-uploads records
+   * that the node has lost. Later calls are incremental.
    */
   Future<Void> fetchAll();
 
   /**
-   * Searches the stored messages of all chats, without those of blocked users. It asks no node. An
-   * edited message is found by its latest words.
+   * Searches the stored messages of all chats, without those of blocked users. It makes no request.
+   * An edited message is found by its latest words.
    *
    * @param words a message must contain all of them, ignoring case and accents
    */
   Future<ChatPage> search(String words, MessageFilter filter);
 
   /**
-   * The same in one chat, of one author, or both; null means all. With either, the words may be
-   * empty.
+   * Searches the stored messages, optionally restricted to one chat or one author. With a
+   * restriction, {@code words} may be empty.
    */
   Future<ChatPage> search(
       String words, @Nullable Recipient chat, @Nullable Address author, MessageFilter filter);
 
   /**
-   * Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. Others in it learn
-   * that. Texts that arrived late are no longer unread either.
+   * Marks a chat as read up to an HLC timestamp, such as {@link ChatMessage#hlc}, and sends a read
+   * receipt. Messages that arrived late are marked as read too.
    */
   Future<Receipt> markRead(Recipient chat, long position);
 
   /**
-   * Tells the others in a chat that the user is typing. Call it for each keystroke: it sends at
-   * most one signal in four seconds, and does not repeat one that fails.
+   * Sends a typing indicator. Call it for each keystroke: it is throttled to one in four seconds,
+   * and never retried.
    */
   Future<Void> typing(Recipient chat);
 
   /**
-   * The names of the users who have one and are not blocked. A name proves nothing: show a part of
-   * the address too.
+   * Returns the display names of these users, except blocked ones. Anybody can choose any name, so
+   * show a part of the address too.
    */
   Future<Map<Address, String>> names(Collection<Address> users);
 
@@ -285,12 +288,12 @@ public interface ChatClient {
   Future<Void> setName(String name);
 
   /**
-   * Marks the user as a bot, for good. People see the mark beside its name, and the {@link
-   * #incoming} of other bots leaves out its messages. A program can call it at each start.
+   * Permanently marks the user as a bot. Clients show a badge, and the {@link #incoming} stream of
+   * other bots skips this user's messages. The call is idempotent.
    */
   Future<Void> markAsBot();
 
-  /** Those of the users who are marked as bots. A program that does not say so is not found. */
+  /** Returns those of the users who have marked themselves as bots. */
   Future<Set<Address>> bots(Collection<Address> users);
 
   /**
@@ -307,15 +310,15 @@ public interface ChatClient {
    */
   Future<Optional<byte[]>> picture(Address user);
 
-  /** The title, the members and the settings of a group or channel. */
+  /** Returns the title, the members and the settings of a group or channel. */
   Future<GroupDetails> group(Hash chat);
 
   /** Returns a group as this device last saw it, without a request; empty if it is unknown. */
   Future<Optional<GroupDetails>> knownGroup(Hash chat);
 
   /**
-   * Pins a message of a group for all its members. It is for admins. A sixth pin replaces the
-   * oldest.
+   * Pins a message of a group for all its members. Only admins are authorized. A sixth pin replaces
+   * the oldest.
    *
    * @return fails with {@link RefusedException} if the {@link #message} is not found, or was
    *     deleted
@@ -325,30 +328,30 @@ public interface ChatClient {
   Future<Receipt> unpin(Hash group, Hash id);
 
   /**
-   * The pinned messages of a group, the newest pin first. It fetches those that the device lacks,
-   * and leaves out those that are gone or unreadable.
+   * Returns the pinned messages of a group, the newest pin first. It fetches those that the device
+   * lacks, and leaves out those that are gone or unreadable.
    */
   Future<List<ChatMessage>> pinned(Hash group);
 
   /**
-   * Makes a link into a group or channel of which the user is an admin. If the user is an admin of
-   * the private network, it leads into that too.
+   * Creates an invite link to a group or channel of which the user is an admin. If the user is an
+   * admin of the private network, the link also admits to the network.
    *
-   * @param uses how many may join by it
+   * @param uses the maximum number of joins
    * @param lifetime at most ten years
    */
   Future<JoinLink> invite(Hash group, int uses, Duration lifetime);
 
   /**
-   * Joins the network and the group that a link leads to.
+   * Joins the network and the group of an invite link.
    *
-   * @return the group, or the dialog with the link's maker; empty if it leads to the network alone.
-   *     It fails with {@link LinkRefusedException} if the link does not let the user in.
+   * @return the group, or the dialog with the link's creator; empty for a link to the network
+   *     alone. Fails with {@link LinkRefusedException} if the link is rejected.
    */
   Future<Optional<Recipient>> join(JoinLink link);
 
   /**
-   * Turns a link into a group off. Those who came by it stay.
+   * Revokes an invite link of a group. Its invitees remain members.
    *
    * @return fails with {@link RefusedException} if the group has no such link that the user may
    *     revoke, and may fail with {@link ManyJoinsException}
@@ -356,19 +359,18 @@ public interface ChatClient {
   Future<Void> revoke(Hash group, JoinLink link);
 
   /**
-   * Hides a user on all of this user's devices: the dialog, the name, what the user writes in
-   * groups, and new groups to which the user adds this one. Nobody learns of it.
+   * Blocks a user on all devices of this account. That hides the blocked user's dialog, name, group
+   * messages and invitations to new groups. The blocked user is not notified.
    */
   Future<Void> block(Address user);
 
   Future<Void> unblock(Address user);
 
-  /** The blocked users, ordered by address. */
+  /** Returns the blocked users, ordered by address. */
   Future<Set<Address>> blocked();
 
   /**
-   * Answers the key requests that the client has seen and asks for the keys that it has missed.
-   * Then it closes the client's connections, and ends its streams.
+   * Sends pending key grants and key requests, then closes the connections and ends all streams.
    */
   Future<Void> close();
 }

@@ -6,15 +6,15 @@ import dev.parley.client.Recipient;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** An event of {@link ChatClient#events}. What blocking hides causes none. */
+/** An event of {@link ChatClient#events}. Content that blocking hides causes no event. */
 @Stable
 @NullMarked
 public sealed interface ChatEvent {
 
-  /** The cursor for resuming after this event; see {@link LiveEvent#cursor}. */
+  /** Returns the cursor for resuming after this event; see {@link LiveEvent#cursor}. */
   @Nullable String cursor();
 
-  /** A new message that people see, also one that the user wrote. */
+  /** A new visible message has arrived. It may be the user's own. */
   non-sealed interface Received extends ChatEvent {
 
     ChatMessage message();
@@ -33,9 +33,9 @@ public sealed interface ChatEvent {
   }
 
   /**
-   * A reaction, a vote, an edit, a delete, or the new timer of a dialog: see {@code
-   * change.content()}. It counts, or its target is unknown here and it may count. Changes can
-   * arrive in any order; {@link ChatClient#message} tells their result.
+   * A reaction, a vote, an edit, a delete or a dialog's new timer has arrived. The change is valid,
+   * or cannot be validated yet because its target is missing. Changes can arrive in any order;
+   * {@link ChatClient#message} returns the merged result.
    */
   non-sealed interface Changed extends ChatEvent {
 
@@ -52,12 +52,12 @@ public sealed interface ChatEvent {
   non-sealed interface NotAllowed extends ChatEvent {}
 
   /**
-   * An event cannot be processed, and is skipped. While the node is away or busy, the stream waits
+   * An event could not be processed and was skipped. Transient errors of the node are retried
    * instead.
    */
   non-sealed interface Failed extends ChatEvent {
 
-    /** Where to look for what was missed; null if the event concerns no chat. */
+    /** Returns the chat that the skipped event concerned, if any. */
     @Nullable Recipient chat();
 
     Throwable cause();

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChatMessage implements Comparable<ChatMessage> {
 
   /**
-   * What a device knows beside the message and its changes.
+   * Local metadata of a message.
    *
-   * @param missing the id of the text that is missing before it, or null
+   * @param missing the id of the author's previous text, if the device does not have it
    */
   record Notes(
       @Nullable Quote quote, @Nullable Hash missing, boolean isLate, boolean isUndelivered) {}
@@ -76,13 +76,13 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return new ChatMessage(chat, read, posted, changes, facts, view, other);
   }
 
-  /** The recipient for an answer. */
+  /** Returns the message's chat, which is the recipient for a reply. */
   public Recipient chat() {
     return chat;
   }
 
   /**
-   * If a text had to be signed again, this is the id of its first attempt. Each of them finds it.
+   * Returns the message id. A text that had to be signed again keeps the id of its first attempt.
    */
   public Hash id() {
     return posted.id();
@@ -92,23 +92,23 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted.author();
   }
 
-  /** Whether the user wrote it, here or on another device. */
+  /** Returns whether the user wrote this message, on any device. */
   public boolean own() {
     return author().equals(facts.self());
   }
 
-  /** What it says, after its latest edit. It is an empty text if it was deleted. */
+  /** Returns the content after the latest edit. A deleted message has an empty text. */
   public Content content() {
     return view.content();
   }
 
-  /** The message that it answers; null if it is not a reply. */
+  /** Returns the quoted message, if this one is a reply. */
   public @Nullable Quote quote() {
     return content().refersTo() == null ? null : notes.quote;
   }
 
   /**
-   * The users whose names are shown with it: its author, its voters, and whom it quotes or names.
+   * Returns the users whose names are displayed: the author, voters, and quoted or mentioned users.
    */
   public List<Address> users() {
     List<Address> users = new ArrayList<>(List.of(author()));
@@ -129,12 +129,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return List.copyOf(users);
   }
 
-  /** Its position in the chat. */
+  /** Returns the HLC timestamp, which orders the messages of a chat. */
   public long hlc() {
     return posted.hlc();
   }
 
-  /** When its author signed it. */
+  /** Returns the time that the author signed. */
   public Instant time() {
     return ChatMessages.time(posted.ts());
   }
@@ -143,22 +143,21 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return unixMs == 0 ? null : ChatMessages.time(unixMs);
   }
 
-  /** Its text; empty if it has none. */
+  /** Returns the text, which may be empty. */
   public String text() {
     return content().text();
   }
 
-  /** The attached files; empty if there are none. */
   public List<Attachment> files() {
     return content() instanceof Content.Text text ? text.files() : List.of();
   }
 
-  /** A new download for each of its files, which {@link ChatClient#save} can fetch. */
+  /** Creates a download for each attached file, to pass to {@link ChatClient#save}. */
   public List<FileDownload> downloads() {
     return files().stream().map(file -> FileDownload.of(chat, author(), file)).toList();
   }
 
-  /** When its author last edited it; null for never. */
+  /** Returns the time of the latest edit, if any. */
   public @Nullable Instant editedAt() {
     return timeOrNull(view.editedAt());
   }
@@ -167,17 +166,17 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return view.reactions();
   }
 
-  /** Null unless it is a poll or an event. */
+  /** Returns the poll, if this message is a poll or an event. */
   public @Nullable Poll poll() {
     return content() instanceof Content.Text text ? text.poll() : null;
   }
 
-  /** Who has chosen each option of its {@link #poll}. */
+  /** Returns the voters for each option of the {@link #poll}. */
   public Votes votes() {
     return view.votes();
   }
 
-  /** Its author or an admin, if one has deleted it; its text is empty then. Otherwise null. */
+  /** Returns who deleted this message, if anybody: its author or an admin. */
   public @Nullable Address deletedBy() {
     return switch (view.state()) {
       case HIDDEN, DELETED -> view.admin() == null ? author() : view.admin();
@@ -185,12 +184,12 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     };
   }
 
-  /** When its timer runs out; null if it has none. */
+  /** Returns the expiry time, if this is a disappearing message. */
   public @Nullable Instant disappearsAt() {
     return timeOrNull(view.disappearsAt());
   }
 
-  /** Whether its author's previous message is missing: the node does not list it. */
+  /** Returns whether its author's previous message is missing: the node does not list it. */
   public boolean missingBefore() {
     return missing() != null;
   }
@@ -199,57 +198,59 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return view.state() == MessageView.State.SHOWN ? notes.missing : null;
   }
 
-  /** Whether it reached this device after the user had read the chat beyond its place. */
+  /** Returns whether this message arrived after the user's read position had already passed it. */
   public boolean isLate() {
     return notes.isLate;
   }
 
   /**
-   * Whether the node has lost this message of the user, and refuses to take it back for now. The
-   * client goes on offering it.
+   * Returns whether the node has lost this message of the user and currently rejects its re-upload.
+   * The client keeps retrying.
    */
   public boolean isUndelivered() {
     return notes.isUndelivered;
   }
 
-  /** Whether somebody else mentions the user in it. */
+  /** Returns whether this message is from somebody else and mentions the user. */
   public boolean mentionsUser() {
     return view.mentionsUser();
   }
 
-  /** Whether it was sent encrypted. Otherwise every node could read it. */
+  /** Returns whether this message was end-to-end encrypted. Otherwise every node could read it. */
   public boolean isEncrypted() {
     return !(read.protection() instanceof Protection.None);
   }
 
-  /** Whether people see it. Otherwise it is a control message between clients. */
+  /** Returns whether this message is visible to users, as opposed to a control message. */
   public boolean isShown() {
     // A group's timer is in its ops.
     boolean isMisplaced = content() instanceof Content.Timer && chat instanceof Recipient.Group;
     return !read.isSilent() && !isMisplaced;
   }
 
-  /** Whether it is a text whose key is missing. Show such texts in a row as one line. */
+  /**
+   * Returns whether this is a text whose key is missing. Collapse consecutive ones into one line.
+   */
   public boolean isUndecrypted() {
     return read.lacksKey() && deletedBy() == null;
   }
 
-  /** Whether it is among some pinned messages, and can be read. */
+  /** Returns whether this message is readable and listed in {@code pins}. */
   public boolean isPinnedBy(List<Hash> pins) {
     return pins.contains(id()) && hasText();
   }
 
-  /** Whether it is a text that is neither deleted nor unreadable. */
+  /** Returns whether this is a text that is neither deleted nor undecryptable. */
   boolean hasText() {
     return content() instanceof Content.Text && deletedBy() == null;
   }
 
-  /** What the user can do with it. */
+  /** Returns the actions that the user may perform on this message. */
   Actions actions() {
     return Actions.of(posted, view, facts);
   }
 
-  /** The message as it was written, without its edits. It has no content if it is deleted. */
+  /** Returns the original message without edits. A deleted message has no content. */
   ReadMessage read() {
     return view.state() == MessageView.State.SHOWN ? read : read.withoutContent();
   }
@@ -262,7 +263,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return posted;
   }
 
-  /** A vote on this message. Throws if readers would not count it. */
+  /** Creates a vote on this poll, and throws if the vote would be invalid. */
   Content.Vote vote(List<Integer> options) {
     Poll poll = poll();
     if (poll == null) {
@@ -277,7 +278,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return vote;
   }
 
-  /** The signed time of the user's latest change of this message; 0 if there is none. */
+  /** Returns the signed time of the user's latest change of this message; 0 if there is none. */
   long lastOwnChange() {
     return changes.stream()
         .filter(change -> change.author().equals(facts.self()))
@@ -290,7 +291,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return Position.of(hlc(), id());
   }
 
-  /** The order in a chat. */
+  /** Orders messages as a chat displays them. */
   @Override
   public int compareTo(ChatMessage other) {
     int order = Long.compare(hlc(), other.hlc());
@@ -310,7 +311,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return id().hashCode();
   }
 
-  /** It has no text, so that a log never contains one. */
+  /** Omits the text, to keep it out of logs. */
   @Override
   public String toString() {
     return "ChatMessage[" + id() + " by " + author() + "]";

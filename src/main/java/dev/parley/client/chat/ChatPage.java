@@ -8,38 +8,41 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of messages, after their edits, reactions and deletes. It lacks those that blocking hides,
- * so it may be short, or even empty, before the end.
+ * A page of messages with their edits, reactions and deletes applied. Messages of blocked users are
+ * filtered out, so any page may be short or empty.
  */
 @Stable
 @NullMarked
 public interface ChatPage {
 
-  /** The messages, with the control messages between clients, but without the changes. */
+  /** Returns the messages, with the control messages between clients, but without the changes. */
   List<ChatMessage> all();
 
-  /** What has a wrong signature, or an author who may not write here. */
+  /** Returns the messages with an invalid signature or an unauthorized author. */
   List<Rejected> rejected();
 
-  /** The cursor of the next page, null at the end. */
+  /** Returns the cursor of the next page, null at the end. */
   @Nullable String next();
 
-  /** How far the peer of a dialog has read, as the node says; null if unknown. */
+  /**
+   * Returns the other user's read position in a dialog, if the node reports one. It is not
+   * verified.
+   */
   @Nullable ReadPosition peerRead();
 
   /**
-   * The position that marks this page as read, also its hidden messages in a group; 0 if there is
-   * nothing to mark.
+   * Returns the position that marks this page as read, also its hidden messages in a group; 0 if
+   * there is nothing to mark.
    */
   long readPosition();
 
   /**
-   * False if no node has answered, or if the page is so far in the past that not all later messages
-   * were read: then it may show what was edited or deleted since.
+   * Returns false if the page may be stale: no node responded, or too many later messages exist to
+   * check them all for edits and deletes.
    */
   boolean hasAllChanges();
 
-  /** The messages that people see. */
+  /** Returns the visible messages, without control messages. */
   default List<ChatMessage> messages() {
     return all().stream().filter(ChatMessage::isShown).toList();
   }

@@ -10,30 +10,32 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** A group or channel, as its signed ops prove it. */
+/** The state of a group or channel, computed from its verified ops. */
 @Stable
 @NullMarked
 public interface GroupDetails {
 
   ChatKind kind();
 
-  /** The current title, not escaped, even if a blocked user has set it. */
+  /** Returns the current title, not escaped, even if a blocked user has set it. */
   String title();
 
   Map<Address, Role> members();
 
-  /** The hlc at which the user's current membership began, 0 for a non-member. */
+  /** Returns the HLC timestamp at which the user's current membership began, 0 for a non-member. */
   long joined();
 
-  /** The time after which new messages disappear; zero for never. */
+  /** Returns the time after which new messages disappear; zero for never. */
   Duration timer();
 
-  /** Whether new members see earlier messages. */
+  /** Returns whether new members see earlier messages. */
   boolean hasHistory();
 
-  /** The description, not escaped; empty if there is none. */
+  /** Returns the description, not escaped; empty if there is none. */
   String description();
 
-  /** The ids of the pinned messages, the newest pin first; see {@link ChatClient#pinned}. */
+  /**
+   * Returns the ids of the pinned messages, the newest pin first; see {@link ChatClient#pinned}.
+   */
   List<Hash> pins();
 }

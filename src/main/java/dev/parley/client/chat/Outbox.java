@@ -46,14 +46,22 @@ public interface Outbox {
     /** The entry failed permanently, for example because the user was removed from its group. */
     void rejected(Entry entry, Throwable cause);
 
-    /** A node has committed a text under this message id, or a change, for which the id is null. */
+    /**
+     * Returns a node has committed a text under this message id, or a change, for which the id is
+     * null.
+     */
     default void sent(Entry entry, @Nullable Hash messageId) {}
 
-    /** An attempt failed and will be retried, or the entry was added behind one that failed. */
+    /**
+     * Returns an attempt failed and will be retried, or the entry was added behind one that failed.
+     */
     default void delayed(Entry entry, Throwable cause) {}
   }
 
-  /** The outbox holds 2 000 entries and 100 MB, of which one chat may use half. */
+  /**
+   * Thrown when the outbox is full. It holds 2 000 entries and 100 MB, of which one chat may use
+   * half.
+   */
   final class FullException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -72,7 +80,7 @@ public interface Outbox {
     return OutboxImpl.create(chat, listener);
   }
 
-  /** Starts to send the entries that earlier programs have left. Call it before {@code add}. */
+  /** Resumes sending the entries of earlier runs. Call it before {@code add}. */
   Future<Void> start();
 
   /**

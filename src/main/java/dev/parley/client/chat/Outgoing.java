@@ -50,23 +50,23 @@ public final class Outgoing {
     this.poll = poll;
   }
 
-  /** A text that is sent only if it can be encrypted. */
+  /** Creates a text message, which is sent only if it can be encrypted. */
   public static Outgoing of(String text) {
     return new Outgoing(
         text, null, List.of(), Markup.NONE, false, WriteConcern.ACCEPTED, true, null);
   }
 
-  /** A poll or an event. */
+  /** Creates a message with a poll or an event. */
   public static Outgoing of(Poll poll) {
     return new Outgoing(
         poll.text(), null, List.of(), Markup.NONE, false, WriteConcern.ACCEPTED, true, poll);
   }
 
   /**
-   * A text of another chat. Its mentions become plain names: they name people of that chat, and the
-   * words that they cover were never shown to the user.
+   * Creates a forwarded copy of a text. Mentions become plain names, because they refer to members
+   * of the original chat, and their raw text was never shown to the user.
    *
-   * @param name of a mentioned user; empty if the address must stand for it
+   * @param name resolves a mentioned user's name; if it is empty, the address is used
    */
   static Outgoing forwarding(Content.Text text, Function<Address, String> name) {
     Function<Mention, String> label =
@@ -89,12 +89,12 @@ public final class Outgoing {
     return new Outgoing(text, id, files, markup, forwarded, concern, isEncrypted, poll);
   }
 
-  /** Adds a file after those that it has. */
+  /** Returns a copy with one more attached file. */
   public Outgoing withFile(FileUpload upload) {
     return withFiles(Stream.concat(files.stream(), Stream.of(upload)).toList());
   }
 
-  /** Replaces the files. */
+  /** Returns a copy with exactly these attached files. */
   public Outgoing withFiles(List<FileUpload> all) {
     return new Outgoing(text, replyTo, all, markup, forwarded, concern, isEncrypted, poll);
   }
@@ -107,7 +107,10 @@ public final class Outgoing {
     return new Outgoing(text, replyTo, files, markup, forwarded, other, isEncrypted, poll);
   }
 
-  /** Sends it so that every node can read it, such as to a client without encryption. */
+  /**
+   * Returns a copy that is sent in plaintext, for clients without encryption. Every node can read
+   * it.
+   */
   public Outgoing unencrypted() {
     return new Outgoing(text, replyTo, files, markup, forwarded, concern, false, poll);
   }
@@ -121,17 +124,17 @@ public final class Outgoing {
         .withForwarded(forwarded);
   }
 
-  /** The text; may be empty if there are files. */
+  /** Returns the text; may be empty if there are files. */
   public String text() {
     return text;
   }
 
-  /** The id of the message that it answers, or null. */
+  /** Returns the id of the quoted message, if this one is a reply. */
   public @Nullable Hash replyTo() {
     return replyTo;
   }
 
-  /** At most 32 files, which readers see as an album. */
+  /** Returns at most 32 files, which readers see as an album. */
   public List<FileUpload> files() {
     return files;
   }
@@ -140,7 +143,6 @@ public final class Outgoing {
     return markup;
   }
 
-  /** Whether it is marked as taken from another chat. */
   public boolean forwarded() {
     return forwarded;
   }
@@ -149,12 +151,12 @@ public final class Outgoing {
     return concern;
   }
 
-  /** False if every node may read it. */
+  /** Returns false if the message is sent in plaintext. */
   public boolean isEncrypted() {
     return isEncrypted;
   }
 
-  /** Null unless it is a poll, which has no other text, no files and no markup. */
+  /** Returns the poll, if any. A poll has no other text, files or markup. */
   public @Nullable Poll poll() {
     return poll;
   }

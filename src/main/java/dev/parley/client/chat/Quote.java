@@ -20,21 +20,21 @@ public interface Quote {
   Hash id();
 
   /**
-   * Null if this device does not have the message, cannot read it, or hides it, or if it was
-   * deleted or has disappeared.
+   * Returns the author, unless the quoted message is missing, undecryptable, hidden, deleted or
+   * expired.
    */
   @Nullable Address author();
 
   /**
-   * Its first 140 characters, without Markdown and not escaped; empty if the author is null. A
-   * mention in it has the beginning of the address, never the words of the sender.
+   * Returns the first 140 characters, without Markdown and not escaped; empty unless {@link
+   * #isKnown}. Mentions are replaced by an address prefix, so that a sender cannot spoof a name.
    */
   String text();
 
-  /** The places in the text at which to show the reader's own names. */
+  /** Returns the ranges of {@link #text} to replace with the names of the mentioned users. */
   List<Mention> mentions();
 
-  /** When the message disappears, and its quote with it; null for never. */
+  /** Returns the expiry time, if the quoted message is a disappearing one. */
   @Nullable Instant disappearsAt();
 
   default boolean isKnown() {

@@ -4,17 +4,17 @@ import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A page from the device's store, after an attempt to bring that up to date. */
+/** A page from the local storage, read after an attempt to sync with the node. */
 @Stable
 @NullMarked
 public interface ReadResult<T> {
 
   T page();
 
-  /** Why the node did not answer, or why its answer could not be stored; null if all went well. */
+  /** Returns the error, if the sync failed. */
   @Nullable Throwable failure();
 
-  /** Whether the page has only what this device had before. */
+  /** Returns whether the sync failed, so that the page may be stale. */
   default boolean isLocal() {
     return failure() != null;
   }

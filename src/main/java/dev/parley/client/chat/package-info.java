@@ -1,2 +1,5 @@
-/** The rules of a chat, for user interfaces and bots: messages, replies, names and blocking. */
+/**
+ * The high-level API for bots and applications. {@link ChatClient} adds end-to-end encryption,
+ * local storage and the conversation rules to the HTTP client.
+ */
 package dev.parley.client.chat;

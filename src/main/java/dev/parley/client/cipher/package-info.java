@@ -1,2 +1,2 @@
-/** The parts of encryption that know no users or chats: ciphers, key derivation and padding. */
+/** Cryptographic primitives: authenticated encryption, key derivation and padding. */
 package dev.parley.client.cipher;

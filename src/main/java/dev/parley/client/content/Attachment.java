@@ -7,7 +7,10 @@ import dev.parley.protocol.records.Pieces;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The description of a file that is attached to a message. All of it is its author's claim. */
+/**
+ * The metadata of a file that is attached to a message. The author provides it, so treat it as
+ * untrusted.
+ */
 @Stable
 @NullMarked
 public interface Attachment {
@@ -18,39 +21,39 @@ public interface Attachment {
   /** The most files that one message can have. */
   int MAX_FILES = 32;
 
-  /** The key that decrypts the pieces of the file. */
+  /** Returns the key that decrypts the pieces of the file. */
   Bytes key();
 
-  /** Names the file, together with the message's author. */
+  /** Returns the file id, which identifies the file together with the message's author. */
   Hash id();
 
-  /** The size in bytes, before encryption. */
+  /** Returns the size in bytes, before encryption. */
   long size();
 
-  /** The width of a picture or video, otherwise 0. */
+  /** Returns the width of a picture or video, otherwise 0. */
   int width();
 
-  /** The height of a picture or video, otherwise 0. */
+  /** Returns the height of a picture or video, otherwise 0. */
   int height();
 
-  /** The duration of a video or sound, 1 if it is unknown; otherwise 0. */
+  /** Returns the duration of a video or sound, 1 if it is unknown; otherwise 0. */
   long milliseconds();
 
-  /** The ThumbHash of a picture or video, or the levels of a sound; may be empty. */
+  /** Returns the ThumbHash of a picture or video, or the levels of a sound; may be empty. */
   Bytes preview();
 
-  /** The file name, without paths or characters that hide or reverse text; may be empty. */
+  /** Returns the file name, without paths or characters that hide or reverse text; may be empty. */
   String name();
 
-  /** A small copy of a picture, which is fetched like any file; null if there is none. */
+  /** Returns a small copy of a picture, which is fetched like any file, if any. */
   @Nullable Attachment thumbnail();
 
-  /** The name and the size, for people: "[harbour.png, 213 KB]". */
+  /** Returns the name and the size, for people: "[harbour.png, 213 KB]". */
   default String label() {
     return "[" + title() + ", " + AttachmentImpl.describe(size()) + "]";
   }
 
-  /** Its name, or what it claims to be if it has none. */
+  /** Returns the file name, or the claimed media type if the name is empty. */
   default String title() {
     if (!name().isEmpty()) {
       return name();

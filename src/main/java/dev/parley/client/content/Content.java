@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What a message says. Each kind of message is a class here, and a row in {@link Type}. */
+/** The parsed content of a message. Each kind has a nested class and a constant in {@link Type}. */
 @Stable
 @NullMarked
 public sealed interface Content {
@@ -38,9 +38,9 @@ public sealed interface Content {
     UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
 
     private enum Use {
-      /** People see it as a line in the chat. */
+      /** Displayed as a line in the chat. */
       SHOWN,
-      /** It changes other messages, and has no line of its own. */
+      /** Modifies other messages, and is not displayed itself. */
       CHANGE,
       /** A change that the readers of a channel may send too. */
       RESPONSE
@@ -49,7 +49,7 @@ public sealed interface Content {
     private final int number;
     private final Use use;
 
-    /** Its result is empty if the fields are malformed. */
+    /** Returns empty for malformed fields. */
     private final Function<Draft, Optional<Content>> parser;
 
     Type(int number, Use use, Function<Draft, Optional<Content>> parser) {
@@ -58,7 +58,7 @@ public sealed interface Content {
       this.parser = parser;
     }
 
-    /** The type with this {@code msg_type}, or {@link #UNKNOWN}. */
+    /** Returns the type with this {@code msg_type}, or {@link #UNKNOWN}. */
     public static Type of(int number) {
       for (Type type : values()) {
         if (type.number == number) {
@@ -68,22 +68,24 @@ public sealed interface Content {
       return UNKNOWN;
     }
 
-    /** The {@code msg_type}; -1 if the type has none of its own. */
+    /** Returns the {@code msg_type}; -1 if the type has none of its own. */
     public int number() {
       return number;
     }
 
-    /** Whether people see it as a message in the chat. Otherwise it is meant for their clients. */
+    /**
+     * Returns whether messages of this type are displayed, as opposed to only processed by clients.
+     */
     public boolean isShown() {
       return use == Use.SHOWN;
     }
 
-    /** Whether it changes other messages, as a reaction, an edit and a delete do. */
+    /** Returns whether messages of this type modify others, as reactions, edits and deletes do. */
     public boolean isChange() {
       return !isShown();
     }
 
-    /** Whether somebody who only reads a channel may send it too. */
+    /** Returns whether the read-only members of a channel may send this type too. */
     public boolean isResponse() {
       return use == Use.RESPONSE;
     }
@@ -91,49 +93,55 @@ public sealed interface Content {
 
   Type type();
 
-  /** The words that the author wrote; empty if there are none. They are not escaped. */
+  /** Returns the words that the author wrote; empty if there are none. They are not escaped. */
   default String text() {
     return "";
   }
 
-  /** The id of the message that it refers to, which is then quoted; null for none. */
+  /** Returns the id of the quoted message, if any. */
   default @Nullable Hash refersTo() {
     return null;
   }
 
-  /** The ids of the messages that it changes; empty unless it {@link Type#isChange is a change}. */
+  /**
+   * Returns the ids of the messages that this {@link Type#isChange change} modifies; otherwise
+   * empty.
+   */
   default List<Hash> targets() {
     return List.of();
   }
 
-  /** The same change for one other message. Each kind that has {@link #targets} overrides it. */
+  /**
+   * Returns a copy of this change with another target. Each kind with {@link #targets} overrides
+   * it.
+   */
   default Content withTarget(Hash other) {
     return this;
   }
 
-  /** How to show its {@link #text}. */
+  /** Returns the formatting and mentions of the {@link #text}. */
   default Markup markup() {
     return Markup.NONE;
   }
 
-  /** A short description for a list of conversations; may be empty. */
+  /** Returns a short description for a list of conversations; may be empty. */
   default String summary() {
     return text();
   }
 
-  /** The words by which a search finds the message. */
+  /** Returns the text that full-text search matches. */
   default String searchText() {
     return text();
   }
 
   /**
-   * Encodes it for sending.
+   * Encodes this content for sending.
    *
-   * @throws IllegalArgumentException if it is {@link Unreadable}
+   * @throws IllegalArgumentException if the content is {@link Unreadable}
    */
   Draft toDraft();
 
-  /** Parses the fields of a message. What is malformed becomes {@link Unknown}. */
+  /** Parses the fields of a message. Malformed content becomes {@link Unknown}. */
   static Content of(Draft fields) {
     return Type.of(fields.type()).parser.apply(fields).orElseGet(() -> new Unknown(fields));
   }
@@ -189,7 +197,9 @@ public sealed interface Content {
       return new Text(poll.text(), null, List.of(), Markup.NONE, false, Duration.ZERO, null, poll);
     }
 
-    /** Without a text and a file it has only items that a newer version may know. */
+    /**
+     * Returns empty if there is neither text nor a file: the message may be from a newer version.
+     */
     private static Optional<Content> parse(Draft fields) {
       if (fields.control().isEmpty()) {
         return Optional.of(of(fields.text()));
@@ -235,7 +245,9 @@ public sealed interface Content {
       return draft(this, items.encode());
     }
 
-    /** With another text it is no poll. */
+    /**
+     * Returns a copy with another text, and without the poll that the old text may have encoded.
+     */
     public Text withText(String newText) {
       return new Text(newText, replyTo, files, markup, forwarded, timer, previous, null);
     }
@@ -292,12 +304,12 @@ public sealed interface Content {
       return text;
     }
 
-    /** The id of the message that this one answers, or null. */
+    /** Returns the id of the quoted message, if this one is a reply. */
     public @Nullable Hash replyTo() {
       return replyTo;
     }
 
-    /** At most {@link Attachment#MAX_FILES} files. */
+    /** Returns at most {@link Attachment#MAX_FILES} files. */
     public List<Attachment> files() {
       return files;
     }
@@ -307,22 +319,24 @@ public sealed interface Content {
       return markup;
     }
 
-    /** Whether the author took it from another chat. */
     public boolean forwarded() {
       return forwarded;
     }
 
-    /** How long after its signed time it disappears, in whole seconds; zero for never. */
+    /**
+     * Returns how long after its signed time this text disappears, in whole seconds; zero for
+     * never.
+     */
     public Duration timer() {
       return timer;
     }
 
-    /** The author's previous text in the chat; null for none. */
+    /** Returns the author's previous text in the chat, if any. */
     public @Nullable Previous previous() {
       return previous;
     }
 
-    /** What its lines say if it is a poll; otherwise null. */
+    /** Returns the poll that the text encodes, if any. */
     public @Nullable Poll poll() {
       return poll;
     }
@@ -376,7 +390,7 @@ public sealed interface Content {
       return new Reaction(target, emoji);
     }
 
-    /** Whether a text is one emoji, or empty. */
+    /** Returns whether a text is one emoji, or empty. */
     public static boolean isValid(String emoji) {
       return emoji.isEmpty() || Emoji.isOne(emoji);
     }
@@ -422,7 +436,7 @@ public sealed interface Content {
       return target;
     }
 
-    /** One emoji, or empty to take the reaction back. */
+    /** Returns one emoji, or empty to retract the reaction. */
     public String emoji() {
       return emoji;
     }
@@ -494,12 +508,12 @@ public sealed interface Content {
       return target;
     }
 
-    /** The indexes of the chosen options, from 0; none takes the vote back. */
+    /** Returns the indexes of the chosen options, from 0; none retracts the vote. */
     public List<Integer> options() {
       return options;
     }
 
-    /** The {@link Poll#hash} of the poll that the author has seen. */
+    /** Returns the {@link Poll#hash} of the poll that the author has seen. */
     public Hash pollHash() {
       return pollHash;
     }
@@ -523,7 +537,7 @@ public sealed interface Content {
     }
   }
 
-  /** New words for a text of the same author. */
+  /** Replaces the text of an earlier message by the same author. */
   final class Edit implements Content {
 
     private final Hash target;
@@ -567,7 +581,7 @@ public sealed interface Content {
       return List.of(target);
     }
 
-    /** The original text, never an earlier edit. */
+    /** Returns the original text, never an earlier edit. */
     public Hash target() {
       return target;
     }
@@ -687,7 +701,7 @@ public sealed interface Content {
       return Type.MOVED;
     }
 
-    /** Made from the id, so that the text cannot name another group than the one to follow. */
+    /** Derived from the chat id, so that the text cannot name a different group. */
     @Override
     public String text() {
       return "This group goes on as " + chat;

@@ -27,43 +27,42 @@ public final class Draft {
     this.directive = directive;
   }
 
-  /** A message of any type. */
   public static Draft of(String text, int type, Bytes control) {
     return new Draft(text, type, control, Directive.NONE);
   }
 
-  /** A regular message. */
+  /** Creates the fields of a plain text message. */
   public static Draft text(String text) {
     return of(text, Content.Type.TEXT.number(), Bytes.EMPTY);
   }
 
-  /** The fields of a message. */
+  /** Extracts the fields of a signed message. */
   public static Draft of(SignedMessage message) {
     Directive directive = message instanceof Message record ? record.directive() : Directive.NONE;
     return new Draft(message.text(), message.type(), message.control(), directive);
   }
 
-  /** A message of {@code type} without text. */
+  /** Creates a message of {@code type} without text. */
   public static Draft control(int type, Bytes control) {
     return of("", type, control);
   }
 
-  /** The text; may be empty if there is control. */
+  /** Returns the text; may be empty if there is control. */
   public String text() {
     return text;
   }
 
-  /** The {@code msg_type}; 0 for a regular message. */
+  /** Returns the {@code msg_type}; 0 for a regular message. */
   public int type() {
     return type;
   }
 
-  /** Opaque bytes, empty for none. */
+  /** Returns opaque bytes, empty for none. */
   public Bytes control() {
     return control;
   }
 
-  /** How nodes treat the message. */
+  /** Returns the instructions for nodes, such as an expiry time. */
   Directive directive() {
     return directive;
   }

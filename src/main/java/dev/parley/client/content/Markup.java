@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** How to show a text. */
+/** The formatting and the mentions of a text. */
 @Stable
 @NullMarked
 public final class Markup {
@@ -35,17 +35,17 @@ public final class Markup {
     return new Markup(markdown, mentions);
   }
 
-  /** Whether a mention names this user, or everybody. */
+  /** Returns whether a mention names this user, or everybody. */
   public boolean mentions(Address user) {
     return mentions.stream().anyMatch(mention -> mention.isAll() || mention.user().equals(user));
   }
 
-  /** Whether the text is Markdown. */
+  /** Returns whether the text is Markdown. */
   public boolean markdown() {
     return markdown;
   }
 
-  /** The mentions, ordered by their position in the text. */
+  /** Returns the mentions, ordered by their position in the text. */
   public List<Mention> mentions() {
     return mentions;
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Mention(int start, int end, Address user) {
 
-  /** The address of {@code @all}. It counts only if an admin wrote it. */
+  /** The address that encodes {@code @all}. Readers ignore it unless the author is an admin. */
   public static final Address ALL = Address.of(new byte[Address.LENGTH]);
 
   public Mention {

@@ -85,7 +85,7 @@ public final class Poll {
       return start;
     }
 
-    /** The duration in whole minutes, up to a year; zero if the event has no end. */
+    /** Returns the duration in whole minutes, up to a year; zero if the event has no end. */
     public Duration length() {
       return length;
     }
@@ -106,12 +106,14 @@ public final class Poll {
     }
   }
 
-  /** A poll in which a vote chooses one option. Throws {@link Malformed} if it is invalid. */
+  /**
+   * Creates a poll in which a vote chooses one option. Throws {@link Malformed} if it is invalid.
+   */
   public static Poll of(String question, List<String> options) {
     return new Poll(question, options, false, null);
   }
 
-  /** An event, to which people answer yes, maybe or no. */
+  /** Creates an event, to which people answer yes, maybe or no. */
   public static Poll ofEvent(String title, Instant start, Duration length) {
     return new Poll(title, EVENT_ANSWERS, false, new Event(start, length));
   }
@@ -120,18 +122,24 @@ public final class Poll {
     return new Poll(question, options, mayChooseSeveral, event);
   }
 
-  /** The options to show. Those of an event are yes, maybe and no, whatever its author wrote. */
+  /**
+   * Returns the options to show. Those of an event are yes, maybe and no, whatever its author
+   * wrote.
+   */
   public List<String> answers() {
     return event == null ? options : EVENT_ANSWERS;
   }
 
-  /** Whether it has the options with these indexes, and allows so many. */
+  /** Returns whether a vote may choose exactly these option indexes. */
   public boolean allows(Collection<Integer> chosen) {
     return chosen.stream().allMatch(option -> option >= 0 && option < options.size())
         && (several || chosen.size() <= 1);
   }
 
-  /** The hash of all that it says. A {@link Content.Vote} counts only with this. */
+  /**
+   * Returns the hash of the whole poll. A {@link Content.Vote} is valid only if it carries this
+   * hash.
+   */
   public Hash hash() {
     byte[] words = text().getBytes(StandardCharsets.UTF_8);
     ByteBuffer input =
@@ -149,7 +157,7 @@ public final class Poll {
     return Hash.of(Blake3.hash(input.array(), 0, input.position()));
   }
 
-  /** The text of its message. A client that knows no polls shows this. */
+  /** Returns the poll as plain text, the fallback for clients without polls. */
   public String text() {
     StringBuilder text = new StringBuilder(question);
     for (int i = 0; i < options.size(); i++) {
@@ -197,22 +205,22 @@ public final class Poll {
         && words.getBytes(StandardCharsets.UTF_8).length <= MAX_LINE_BYTES;
   }
 
-  /** The question: like each option, one line of 1 to 600 bytes. */
+  /** Returns the question: like each option, one line of 1 to 600 bytes. */
   public String question() {
     return question;
   }
 
-  /** The 2 to 12 options as the author wrote them; show the {@link #answers}. */
+  /** Returns the 2 to 12 options as the author wrote them; show the {@link #answers}. */
   public List<String> options() {
     return options;
   }
 
-  /** Whether a vote may choose more than one. */
+  /** Returns whether a vote may choose more than one. */
   public boolean several() {
     return several;
   }
 
-  /** Null unless it asks who comes to an event. */
+  /** Returns the time of the event, if this poll is one. */
   public @Nullable Event event() {
     return event;
   }

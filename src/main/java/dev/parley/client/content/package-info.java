@@ -1,2 +1,5 @@
-/** What messages and identities say, and how that is encoded. */
+/**
+ * The content of messages and identities, and its binary encoding. Nodes treat this content as
+ * opaque.
+ */
 package dev.parley.client.content;

@@ -20,7 +20,7 @@ public interface Reactions {
 
     int count();
 
-    /** Whether the reader is one of them. */
+    /** Returns whether the user has reacted with this emoji. */
     boolean own();
   }
 
@@ -32,9 +32,9 @@ public interface Reactions {
     String emoji();
   }
 
-  /** The most used emoji first; of two with one count, the one that was used first. */
+  /** Returns the most used emoji first; of two with one count, the one that was used first. */
   List<Count> counts();
 
-  /** Who reacts with what, oldest first. */
+  /** Returns each user's reaction, oldest first. */
   List<Reactor> reactors();
 }

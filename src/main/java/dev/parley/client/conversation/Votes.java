@@ -13,6 +13,6 @@ public interface Votes {
   /** For each option, who has chosen it; the oldest vote comes first. */
   List<List<Address>> byOption();
 
-  /** The indexes of the options that the reader has chosen. */
+  /** Returns the indexes of the options that the reader has chosen. */
   List<Integer> own();
 }

@@ -1,4 +1,5 @@
 /**
- * The rules that turn the messages of a chat into what is shown, without I/O and without a clock.
+ * Pure functions that compute the view of a message from its edits, reactions, responses and
+ * deletes, independently of their order of arrival.
  */
 package dev.parley.client.conversation;

@@ -1,5 +1,5 @@
 /**
- * What a user's devices agree on: contacts, blocks, mutes and more. The format is in the
- * documentation, under "Devices".
+ * Replicates settings such as contacts, blocks and mutes between the devices of one user. The
+ * protocol page "Devices" specifies the format.
  */
 package dev.parley.client.devices;

@@ -18,7 +18,7 @@ public final class NoEncryptionException extends RuntimeException {
     this.user = user;
   }
 
-  /** The user who could not read the message. */
+  /** Returns the user who could not read the message. */
   public Address user() {
     return user;
   }

@@ -1,5 +1,5 @@
 /**
- * End-to-end encryption of messages: the users' keys, and what nodes carry instead of the text. The
- * format is in the documentation, under "Encryption".
+ * End-to-end encryption: user keys, the rotation and distribution of chat keys, and message
+ * encryption. The protocol page "Encryption" specifies the format.
  */
 package dev.parley.client.e2ee;

@@ -21,7 +21,7 @@ public final class FileDownload {
   volatile Consumer<FileProgress> listener = progress -> {};
   volatile boolean isCancelled;
 
-  /** Null until it is fetched and checked. It is kept for the next range. */
+  /** The verified list of pieces, fetched lazily and cached for further ranges. */
   volatile @Nullable PieceList list;
 
   private final Attachment file;
@@ -33,7 +33,7 @@ public final class FileDownload {
   }
 
   /**
-   * @param author of the message
+   * Creates the download of a file that {@code author} has attached to a message in {@code chat}.
    */
   public static FileDownload of(Recipient chat, Address author, Attachment file) {
     return new FileDownload(chat, author, file);
@@ -43,13 +43,13 @@ public final class FileDownload {
     return file;
   }
 
-  /** Sets who is told of the progress, on any thread. The listener must not block. */
+  /** Sets the progress listener. It may be called on any thread, and must not block. */
   public FileDownload onProgress(Consumer<FileProgress> newListener) {
     listener = newListener;
     return this;
   }
 
-  /** Sets for how long it tries again to get a piece; by default a minute. */
+  /** Sets how long the download of a piece is retried; by default one minute. */
   public FileDownload retryFor(Duration time) {
     patience = time;
     return this;

@@ -10,17 +10,17 @@ public final class FileException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** Why not. */
+  /** The cause of a failed transfer. */
   public enum Reason {
-    /** It is larger than the network or the method allows. */
+    /** The file exceeds the size limit of the network or of the method. */
     TOO_LARGE,
-    /** Its source changed while it was being sent. */
+    /** The source file changed during the upload. */
     CHANGED,
-    /** It has expired, or was withdrawn or purged. */
+    /** The file has expired, or was withdrawn or purged. */
     GONE,
-    /** The node lacks pieces of it. They may still arrive. */
+    /** The node is missing pieces of the file. They may still arrive. */
     INCOMPLETE,
-    /** It is not what its author's message says. No other node has a better copy. */
+    /** The file fails its integrity check, and would at any other node too. */
     DAMAGED,
     CANCELLED
   }
@@ -36,7 +36,9 @@ public final class FileException extends RuntimeException {
     return reason;
   }
 
-  /** Whether the file can never be fetched. Other files of its message may still be there. */
+  /**
+   * Returns whether the file can never be fetched. Other files of its message may still be there.
+   */
   public boolean isLost() {
     return reason == Reason.GONE || reason == Reason.DAMAGED;
   }

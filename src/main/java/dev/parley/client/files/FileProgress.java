@@ -3,12 +3,12 @@ package dev.parley.client.files;
 import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 
-/** How far the transfer of a file is. */
+/** The progress of an upload or a download. */
 @Stable
 @NullMarked
 public interface FileProgress {
 
-  /** What happens now. */
+  /** The current phase of a transfer. */
   enum Stage {
     /** An upload reads its file once before it sends anything, to compute the file id. */
     ENCRYPTING,
@@ -18,13 +18,12 @@ public interface FileProgress {
 
   Stage stage();
 
-  /** Bytes of this stage, also those of an earlier attempt. */
+  /** Returns the bytes completed in this stage, including those of earlier attempts. */
   long done();
 
-  /** The bytes of the file, or of the range that is read. */
+  /** Returns the bytes of the file, or of the range that is read. */
   long total();
 
-  /** From 0 to 100. */
   default int percent() {
     return total() == 0 ? 100 : (int) (100 * done() / total());
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class FileUpload {
 
-  /** A picture is cleaned in memory. */
+  /** Pictures are limited because their metadata is stripped in memory. */
   private static final int MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 
   private static final int MAX_SIDE = 0xffff;
@@ -38,18 +38,18 @@ public final class FileUpload {
 
   final Slices content;
 
-  /** Lets a later process resume the upload; null if the content has no lasting place. */
+  /** The source file, if the content is on disk. It lets a later process resume the upload. */
   final @Nullable Path path;
 
   volatile Duration patience = TransferRetries.DEFAULT;
 
-  /** Null until the file is encrypted for a chat, and again when it is withdrawn. */
+  /** Set when the file is encrypted for a chat, and cleared when it is withdrawn. */
   volatile @Nullable SealedFile sealed;
 
   /** Whether a message that names the file may be stored. Then it must not be withdrawn. */
   volatile boolean mayBeSent;
 
-  /** Whether its message is being sent right now. */
+  /** Whether the message with this file is being posted. */
   volatile boolean isInMessage;
 
   volatile boolean isSent;
@@ -66,7 +66,8 @@ public final class FileUpload {
   }
 
   /**
-   * A file on this machine, which must not change until it is sent. This method blocks.
+   * Creates an upload of a file on this machine, which must not change until it is sent. This
+   * method blocks.
    *
    * @throws Malformed if it is empty
    * @throws FileException if it is too large
@@ -86,14 +87,14 @@ public final class FileUpload {
   }
 
   /**
-   * The content of a stream. This method blocks: it copies all of it into an encrypted temporary
-   * file, because an upload reads its content twice. It does not close the stream.
+   * Creates an upload from a stream. This method blocks: it copies all of it into an encrypted
+   * temporary file, because an upload reads its content twice. It does not close the stream.
    */
   public static FileUpload of(String name, InputStream content) throws IOException {
     return of(name, Spool.of(content), null);
   }
 
-  /** Content in memory, which must not change until it is sent. */
+  /** Creates an upload of content in memory, which must not change until it is sent. */
   public static FileUpload of(String name, byte[] content) {
     requireSize(name, content.length);
     if (Picture.Format.of(content).isPresent()) {
@@ -171,8 +172,8 @@ public final class FileUpload {
   }
 
   /**
-   * Says how to draw a video or a sound before it is fetched; see {@link Attachment}. It replaces
-   * what was read from the content.
+   * Sets the metadata that clients need to lay out a video or a sound before downloading it; see
+   * {@link Attachment}. It overrides the detected values.
    */
   public FileUpload describedAs(int width, int height, long milliseconds, Bytes preview) {
     Attachment old = description;
@@ -182,7 +183,7 @@ public final class FileUpload {
     return this;
   }
 
-  /** Sets who is told of the progress, on any thread. The listener must not block. */
+  /** Sets the progress listener. It may be called on any thread, and must not block. */
   public FileUpload onProgress(Consumer<FileProgress> newListener) {
     listener = newListener;
     return this;
@@ -194,7 +195,7 @@ public final class FileUpload {
     return this;
   }
 
-  /** Where a later process finds the content; empty if it has no lasting place. */
+  /** Returns the source file; empty for content from memory or a stream. */
   public Optional<Path> path() {
     return Optional.ofNullable(path);
   }
@@ -208,7 +209,7 @@ public final class FileUpload {
     }
   }
 
-  /** The file as the message will describe it, but with zeros as its key and id. */
+  /** Returns the file as the message will describe it, but with zeros as its key and id. */
   public Attachment file() {
     return description;
   }

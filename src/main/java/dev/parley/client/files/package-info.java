@@ -1,2 +1,4 @@
-/** Sends and fetches the files of messages, piece by piece. {@link FileClient} is the entry. */
+/**
+ * Resumable upload and download of encrypted attachments. {@link FileClient} is the entry point.
+ */
 package dev.parley.client.files;

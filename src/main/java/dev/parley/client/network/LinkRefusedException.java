@@ -4,7 +4,7 @@ import dev.parley.base.Stable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A link does not let the user in. The message says why, and whom to ask. */
+/** An invite link was rejected. The message tells the user why, and whom to ask. */
 @Stable
 @NullMarked
 public final class LinkRefusedException extends RuntimeException {

@@ -1,2 +1,2 @@
-/** Links that let people into groups and networks, and the administration of a private network. */
+/** Invite links, and the administration of a private network. */
 package dev.parley.client.network;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface ChatStorage {
 
-  /** A storage that is lost when the program ends. An {@code Account} has one that lasts. */
+  /** Creates a volatile storage. {@code Account.storage()} returns a persistent one. */
   static ChatStorage inMemory() {
     return ChatStorageImpl.inMemory();
   }

@@ -23,7 +23,7 @@ public final class StorageException extends UncheckedIOException {
     this.isTemporary = isTemporary;
   }
 
-  /** Whether the same work may succeed later: the disk is full, or another program has the lock. */
+  /** Returns whether a retry may succeed: the disk is full, or another process holds the lock. */
   public boolean isTemporary() {
     return isTemporary;
   }

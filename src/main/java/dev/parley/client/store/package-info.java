@@ -1,5 +1,5 @@
 /**
- * All that a device stores, in one SQLite database: keys, settings, chats and messages. Each row is
- * encrypted. Nothing here asks a node, and all methods block.
+ * A device's local storage: keys, settings, chats and messages in one SQLite database with
+ * encrypted rows. All methods block, and none uses the network.
  */
 package dev.parley.client.store;

@@ -1,6 +1,6 @@
 /**
- * Keeps a device's store equal to its node: it takes records in, compares, and hands back what the
- * node has lost. The rules are in the documentation, under "A device is a replica". All methods
- * block, so only procedures call them.
+ * Anti-entropy sync between a device and its node: compares their messages, downloads missing ones,
+ * and re-uploads records that the node has lost. All methods block, so they run in {@link
+ * dev.parley.client.Procedures}.
  */
 package dev.parley.client.sync;

@@ -1,4 +1,2 @@
-/**
- * The messaging servers for clients of Demos, as an extension of the node that no other part needs.
- */
+/** The Demos messaging servers, an optional extension of the node. */
 package dev.parley.compat.demos;

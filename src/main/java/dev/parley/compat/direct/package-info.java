@@ -1,5 +1,2 @@
-/**
- * Direct encrypted sessions between two people, compatible with p2p-chat, with extensions between
- * two Parleys.
- */
+/** Direct encrypted sessions between two users without a node, compatible with p2p-chat. */
 package dev.parley.compat.direct;

@@ -1,5 +1,5 @@
 /**
- * The host itself: it dials and accepts connections, limits them, and gives each stream to the
- * handler of its protocol.
+ * The implementation of the host: dials, accepts and limits connections, and dispatches streams to
+ * protocol handlers.
  */
 package dev.parley.libp2p.host;

@@ -1,5 +1,5 @@
 /**
- * The identify and ping protocols: peers exchange keys, addresses and protocols, see each other's
- * public address, and check whether the other is alive.
+ * The identify protocol, which exchanges keys, addresses and supported protocols, and the ping
+ * protocol, which checks liveness.
  */
 package dev.parley.libp2p.identify;

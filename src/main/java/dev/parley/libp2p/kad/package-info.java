@@ -1,5 +1,5 @@
 /**
- * Kademlia: finds peers in a large network by asking peers for others that are closer to a key. A
- * reported peer is trusted only after it has answered itself.
+ * Peer discovery with the Kademlia distributed hash table (DHT). A reported peer is trusted only
+ * after it has responded itself.
  */
 package dev.parley.libp2p.kad;

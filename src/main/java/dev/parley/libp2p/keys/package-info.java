@@ -1,2 +1,2 @@
-/** Signatures for each type of key, and the key files. */
+/** Peer ids, the key types of libp2p with their signatures, and key files. */
 package dev.parley.libp2p.keys;

@@ -1,2 +1,2 @@
-/** The transports, TCP and WebSocket, on an event loop of Vert.x. */
+/** The TCP and WebSocket transports, on a Vert.x event loop. */
 package dev.parley.libp2p.net;

@@ -1,4 +1,2 @@
-/**
- * The Noise security protocol of libp2p: proves the identity of both sides and encrypts the link.
- */
+/** The Noise security protocol of libp2p: mutual authentication and transport encryption. */
 package dev.parley.libp2p.noise;

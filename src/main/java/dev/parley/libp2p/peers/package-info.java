@@ -1,4 +1,2 @@
-/**
- * Known peers: their addresses, how far these are trusted, and the peers remembered over a restart.
- */
+/** The peer store: known addresses with their trust levels, their persistence, and redialling. */
 package dev.parley.libp2p.peers;

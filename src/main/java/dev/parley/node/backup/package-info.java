@@ -1,5 +1,5 @@
 /**
- * Backups of a data directory: making them, by command or on a schedule, checking and restoring
- * them. A backup needs nothing from the node but its files, so the node may be running or stopped.
+ * Backup and restore of a data directory, on demand or on a schedule. A backup reads only files, so
+ * the node may be running or stopped.
  */
 package dev.parley.node.backup;

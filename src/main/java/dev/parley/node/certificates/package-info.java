@@ -1,5 +1,4 @@
 /**
- * Gets and renews the certificate of the HTTPS listener: from an authority by ACME (RFC 8555), or
- * from the operator's files.
+ * Obtains and renews the node's TLS certificate, by ACME (RFC 8555) or from the operator's files.
  */
 package dev.parley.node.certificates;

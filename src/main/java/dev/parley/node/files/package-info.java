@@ -1,2 +1,4 @@
-/** Keeps the bytes of files as plain files, and deletes those that are no longer live. */
+/**
+ * Blob storage for encrypted attachments, with garbage collection of expired and withdrawn files.
+ */
 package dev.parley.node.files;

@@ -1,5 +1,6 @@
 /**
- * New records by gossip: {@link dev.parley.node.gossip.GossipVerticle} publishes what this node
- * wrote, and verifies and stores what other nodes publish.
+ * Gossip, the fast path of replication: {@link GossipVerticle} broadcasts new records over
+ * GossipSub, and verifies and stores those from peers. Anti-entropy sync repairs what gossip
+ * misses.
  */
 package dev.parley.node.gossip;

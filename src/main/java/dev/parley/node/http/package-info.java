@@ -1,5 +1,5 @@
 /**
- * The HTTP server: authentication, the signed API, monitoring and pages. Each event loop runs one
- * {@link dev.parley.node.http.HttpVerticle}, which talks to the store over the event bus only.
+ * The HTTP server. Each event loop runs one {@link HttpVerticle}, which authenticates requests and
+ * reaches the store only over the event bus.
  */
 package dev.parley.node.http;

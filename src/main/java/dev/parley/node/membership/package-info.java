@@ -1,5 +1,5 @@
 /**
- * Decides whether a node is local, private or open, founds or joins a private network, and signs
- * what a node must sign there.
+ * The node's own membership: selects the access mode, creates or joins a private network, and signs
+ * the ops that maintain the roster.
  */
 package dev.parley.node.membership;

@@ -1,2 +1,2 @@
-/** Metrics, probes, and the checks that find the problems of a node. */
+/** Observability: Prometheus metrics, liveness and readiness probes, and health checks. */
 package dev.parley.node.monitoring;

@@ -1,2 +1,2 @@
-/** Runs the libp2p host of a node: whom it dials, how it finds more peers, and who may connect. */
+/** Runs the node's libp2p host: bootstrapping, peer discovery and connection management. */
 package dev.parley.node.peers;

@@ -1,2 +1,2 @@
-/** What a node needs as one of a pool: the nodes behind one load balancer. */
+/** Coordination and readiness of a pool: the nodes behind one load balancer. */
 package dev.parley.node.pool;

@@ -1,2 +1,4 @@
-/** Web Push: notifies users whose page is closed. Notifications have no content. */
+/**
+ * Web Push notifications (RFC 8030) for users whose web client is closed. They carry no payload.
+ */
 package dev.parley.node.push;

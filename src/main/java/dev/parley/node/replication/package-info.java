@@ -1,2 +1,5 @@
-/** How nodes come to hold the same records and files: the protocols between them, over libp2p. */
+/**
+ * Replication beyond gossip and anti-entropy sync (attachments, the roster and acknowledged
+ * writes), and the record verification that those protocols share.
+ */
 package dev.parley.node.replication;

@@ -1,2 +1,5 @@
-/** What people read in a browser: home page, documentation, API reference, and their files. */
+/**
+ * Serves the static site: the web client, the documentation with its search index, and the API
+ * reference.
+ */
 package dev.parley.node.site;

@@ -1,10 +1,7 @@
 /**
- * Stores records in RocksDB: column families with their keys and values, Merkle trees, retention,
- * recovery, verification and repair. One {@link WriterVerticle} does all writes, and several {@link
- * ReaderVerticle}s answer queries.
- *
- * <p>A <i>place</i> here is the beginning of the keys under which the messages of a chat are
- * stored, see {@link MessageKeys}.
+ * Persists records in RocksDB. A single {@link WriterVerticle} commits all writes, and several
+ * {@link ReaderVerticle}s answer queries, so no event loop touches the disk. {@link MessageKeys}
+ * describes the key layout of messages.
  */
 package dev.parley.node.store;
 

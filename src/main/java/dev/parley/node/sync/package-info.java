@@ -1,7 +1,6 @@
 /**
- * Anti-entropy: {@link dev.parley.node.sync.SyncVerticle} compares the records of this node with
- * those of its peers and exchanges what differs. Version 2 of the protocol compares ranges, and
- * finds the differences in a range by a {@linkplain dev.parley.node.replication.sync.sketch
- * sketch}; version 1 compares trees of hashes.
+ * Anti-entropy sync: {@link SyncVerticle} periodically reconciles this node's records with those of
+ * its peers. Protocol version 2 compares range digests, and decodes the differences from a
+ * {@linkplain dev.parley.node.sync.sketch sketch}; version 1 compares Merkle trees.
  */
 package dev.parley.node.sync;

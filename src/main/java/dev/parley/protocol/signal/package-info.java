@@ -1,2 +1,2 @@
-/** Signals: signed notices that a user is typing, which nodes pass on and never store. */
+/** Typing indicators: signed, ephemeral messages that nodes relay and never store. */
 package dev.parley.protocol.signal;

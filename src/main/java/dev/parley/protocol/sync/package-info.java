@@ -1,2 +1,2 @@
-/** What nodes compare to find differences: fingerprints, ranges of records, and their digests. */
+/** The fingerprints and range digests that anti-entropy sync compares. */
 package dev.parley.protocol.sync;

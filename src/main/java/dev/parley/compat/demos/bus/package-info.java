@@ -1,2 +1,2 @@
-/** What the Demos servers and their mail send each other over the event bus. */
+/** The event-bus messages between the Demos servers and their message store. */
 package dev.parley.compat.demos.bus;

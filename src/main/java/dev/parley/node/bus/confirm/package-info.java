@@ -1,2 +1,2 @@
-/** The messages that ask for a second node's confirmation of records. */
+/** Event-bus messages that request a sibling's acknowledgement of a replicated write. */
 package dev.parley.node.bus.confirm;

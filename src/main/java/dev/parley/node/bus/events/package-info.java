@@ -1,2 +1,2 @@
-/** The messages about live events and signals, and the clients that send them. */
+/** Event-bus messages and clients for live events and typing signals. */
 package dev.parley.node.bus.events;

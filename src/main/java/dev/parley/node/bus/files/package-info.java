@@ -1,2 +1,2 @@
-/** The messages about the bytes of files, and the client that sends them. */
+/** Event-bus messages and the client for reading and writing the content of attachments. */
 package dev.parley.node.bus.files;

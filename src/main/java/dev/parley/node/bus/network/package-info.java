@@ -1,2 +1,2 @@
-/** The messages about peers and the state of the network, and the client that sends them. */
+/** Event-bus messages and the client for querying and controlling peers. */
 package dev.parley.node.bus.network;

@@ -1,2 +1,2 @@
-/** The endpoints for messages, groups, users and the node itself. */
+/** The handlers of the core HTTP API: messages, groups, identities, files and node information. */
 package dev.parley.node.http.api;

@@ -1,2 +1,2 @@
-/** The streams of live events. */
+/** Streams live events to clients as server-sent events (SSE), with backpressure. */
 package dev.parley.node.http.events;

@@ -1,2 +1,4 @@
-/** The entrance of a private node, and the endpoints for links, joining and the network. */
+/**
+ * Access control for a private node, and the endpoints for invite links, joining and the roster.
+ */
 package dev.parley.node.http.membership;

@@ -1,2 +1,2 @@
-/** The endpoints for operators, and who may call them. */
+/** The administrative endpoints for operators, and their authorization. */
 package dev.parley.node.http.operator;

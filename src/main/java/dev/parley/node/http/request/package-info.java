@@ -1,5 +1,4 @@
 /**
- * The endpoints, how their parameters, bodies and credentials are read, and the errors that refuse
- * them.
+ * The table of endpoints, the parsing of parameters, bodies and credentials, and the error codes.
  */
 package dev.parley.node.http.request;

@@ -1,2 +1,2 @@
-/** What every request passes: routing, limits, authentication, and the writing of the response. */
+/** The request pipeline: connection limits, rate limiting, CORS, routing and response writing. */
 package dev.parley.node.http.server;

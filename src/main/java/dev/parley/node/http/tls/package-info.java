@@ -1,2 +1,2 @@
-/** TLS for the node's own server: its options, and the certificates that handshakes use. */
+/** TLS termination: protocol options, certificate selection and handshake limits. */
 package dev.parley.node.http.tls;

@@ -1,5 +1,5 @@
 /**
- * Sends records to the nodes that the operator trusts, and waits until one confirms that it has
- * stored them. This is the part of {@code ?wait=replicated} that happens between nodes.
+ * Synchronous replication for {@code ?wait=replicated}: sends records to siblings, and waits for
+ * the first acknowledgement.
  */
 package dev.parley.node.replication.confirm;

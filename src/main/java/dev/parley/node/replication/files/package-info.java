@@ -1,2 +1,2 @@
-/** Fetches the pieces of files that this node lacks from its peers, and serves its own to them. */
+/** Replicates attachments: downloads missing pieces from peers, and serves local pieces to them. */
 package dev.parley.node.replication.files;

@@ -1,5 +1,5 @@
 /**
- * The peer-to-peer side of a private network: lets in only the nodes of the roster, exchanges the
- * roster with them, and finds them.
+ * Peer authorization in a private network: admits only the roster's nodes, replicates the roster to
+ * them, and dials them.
  */
 package dev.parley.node.replication.roster;

@@ -1,5 +1,5 @@
 /**
- * The entry point for records of other nodes, shared by gossip and sync: they are verified on all
- * cores and submitted to the store.
+ * Authenticates the records that arrive by gossip or sync: verifies their signatures on a worker
+ * pool, and submits the valid ones to the store.
  */
 package dev.parley.node.replication.verification;

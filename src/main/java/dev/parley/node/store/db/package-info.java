@@ -1,2 +1,5 @@
-/** RocksDB as every database of a node uses it: opening, the write-ahead log, damage and repair. */
+/**
+ * The RocksDB layer: opening, write-ahead log and fsync policy, corruption detection, repair and
+ * migrations.
+ */
 package dev.parley.node.store.db;

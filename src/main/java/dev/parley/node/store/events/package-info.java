@@ -1,2 +1,5 @@
-/** The feed of events that concern a user, live and from a cursor on. */
+/**
+ * Derives each user's event feed from the arrival log, for live delivery and for replay from a
+ * cursor.
+ */
 package dev.parley.node.store.events;

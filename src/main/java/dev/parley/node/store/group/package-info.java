@@ -1,2 +1,2 @@
-/** The members of groups, derived from the signed ops of each group. */
+/** Materializes group membership from signed ops, and authorizes new ops. */
 package dev.parley.node.store.group;

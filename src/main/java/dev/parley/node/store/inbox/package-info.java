@@ -1,2 +1,2 @@
-/** The list of each user's conversations. */
+/** The inbox: each user's list of conversations, with previews and unread counts. */
 package dev.parley.node.store.inbox;

@@ -1,2 +1,5 @@
-/** Deletes and refuses what the purges of a private network take, and can undo that. */
+/**
+ * Applies the purges of a private network: deletes the covered records, rejects them if they arrive
+ * again, and restores them after an undo.
+ */
 package dev.parley.node.store.purge;

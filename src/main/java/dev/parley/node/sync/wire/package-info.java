@@ -1,2 +1,2 @@
-/** The requests of sync, and the encoding of its frames. */
+/** The wire format of anti-entropy sync. */
 package dev.parley.node.sync.wire;
