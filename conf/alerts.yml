@@ -92,7 +92,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "No peer holds the same records as {{ $labels.instance }}."
+          summary: "No peer is in sync with {{ $labels.instance }}."
       - alert: ParleyNotReplicated
         expr: sum without (outcome) (increase(parley_replication_records_total{outcome!="replicated"}[5m])) > 0
         for: 10m

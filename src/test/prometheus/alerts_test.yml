@@ -268,7 +268,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", severity: "warning" }
             exp_annotations:
-              summary: "No peer holds the same records as a."
+              summary: "No peer is in sync with a."
   - interval: 1m
     input_series:
       - series: 'parley_sync_equal_age_seconds{instance="a",domain="message",peer="x"}'

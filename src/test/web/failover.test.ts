@@ -47,7 +47,7 @@ function fromNode(incoming: IncomingMessage): Promise<any> {
   });
 }
 
-/** Lets a proxy change the node's answer. */
+/** Lets a proxy change the node's response. */
 function rewrite(incoming: IncomingMessage, response: ServerResponse, edit: (answer: any) => unknown): true {
   fromNode(incoming).then(
     answer => response.end(JSON.stringify(edit(answer))),

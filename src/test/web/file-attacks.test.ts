@@ -79,7 +79,7 @@ describe('attacks with files', () => {
     lie('/pieces/0', forged);
     assert.deepEqual([await settled(file), await heldBy(ben)], [DAMAGED, NOTHING_HELD]);
     lie('/pieces/0', new Uint8Array(2_000), false);
-    await assert.rejects(file.read(0, 1), new Refusal({ code: 'file_damaged' }), 'an answer without an end');
+    await assert.rejects(file.read(0, 1), new Refusal({ code: 'file_damaged' }), 'a response without an end');
 
     const longItem = await sender.upload(pattern(SLICE + 100));
     const long = await sender.attach('two pieces', longItem);

@@ -6,7 +6,7 @@ import { chromium } from 'playwright-core';
 const [node, executablePath] = process.argv.slice(2);
 const FRAME = '<iframe sandbox="allow-scripts" src="/api" style="width: 1200px; height: 800px"></iframe>';
 
-/** Sends a request as the page proposes it; gives the node's answer. */
+/** Sends a request as the page proposes it; gives the node's response. */
 async function send(page, place, operation) {
   await place.locator('.show-api-client-button', { hasText: `(${operation})` }).click();
   const answer = page.waitForResponse(response => response.request().headers()['x-sig'] !== undefined);

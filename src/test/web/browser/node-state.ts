@@ -64,7 +64,7 @@ export function well(now: number): NodeState {
     disk: { used: 41e9, free: 380e9, purged: 12e6, files_missing: 25e6, full_in_ms: 210 * DAY },
     survival: [
       fine('admins', 'The network has 2 admins.'),
-      fine('nodes', 'The node Boathouse last held everything a moment ago.'),
+      fine('nodes', 'The node Boathouse was last in sync a moment ago.'),
       fine('backup', 'The last backup was made 3 hours ago.'),
       fine('copy', 'The last backup on another disk was made 3 hours ago.'),
       fine('root_key', 'The root key was saved 40 days ago.'),
@@ -141,7 +141,7 @@ export function troubled(now: number): NodeState {
         code: 'no_peers',
         level: 'warning',
         since: now - 20 * MINUTE,
-        title: 'This node has lost its network',
+        title: 'This node is isolated from its peers',
         reason: 'No bootstrap peer answers.',
         remedy: 'Check that the other nodes run, their addresses, and the network and firewall on both sides.',
         help: '/docs/run/network',

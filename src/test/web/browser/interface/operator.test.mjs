@@ -60,7 +60,7 @@ test('the summary counts offline nodes but not blocked ones, and does not presen
 test('a problem says since when, why and what to do, and the node’s own words are marked as English', async () => {
   await visit('troubled', { locale: 'de-DE' }, async page => {
     const problem = page.getByRole('region', { name: 'Probleme' }).getByRole('listitem');
-    await problem.getByRole('heading', { name: 'This node has lost its network' }).waitFor();
+    await problem.getByRole('heading', { name: 'This node is isolated from its peers' }).waitFor();
     await problem.getByText(/^Seit /).waitFor();
     await problem.locator('[lang="en"]', { hasText: 'No bootstrap peer answers' }).waitFor();
     await problem.getByText('Das kannst du tun: Check that the other nodes run').waitFor();

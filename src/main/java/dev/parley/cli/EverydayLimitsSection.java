@@ -101,16 +101,16 @@ public final class EverydayLimitsSection implements GeneratedSection {
   private static String requests() {
     return table(
         "Requests",
-        row("entries of a page", count(QueryParameters.MAX_PAGE), "The answer is 400."),
-        row("ops in a request", count(OpsBody.MAX_OPS), "The answer is 400."),
+        row("entries of a page", count(QueryParameters.MAX_PAGE), "The response is 400."),
+        row("ops in a request", count(OpsBody.MAX_OPS), "The response is 400."),
         row(
             "users in a request for identities",
             count(IdentitiesSize.MAX_USERS),
-            "The answer is 400."),
+            "The response is 400."),
         row(
             "entries in the `to` or `erases` of a message",
             count(Limits.DIRECTIVE_ENTRIES),
-            "The answer is 400."),
+            "The response is 400."),
         row("an identity", size(Limits.BLOB_BYTES), "It is refused."));
   }
 

@@ -81,7 +81,7 @@ final class RootCommand extends Command implements Runnable {
         .inherited();
     verbose =
         flag(OptionSpec.builder("-v", "--verbose")
-                .description("On failure, show where it happened."))
+                .description("Print the stack trace of a failure."))
             .inherited();
     subcommand("node", NodeCommand::new);
     subcommand("network", NetworkCommand::new);

@@ -51,7 +51,7 @@ public final class UnreachableException extends RuntimeException {
     Matcher status = TUNNEL_STATUS.matcher(String.valueOf(cause.getMessage()));
     if (status.find()) {
       return status.group(1).equals("407")
-          ? "the proxy wants a correct user and password (HTTP status 407)"
+          ? "proxy authentication failed (HTTP status 407)"
           : "the proxy opened no tunnel (HTTP status " + status.group(1) + ")";
     }
     if (root(cause) instanceof UnknownHostException) {
@@ -70,14 +70,14 @@ public final class UnreachableException extends RuntimeException {
     if (cause instanceof UnknownHostException) {
       return "no such host";
     } else if (cause instanceof TimeoutException || cause.getCause() instanceof TimeoutException) {
-      return "no answer in time";
+      return "the request timed out";
     } else if (cause instanceof ConnectException
         && String.valueOf(cause.getMessage()).contains("timed out")) {
       return "the connection timed out";
     } else if (cause instanceof SocketTimeoutException) {
       return "Connect timed out".equals(cause.getMessage())
           ? "the connection timed out"
-          : "no answer in time";
+          : "the request timed out";
     } else if (cause instanceof ConnectException) {
       return "connection refused; is the node running?";
     }

@@ -11,6 +11,6 @@ public final class UntrustedResponseException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   public UntrustedResponseException(String detail) {
-    super("the node's answer cannot be trusted: " + detail);
+    super("the node's response cannot be trusted: " + detail);
   }
 }

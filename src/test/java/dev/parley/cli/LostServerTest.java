@@ -64,7 +64,7 @@ class LostServerTest {
             "new", options -> options.withHttp(options.http().listenOn("127.0.0.1", port)));
 
     assertThat(next.peerId()).isEqualTo(lost.peerId());
-    awaitDoctor("new", "one admin", "last held everything", "root key was saved");
+    awaitDoctor("new", "one admin", "was last in sync", "root key was saved");
     assertThat(succeeds("network", "invite", "--data", data("new"))).contains("#join=");
   }
 
@@ -141,13 +141,13 @@ class LostServerTest {
   @Test
   void a_restart_does_not_hide_when_a_lost_node_last_held_everything() {
     network.addNode("home");
-    awaitDoctor("first", "last held everything");
+    awaitDoctor("first", "was last in sync");
     network.stop("home");
     network.stop("first");
 
     network.start("first");
 
-    awaitDoctor("first", "last held everything");
+    awaitDoctor("first", "was last in sync");
   }
 
   private void saveKeys() throws IOException {

@@ -80,6 +80,6 @@ class TextAsArgumentAttackTest {
     Shell.Result result = new Shell().run("chat", "send", eve, text);
 
     assertThat(result.code()).isEqualTo(2);
-    assertThat(result.err()).contains(text + " is not known here; put -- before a text");
+    assertThat(result.err()).contains("Unknown option: " + text + "; put -- before a text");
   }
 }

@@ -100,7 +100,7 @@ class BlockingClientTest {
           ClientOptions.of(url, SigningKey.random()).withTimeouts(Duration.ofSeconds(5), soon);
       assertThat(ParleyClientImpl.blocking(options).node().cause())
           .isInstanceOf(UnreachableException.class)
-          .hasMessageEndingWith("no answer in time");
+          .hasMessageEndingWith("the request timed out");
     }
   }
 }

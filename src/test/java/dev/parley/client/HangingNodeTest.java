@@ -78,7 +78,7 @@ class HangingNodeTest {
       assertThat(Wait.next(events))
           .isInstanceOf(LiveEvent.Interrupted.class)
           .asString()
-          .contains("no answer in time");
+          .contains("the request timed out");
       await().until(() -> events.poll() instanceof LiveEvent.Ready);
     }
   }

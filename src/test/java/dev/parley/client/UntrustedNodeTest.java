@@ -118,7 +118,7 @@ class UntrustedNodeTest {
             .stamped(Hlc.of(TS, 0));
     JsonObject forged = RecordJson.message(message("y"));
     forged.put("sig", other.signed().signature().toHex());
-    assertRejected(forged, "sig is not its author's");
+    assertRejected(forged, "sig is not a valid signature of the author");
   }
 
   @Test
@@ -126,7 +126,7 @@ class UntrustedNodeTest {
     NodeId elsewhere =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
     JsonObject moved = RecordJson.message(message("x")).put("origin", elsewhere.toString());
-    assertRejected(moved, "sig is not its author's");
+    assertRejected(moved, "sig is not a valid signature of the author");
   }
 
   @Test
@@ -200,7 +200,7 @@ class UntrustedNodeTest {
     status = 502;
     ApiException failure = (ApiException) failure(client.conversations(1, null));
     assertThat(failure.status()).isEqualTo(502);
-    assertThat(failure).hasMessageStartingWith("HTTP 502: this answer of http://127.0.0.1:");
+    assertThat(failure).hasMessageStartingWith("HTTP 502: this response of http://127.0.0.1:");
   }
 
   @Test
@@ -227,7 +227,7 @@ class UntrustedNodeTest {
             .withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200));
     assertThat(failure(ParleyClientImpl.create(vertx, options).node()))
         .isInstanceOf(UnreachableException.class)
-        .hasMessageContaining("no answer in time");
+        .hasMessageContaining("the request timed out");
   }
 
   @Test

@@ -40,7 +40,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
               "--wait",
               "WHEN",
               WriteConcern.class,
-              "When a send is answered: ${COMPLETION-CANDIDATES}")
+              "When a send is acknowledged: ${COMPLETION-CANDIDATES}")
           .byDefault("accepted");
   private final Argument<Integer> connections =
       option("--connections", "N", int.class, "Number of connections.").byDefault("64");
@@ -60,7 +60,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   private final Argument<Boolean> binary =
       flag("--binary", "Send random bytes, which can't be compressed, instead of random text.");
   private final Argument<Boolean> plain =
-      flag("--plain", "Ask for uncompressed answers. Default: accept gzip, as browsers do.");
+      flag("--plain", "Ask for uncompressed responses. Default: accept gzip, as browsers do.");
   private final Argument<Integer> prefill =
       option(
           "--prefill",

@@ -86,7 +86,7 @@ final class Receiver {
         if (!e.isTemporary()) {
           throw e;
         }
-        LOG.warn("No messages arrive; trying again: {}", e.getMessage());
+        LOG.warn("Event stream interrupted; retrying: {}", e.getMessage());
         Thread.sleep(STORAGE_RETRY_MS);
       }
     }
@@ -135,7 +135,7 @@ final class Receiver {
   private boolean take(LiveEvent event) {
     if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
       isInterrupted = true;
-      LOG.warn("No messages arrive; trying again: {}", Printable.of(lost.reason()));
+      LOG.warn("Event stream interrupted; retrying: {}", Printable.of(lost.reason()));
     } else if (event instanceof LiveEvent.Ready) {
       isInterrupted = false;
       checkAllGroups();

@@ -58,7 +58,7 @@ abstract class SecretsCommand extends Command implements Runnable {
   static final class NewHook extends SecretsCommand {
 
     private final Argument<String> group =
-        parameter("GROUP", String.class, "Its title, or its present webhook.");
+        parameter("GROUP", String.class, "Its title, or its current webhook.");
 
     NewHook(BotCommand bot) {
       super(bot, "Replace the webhook of a group. The old one stops working at once.");

@@ -159,7 +159,7 @@ final class SendQueue implements Outbox.Listener {
   public void sent(Outbox.Entry entry, Hash messageId) {
     numbers.put(numberOf(entry.id()), new TelegramIds.Target(entry.chat(), messageId, true));
     if (delayedChats.remove(entry.chat())) {
-      LOG.warn("The messages for {} no longer wait", entry.chat());
+      LOG.warn("Delivery to {} has resumed", entry.chat());
     }
     callerOf(entry).complete(null);
   }
@@ -172,7 +172,7 @@ final class SendQueue implements Outbox.Listener {
       return;
     }
     if (delayedChats.add(entry.chat())) {
-      LOG.warn("The messages for {} have to wait: {}", entry.chat(), reasonOf(cause));
+      LOG.warn("Delivery to {} is delayed: {}", entry.chat(), reasonOf(cause));
     }
     callerOf(entry).complete(null);
   }

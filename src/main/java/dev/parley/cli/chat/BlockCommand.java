@@ -17,7 +17,7 @@ final class BlockCommand extends Command implements Runnable {
   BlockCommand(ChatCommand chat) {
     super(
         "Hide what somebody writes, and new groups to which they add you.",
-        "It holds on all your devices. They don't learn of it.");
+        "This applies to all your devices. The person is not notified.");
     this.chat = chat;
   }
 

@@ -42,7 +42,7 @@ final class EventsCommand extends Command implements Callable<Void> {
           }
           err().println(describe(failed));
         } else if (event instanceof ChatEvent.Other it && it.event() instanceof Interrupted lost) {
-          err().println(Printable.of(lost.reason()) + "; trying again");
+          err().println(Printable.of(lost.reason()) + "; retrying");
         } else {
           EventJson.of(event, link.chat().address())
               .ifPresent(json -> out().println(Printable.json(json)));

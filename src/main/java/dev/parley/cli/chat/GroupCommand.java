@@ -39,7 +39,7 @@ final class GroupCommand extends Command {
   private final ChatCommand chat;
 
   GroupCommand(ChatCommand chat) {
-    super("Make and change groups.");
+    super("Create and change groups.");
     this.chat = chat;
     subcommand("add", Add::new);
     subcommand("create", Create::new);
@@ -72,7 +72,7 @@ final class GroupCommand extends Command {
         flag("--history", "New members see earlier messages.");
 
     Create() {
-      super("Make a group; prints its chat id.");
+      super("Create a group; prints its chat id.");
     }
 
     @Override
@@ -128,7 +128,7 @@ final class GroupCommand extends Command {
     private final Argument<String> group = parameter(GROUP, String.class);
     private final Argument<String> member = parameter(MEMBER, String.class);
     private final Argument<Boolean> added =
-        flag("--added", "Also remove all users that the member added, or let in by a link.");
+        flag("--added", "Also remove all users that the member added, or invited with a link.");
     private final Argument<Boolean> undo =
         flag(
             "--undo",
@@ -188,7 +188,7 @@ final class GroupCommand extends Command {
     private final Argument<Boolean> yes = flag("--yes", YES);
 
     Replace() {
-      super("Put somebody's new key in the place of the old one. First says who has confirmed it.");
+      super("Replace a member's old key with the new one. First says who has confirmed it.");
     }
 
     @Override

@@ -15,21 +15,21 @@ final class GroupInviteCommand extends Command implements Runnable {
   private final Argument<String> group = parameter("GROUP", String.class);
   private final LinkLimits limits = new LinkLimits(this, LinkOptions.GROUP, "");
   private final Argument<Boolean> list =
-      flag("--list", "List the links and who came by them, instead of making one.");
+      flag("--list", "List the links and who joined with them, instead of making one.");
   private final Argument<Address> revoke =
       option(
               "--revoke",
               "LINK",
               Address.class,
-              "Turn a link off: the whole link, or its address in --list.")
+              "Revoke a link: the whole link, or its address in --list.")
           .parsedBy(LinkActions::address);
   private final Argument<Boolean> removeInvitees =
-      flag("--throw-out", "With --revoke, for admins: also remove everybody who came by it.");
+      flag("--throw-out", "With --revoke, for admins: also remove everybody who joined with it.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
   GroupInviteCommand(ChatCommand chat) {
     super(
-        "Make a link that lets people into the group.",
+        "Create an invite link for the group.",
         "If you are an admin of the private network, it lets them into that too.");
     this.chat = chat;
   }

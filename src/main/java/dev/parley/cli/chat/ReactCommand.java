@@ -14,7 +14,7 @@ final class ReactCommand extends MessageCommand {
   private final Argument<String> emoji =
       parameter("EMOJI", String.class, "One emoji, or a name such as :+1:, :heart: or :tada:.")
           .optional();
-  private final Argument<Boolean> remove = flag("--remove", "Take your reaction back.");
+  private final Argument<Boolean> remove = flag("--remove", "Remove your reaction.");
 
   ReactCommand(ChatCommand chat) {
     super(chat, "React to a message.", "It replaces your earlier reaction to that message.");

@@ -18,7 +18,7 @@ final class SafetyCommand extends Command implements Runnable {
 
   private final Argument<Boolean> verified =
       flag("--verified", "Note on all your devices that the numbers are the same.");
-  private final Argument<Boolean> unverified = flag("--unverified", "Take that back.");
+  private final Argument<Boolean> unverified = flag("--unverified", "Remove that verification.");
 
   SafetyCommand(ChatCommand chat) {
     super(

@@ -93,7 +93,7 @@ final class LoadConnection {
         buffer,
         (status, errorCode, bytes) -> {
           if (inFlight == 0) {
-            throw new ResponseParser.NotHttp("an answer came that nobody asked for");
+            throw new ResponseParser.NotHttp("unsolicited response");
           }
           recorder.answered(due[first], now, status, errorCode, bytes);
           first = (first + 1) % due.length;

@@ -114,7 +114,7 @@ public final class LoadRun {
       }
       done += recorder.allSuccesses();
       if (recorder.allSuccesses() == 0) {
-        throw new IOException("the node took none of the messages: " + recorder.failures());
+        throw new IOException("the node accepted none of the messages: " + recorder.failures());
       }
       if (recorder.count(TOO_MANY_REQUESTS) > 0) {
         progress.println(LoadReport.RATE_LIMITED);

@@ -91,14 +91,14 @@ final class ResponseParser {
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body), 8_192)) {
       in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      throw new NotHttp("an answer is not valid gzip: " + e.getMessage());
+      throw new NotHttp("a response is not valid gzip: " + e.getMessage());
     }
   }
 
   private boolean readHead(ByteBuffer in) {
     while (in.hasRemaining()) {
       if (headLength == MAX_HEAD) {
-        throw new NotHttp("an answer's head is longer than " + MAX_HEAD + " bytes");
+        throw new NotHttp("a response's head is longer than " + MAX_HEAD + " bytes");
       }
       byte b = in.get();
       head[headLength++] = b;
@@ -129,14 +129,14 @@ final class ResponseParser {
     int length = lower.indexOf(LENGTH);
     boolean bodiless = status < 200 || status == 204 || status == 304;
     if (length < 0 && !bodiless) {
-      throw new NotHttp("an answer does not say how long it is");
+      throw new NotHttp("a response has no Content-Length");
     }
     bodyLength = bodiless ? 0 : number(text, length + LENGTH.length());
     bodyLeft = status < 200 ? -1 : bodyLength;
     closing = lower.contains(CLOSE);
     compressed = !bodiless && lower.contains(GZIP);
     if (compressed && bodyLength > MAX_GZIP_BYTES) {
-      throw new NotHttp("a compressed answer is longer than " + MAX_GZIP_BYTES + " bytes");
+      throw new NotHttp("a compressed response is longer than " + MAX_GZIP_BYTES + " bytes");
     }
     boolean isError = status >= 400 && bodyLength <= MAX_ERROR_BYTES;
     body = compressed || isError ? ByteBuffer.allocate((int) bodyLength) : null;
@@ -152,7 +152,7 @@ final class ResponseParser {
       end++;
     }
     if (end == start || end - start > 10) {
-      throw new NotHttp("an answer has an invalid number");
+      throw new NotHttp("a response has an invalid number");
     }
     return Long.parseLong(text.substring(start, end));
   }

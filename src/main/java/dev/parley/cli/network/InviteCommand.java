@@ -15,7 +15,7 @@ final class InviteCommand extends Command implements Runnable {
       """
       Enter this link when the Debian package asks for it. Without the package: parley node --join LINK
       Its operator gets a copy of all records: names, groups, and who writes to whom. They can let
-      people in, and take the keys of those who use the page of that node.""";
+      people in, and take the keys of those who use the web client of that node.""";
 
   private final NetworkCommand parent;
   private final LinkLimits limits =
@@ -33,7 +33,7 @@ final class InviteCommand extends Command implements Runnable {
           "Every member can print it. If there is none, an admin makes it.");
 
   InviteCommand(NetworkCommand parent) {
-    super("Make a link that lets a person or a node into the network, and print it.");
+    super("Create an invite link to the network for a person or a node, and print it.");
     this.parent = parent;
   }
 

@@ -9,7 +9,7 @@ final class LinksCommand extends Command implements Runnable {
 
   LinksCommand(NetworkCommand parent) {
     super(
-        "List the links into the network, and who came by them.",
+        "List the links into the network, and who joined with them.",
         "`parley network remove` with the address of a link revokes it.");
     this.parent = parent;
   }

@@ -100,7 +100,7 @@ final class NetworkAccess {
       throw new Failure(
           "there is no "
               + file
-              + ". Only the node that founded a private network has it: name its directory with"
+              + ". Only the node that created a private network has it: name its directory with"
               + " --data, or an admin's key file with --key; `parley key import` makes one from recovery words. If you have saved the keys, `parley restore"
               + " --keys FILE` puts it back");
     }

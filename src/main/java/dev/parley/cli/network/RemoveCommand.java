@@ -32,15 +32,17 @@ final class RemoveCommand extends Command implements Runnable {
           "The name or address of a person or node, or the address of a link.",
           "A peer id or a whole link works too.");
   private final Argument<Boolean> removeInvitees =
-      flag("--throw-out", "Also remove everybody whom this admin, node or link has let in.");
+      flag("--throw-out", "Also remove everybody whom this admin, node or link has invited.");
   private final Argument<Boolean> alone =
-      flag("--alone", "Keep the link that a person came by, or the other nodes of a node's link.");
+      flag(
+          "--alone",
+          "Keep the link that a person joined with, or the other nodes of a node's link.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
   RemoveCommand(NetworkCommand parent) {
     super(
         "Remove a person or a node, decline somebody who waits, or revoke a link.",
-        "The link that they came by stops working, unless it needs approval. Other nodes that came by it go too.",
+        "The link that they joined with stops working, unless it needs approval. Other nodes that joined with it are removed too.",
         "People leave all listed groups, and with --key the closed groups in which you are an admin.",
         "What they have written stays; `parley network purge` deletes it.");
     this.parent = parent;
@@ -168,7 +170,7 @@ final class RemoveCommand extends Command implements Runnable {
   private void showWhoStays(Session session, Address removed) {
     List<Address> letIn =
         session
-            .orWarn(session.admin().invitedBy(removed), "Cannot list whom they have let in")
+            .orWarn(session.admin().invitedBy(removed), "Cannot list their invitees")
             .orElse(List.of());
     if (!letIn.isEmpty()) {
       err().println("Still in the network: " + count(letIn) + " who came through " + removed);

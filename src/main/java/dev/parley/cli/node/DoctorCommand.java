@@ -27,11 +27,11 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
           "URL",
           URI.class,
           "The node (default: the one of the data directory; with --key, " + DEFAULT_NODE + ").");
-  private final Argument<Boolean> json = flag("--json", "Print all that the node says, as JSON.");
+  private final Argument<Boolean> json = flag("--json", "Print the full health report, as JSON.");
 
   public DoctorCommand() {
     super(
-        "Report whether a running node is healthy, whether its network would survive a bad day, and what to do.",
+        "Report whether a running node is healthy, whether its network could recover from a disaster, and what to do.",
         "Exits with 1 if there is a problem, a warning or no answer, and else with 0.");
   }
 

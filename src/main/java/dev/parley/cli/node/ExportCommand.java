@@ -43,7 +43,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
           Path.class,
           "The file to write; an old one is replaced at the end (default: standard output).");
   private final Argument<Boolean> follow =
-      flag("--follow", "Go on with new records as they arrive, with cursors between them.");
+      flag("--follow", "Keep exporting new records as they arrive, with cursors between them.");
   private final Argument<String> after =
       option(
           "--after",

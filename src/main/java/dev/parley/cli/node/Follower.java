@@ -80,8 +80,8 @@ final class Follower {
       isWaiting = waits;
       err.println(
           waits
-              ? "the node of " + operator.directory() + " does not answer; waiting for it"
-              : "the node answers again");
+              ? "the node of " + operator.directory() + " does not respond; waiting for it"
+              : "the node responds again");
       err.flush();
     }
   }

@@ -37,7 +37,7 @@ final class HealthFormat {
       format.survival(objects(seen, "survival"), docs);
       return format.lines;
     } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
-      throw new Failure("the node's answer is incomplete: does it run another version?", e);
+      throw new Failure("the node's response is incomplete: does it run another version?", e);
     }
   }
 
@@ -58,7 +58,7 @@ final class HealthFormat {
     if (facts.isEmpty()) {
       return;
     }
-    lines.addAll(List.of("", "Would the network survive a bad day?"));
+    lines.addAll(List.of("", "Disaster recovery"));
     for (JsonObject fact : facts) {
       item(fact.getString("risk"), fact.getString("text"));
       if (fact.getString("step") != null) {

@@ -46,7 +46,7 @@ final class NetworkView {
       return view.lines;
     } catch (ClassCastException | NullPointerException e) {
       throw new Failure(
-          "the node's answer lacks the network state: does it run another version?", e);
+          "the node's response lacks the network state: does it run another version?", e);
     }
   }
 
@@ -84,7 +84,7 @@ final class NetworkView {
       return "no peers";
     }
     if (network.getBoolean("catching_up")) {
-      return count(connected, "peer") + ", none of which holds the same yet: catching up";
+      return count(connected, "peer") + ", none in sync yet: catching up";
     }
     if (!isNamed()) {
       return count(connected, "peer");
@@ -92,7 +92,7 @@ final class NetworkView {
     long meshed = peers.stream().filter(NetworkView::isInMesh).count();
     long equal = peers.stream().filter(NetworkView::isEqual).count();
     return count(connected, "peer")
-        + ", %d in the mesh, %d found equal by the last comparison".formatted(meshed, equal);
+        + ", %d in the mesh, %d in sync at the last comparison".formatted(meshed, equal);
   }
 
   /** Whether the answer includes the ids of the peers. */
@@ -126,7 +126,7 @@ final class NetworkView {
     }
     if (!isNamed()) {
       long equal = peers.stream().filter(NetworkView::isEqual).count();
-      line("%d of %s hold the same".formatted(equal, count(peers.size(), "peer")));
+      line("%d of %s in sync".formatted(equal, count(peers.size(), "peer")));
       line("who they are is for operators: add --data DIR, or --key FILE");
       line("");
       return;
@@ -144,7 +144,7 @@ final class NetworkView {
     }
     line("");
     line("  == in the mesh   -- connected only   > dialled by this node   < by the peer");
-    line("  =3s held the same 3 s ago   -7 +2 missing here and there   ? never compared");
+    line("  =3s in sync 3 s ago   -7 +2 missing here and there   ? never compared");
     line("");
   }
 
@@ -200,7 +200,7 @@ final class NetworkView {
             domain.getString("domain"),
             domain.getLong("missing_here"),
             domain.getLong("missing_there"),
-            equal == null ? "never known equal" : "equal " + ShortNumber.age(equal) + " ago");
+            equal == null ? "never in sync" : "equal " + ShortNumber.age(equal) + " ago");
   }
 
   private void totals() {

@@ -43,7 +43,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--config",
           "FILE",
           Path.class,
-          "The file of settings (default: PARLEY_CONFIG, or else conf/node.toml if it exists).");
+          "The configuration file (default: PARLEY_CONFIG, or else conf/node.toml if it exists).");
   private final Argument<String> data =
       option("--data", "DIR", String.class, "The node's data directory.");
   private final Argument<String> domain =
@@ -56,7 +56,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   private final Argument<Boolean> isPrivate =
       flag(
           "--private",
-          "Found a private network, which only invited people and nodes can use. This is the"
+          "Create a private network, which only invited people and nodes can use. This is the"
               + " default if other machines can reach the node.");
   private final Argument<String> join =
       option(
@@ -72,7 +72,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--network-name",
           "NAME",
           String.class,
-          "The name of the private network that this node founds (default: Parley).");
+          "The name of the private network that this node creates (default: Parley).");
   private final Argument<String> name =
       option("--name", "NAME", String.class, "This node's name in the network's list of nodes.");
   private final Argument<String> url =
@@ -98,7 +98,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--bootstrap",
           "URL",
           String.class,
-          "A first peer: its URL, or a multiaddress with its /p2p/…; repeatable.");
+          "A bootstrap peer: its URL, or a multiaddress with its /p2p/…; repeatable.");
   private final Argument<String> roles =
       option(
           "--roles",

@@ -192,7 +192,8 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
           .println(
               "Later joins, removals and messages come back from other nodes and from devices.");
       out()
-          .println("Until then a removed person may be in again: ask the admins to open the page.");
+          .println(
+              "Until then a removed person may be in again: ask the admins to open the web client.");
       RecoveryState.Saved found = new RecoveryNotes(data.path()).read(Instant.now());
       if (found.rootKeySavedMs() != 0 && !found.hasRootKey()) {
         out().println("The backup has no root key. To put it back: parley restore --keys FILE");

@@ -114,7 +114,7 @@ final class RunningNode implements AutoCloseable {
     try {
       return link.await(answer);
     } catch (UnreachableException e) {
-      throw new Failure(inUse() + ", and no node answers for it: " + e.getMessage(), e);
+      throw new Failure(inUse() + ", and no node responds for it: " + e.getMessage(), e);
     } catch (ApiException e) {
       throw new Failure("the node at " + url + " refuses: " + e.getMessage(), e);
     }

@@ -36,15 +36,15 @@ public final class WebCommand extends Command implements Callable<Integer> {
           "--port",
           "PORT",
           int.class,
-          "The page's port on this machine, by default always the same for the same node.",
+          "The web client's port on this machine, by default always the same for the same node.",
           "On another port, your browser has neither your key nor your messages.");
   private final Argument<Boolean> staysClosed =
-      flag("--no-open", "Print the page's address, and open no browser.");
+      flag("--no-open", "Print the web client's URL, and open no browser.");
 
   public WebCommand() {
     super(
         "Talk in your browser through a node that somebody else runs.",
-        "The page comes from this program and not from the node, which therefore can't take your"
+        "The web client comes from this program and not from the node, which therefore can't take your"
             + " key.");
   }
 
@@ -79,7 +79,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
           e.getCause() instanceof BindException
               ? "it is in use; does `parley web` run for this node already?"
               : FailureText.of(e);
-      throw new Failure("cannot serve the page on port " + port + ": " + reason, e);
+      throw new Failure("cannot serve the web client on port " + port + ": " + reason, e);
     }
   }
 

@@ -35,14 +35,24 @@ public final class FailureHandler
 
   private static String unmatched(UnmatchedArgumentException failure) {
     List<String> meant = failure.getSuggestions();
-    String unknown = failure.getUnmatched().get(0) + " is not known here";
+    String argument = failure.getUnmatched().get(0);
+    String unknown = describe(failure) + ": " + argument;
     boolean takesText =
         failure.getCommandLine().getCommandSpec().positionalParameters().stream()
             .anyMatch(parameter -> parameter.paramLabel().equals("TEXT"));
-    if (takesText && failure.isUnknownOption() && !unknown.startsWith("--")) {
+    if (takesText && failure.isUnknownOption() && !argument.startsWith("--")) {
       return unknown + "; put -- before a text that begins with a dash";
     }
     return unknown + (meant.isEmpty() ? "" : "; did you mean " + meant.get(0) + "?");
+  }
+
+  private static String describe(UnmatchedArgumentException failure) {
+    if (failure.isUnknownOption()) {
+      return "Unknown option";
+    }
+    return failure.getCommandLine().getSubcommands().isEmpty()
+        ? "Unexpected argument"
+        : "Unknown command";
   }
 
   @Override

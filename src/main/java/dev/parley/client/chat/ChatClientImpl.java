@@ -358,7 +358,7 @@ public final class ChatClientImpl implements ChatClient {
           && it.event() instanceof LiveEvent.Interrupted lost) {
         LoggerFactory.getLogger(ChatClient.class)
             .warn(
-                "No messages arrive from {}; trying again: {}",
+                "Event stream from {} interrupted; retrying: {}",
                 client.plain().urls(),
                 lost.reason());
       }

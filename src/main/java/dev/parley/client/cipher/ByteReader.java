@@ -68,7 +68,7 @@ public final class ByteReader {
   /** Throws unless this many bytes are left. */
   public void require(int length) {
     if (length < 0 || length > in.remaining()) {
-      throw new Malformed("it is cut off");
+      throw new Malformed("it is truncated");
     }
   }
 }

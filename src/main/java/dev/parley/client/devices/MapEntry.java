@@ -88,7 +88,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
         entries.add(read(in));
       }
     } catch (BufferUnderflowException e) {
-      throw new Malformed("an entry of the shared settings is cut off");
+      throw new Malformed("an entry of the shared settings is truncated");
     }
     return entries;
   }

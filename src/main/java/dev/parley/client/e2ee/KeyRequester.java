@@ -117,7 +117,7 @@ final class KeyRequester {
       return replaceRequest(chat, ring, retention.find());
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(EncryptedClient.class)
-          .debug("Missing keys were not asked for: {}", e.toString());
+          .debug("Failed to request missing keys: {}", e.toString());
       if (Retries.isTemporary(e)) {
         settleAfter(chat, RETRY_MS);
       }

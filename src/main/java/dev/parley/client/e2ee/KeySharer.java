@@ -225,6 +225,6 @@ final class KeySharer {
 
   private static void log(Throwable failure) {
     LoggerFactory.getLogger(EncryptedClient.class)
-        .debug("A key request was not answered: {}", failure.toString());
+        .debug("Failed to answer a key request: {}", failure.toString());
   }
 }

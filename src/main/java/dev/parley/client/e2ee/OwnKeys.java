@@ -304,7 +304,7 @@ public final class OwnKeys {
 
   private static DeviceState withAnnounced(UserSecret secret, DeviceState state) {
     if (!state.own().announces(secret)) {
-      throw new Malformed("words", "do not lead to your present keys");
+      throw new Malformed("words", "do not lead to your current keys");
     }
     return state.withSecret(secret, false);
   }

@@ -139,6 +139,6 @@ final class PieceReader {
 
   private FileException damaged() {
     return new FileException(
-        Reason.DAMAGED, file.title() + " is damaged: it is not what its message says");
+        Reason.DAMAGED, file.title() + " is damaged: it fails its integrity check");
   }
 }

@@ -126,11 +126,11 @@ public final class BlockingHttp implements HttpTransport.Http {
     byte[] chunk = new byte[16 * 1024];
     for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
       if (answer.size() + length > maxBytes) {
-        throw new UntrustedResponseException("it is endless");
+        throw new UntrustedResponseException("it exceeds the size limit");
       }
       answer.write(chunk, 0, length);
       if (System.nanoTime() - deadline > 0) {
-        throw new SocketTimeoutException("it did not answer in time");
+        throw new SocketTimeoutException("it timed out");
       }
     }
     return answer.toByteArray();

@@ -318,7 +318,7 @@ public final class HttpTransport {
     String hint =
         status == 404 || status == 405
             ? notNode(node)
-            : "this answer of " + node + " does not look like a node's; a proxy may have sent it";
+            : "this response of " + node + " does not look like a node's; a proxy may have sent it";
     return new ApiException(
         status, "", detail.isEmpty() ? hint : detail + "; " + hint, List.of(), null);
   }

@@ -187,7 +187,7 @@ public final class RecordJson {
     Address peer = json.containsKey("peer") ? Address.parse(text(json, "peer")) : null;
     Signal signal = new Signal(hash(json, "chat_id"), peer, signed(json, "author", 0));
     if (!SIGNATURES.verify(signal)) {
-      throw new Malformed("sig", "is not its author's");
+      throw new Malformed("sig", "is not a valid signature of the author");
     }
     return signal;
   }
@@ -198,7 +198,7 @@ public final class RecordJson {
       throw new Malformed("hlc", "is too far from the signed time");
     }
     if (!SIGNATURES.verify(record)) {
-      throw new Malformed("sig", "is not its author's");
+      throw new Malformed("sig", "is not a valid signature of the author");
     }
     return record;
   }

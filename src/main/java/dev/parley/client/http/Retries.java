@@ -115,7 +115,7 @@ public final class Retries {
   private Future<Void> pause(Throwable failure) {
     if (!repeated) {
       LoggerFactory.getLogger(ParleyClient.class)
-          .warn("A request failed, and is repeated: {}", failure.getMessage());
+          .warn("Request failed, retrying: {}", failure.getMessage());
     }
     repeated = true;
     backoff.failed();

@@ -151,7 +151,7 @@ public final class VertxHttp implements HttpTransport.Http {
     response.handler(
         chunk -> {
           if (body.length() + chunk.length() > maxBytes) {
-            answer.tryFail(new UntrustedResponseException("it is endless"));
+            answer.tryFail(new UntrustedResponseException("it exceeds the size limit"));
             response.request().reset();
           } else {
             body.appendBuffer(chunk);
@@ -246,7 +246,7 @@ public final class VertxHttp implements HttpTransport.Http {
       open.forEach(
           (request, at) -> {
             if (at.equals(node)) {
-              request.reset(0, new TimeoutException("no answer in time"));
+              request.reset(0, new TimeoutException("the request timed out"));
             }
           });
     }

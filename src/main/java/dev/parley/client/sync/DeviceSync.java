@@ -360,7 +360,7 @@ public final class DeviceSync {
                   && !Boolean.TRUE.equals(result.result())
                   && !(result.cause() instanceof ClosedException)) {
                 LoggerFactory.getLogger(DeviceSync.class)
-                    .debug("The node still lacks records", result.cause());
+                    .debug("The node is still missing records", result.cause());
                 scheduleReupload(
                     REUPLOAD_BACKOFF.jittered(failures, SharedRandom.INSTANCE), failures + 1);
               }

@@ -65,7 +65,7 @@ final class Reupload {
       }
       offerMessages(chat.chat(self));
     } catch (ApiException | UnreachableException | UntrustedResponseException e) {
-      LoggerFactory.getLogger(DeviceSync.class).debug("Nothing was handed back: {}", e.toString());
+      LoggerFactory.getLogger(DeviceSync.class).debug("Re-upload failed: {}", e.toString());
     }
   }
 

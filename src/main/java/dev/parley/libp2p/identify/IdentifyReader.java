@@ -50,7 +50,7 @@ final class IdentifyReader {
   private void ended(boolean insideFrame) {
     if (insideFrame || frames == 0) {
       stream.reset();
-      failed(new Malformed("the message is cut off"));
+      failed(new Malformed("the message is truncated"));
       return;
     }
     timeout.cancel();

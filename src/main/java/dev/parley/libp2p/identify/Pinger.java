@@ -165,7 +165,7 @@ final class Pinger {
 
   private void timedOut(Question question) {
     drop();
-    failed(question, new Libp2pException(Reason.TIMEOUT, peer + " does not answer a ping"));
+    failed(question, new Libp2pException(Reason.TIMEOUT, peer + " does not respond to a ping"));
   }
 
   private void failed(Question question, Throwable cause) {

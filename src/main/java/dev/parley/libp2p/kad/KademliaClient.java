@@ -96,7 +96,7 @@ final class KademliaClient {
     }
 
     private void timedOut() {
-      fail(new Libp2pException(Reason.TIMEOUT, "no answer in time"));
+      fail(new Libp2pException(Reason.TIMEOUT, "the request timed out"));
     }
 
     void opened(Stream opened) {

@@ -83,7 +83,8 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     Multiaddr first = proxy == null ? address.socket() : Multiaddr.tcp(proxy.host(), proxy.port());
     timeout =
         loop.schedule(
-            timeoutMillis, () -> fail(new Libp2pException(Reason.TIMEOUT, "no answer in time")));
+            timeoutMillis,
+            () -> fail(new Libp2pException(Reason.TIMEOUT, "the request timed out")));
     tcp.open(first, timeoutMillis).onComplete(this::connected, this::fail);
     return promise.future();
   }

@@ -83,7 +83,7 @@ public final class RequestChannel {
     if (loop.now() < deadline) {
       timer = loop.schedule(deadline - loop.now(), this::check);
     } else {
-      abort(new Libp2pException(Reason.TIMEOUT, "the peer did not answer in time"));
+      abort(new Libp2pException(Reason.TIMEOUT, "the peer timed out"));
     }
   }
 

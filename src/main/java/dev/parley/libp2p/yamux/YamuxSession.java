@@ -263,7 +263,7 @@ public final class YamuxSession {
   }
 
   private void died() {
-    close(new Libp2pException(Reason.TIMEOUT, "the other side does not answer"));
+    close(new Libp2pException(Reason.TIMEOUT, "the peer does not respond"));
   }
 
   private void over(Throwable why) {

@@ -84,7 +84,7 @@ final class DataFiles {
       if (!Files.isSymbolicLink(entry)) {
         add(name, entry);
       } else if (!Files.exists(entry)) {
-        notes.add("left out " + entry + ", a link to a place that is not there");
+        notes.add("left out " + entry + ", a dangling symbolic link");
       } else if (owner.owns(entry)) {
         add(name, entry.toRealPath());
       } else {

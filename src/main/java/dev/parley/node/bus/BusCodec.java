@@ -127,7 +127,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
   public T decodeFromWire(int position, Buffer buffer) {
     int length = buffer.getInt(position);
     if (length < 0 || length > buffer.length() - position - 4) {
-      throw new IllegalArgumentException("a message of the bus is cut short");
+      throw new IllegalArgumentException("a message of the bus is truncated");
     }
     try {
       return Wire.MAPPER.readValue(buffer.getBytes(position + 4, position + 4 + length), type);

@@ -61,5 +61,5 @@ public record StoreCondition(
   /** Shown while the store does not answer. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(
-          "the store does not answer", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);
+          "the store does not respond", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);
 }

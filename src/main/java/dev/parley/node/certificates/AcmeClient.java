@@ -94,7 +94,7 @@ final class AcmeClient {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      LOG.debug("the conversation with the authority failed", e);
+      LOG.debug("the ACME exchange failed", e);
       throw explain(e instanceof AcmeLazyLoadingException ? e.getCause() : e);
     }
   }

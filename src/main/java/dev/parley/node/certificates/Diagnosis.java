@@ -69,7 +69,7 @@ final class Diagnosis {
               "the CAA records in DNS do not let this authority issue for " + domain + ". " + said);
       case "connection" -> ofPort(rejection, "cannot connect to port %d of %s", port, ownPort);
       case "tls", "unauthorized", "incorrectResponse" ->
-          ofPort(rejection, "did not get this node's answer on port %d of %s", port, ownPort);
+          ofPort(rejection, "did not get this node's response on port %d of %s", port, ownPort);
       default -> refused(rejection.detail());
     };
   }
@@ -133,7 +133,7 @@ final class Diagnosis {
   }
 
   CertificateFailure unreadable(String detail) {
-    return ofAuthority("gave an answer that the node cannot use: " + printable(detail));
+    return ofAuthority("sent a response that the node cannot use: " + printable(detail));
   }
 
   CertificateFailure unreachable(IOException failure) {
@@ -148,7 +148,7 @@ final class Diagnosis {
       } else if (cause == failure && cause instanceof ConnectException) {
         reason = "the connection failed";
       } else if (cause instanceof HttpTimeoutException) {
-        return ofAuthority("does not answer in time");
+        return ofAuthority("timed out");
       }
     }
     return ofAuthority("cannot be reached: " + reason);

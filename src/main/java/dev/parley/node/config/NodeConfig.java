@@ -164,7 +164,7 @@ public record NodeConfig(
     }
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
-        throw new InvalidSetting(file + " is too large for a file of settings");
+        throw new InvalidSetting(file + " is too large for a configuration file");
       }
       String toml = Files.readString(file);
       // Windows editors write a byte order mark.

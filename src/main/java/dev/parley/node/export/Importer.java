@@ -105,7 +105,7 @@ public final class Importer {
   /** Only the store knows what has expired, and whether it accepts ops from the future. */
   private String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
-      return "its author has not signed this";
+      return "invalid signature";
     }
     return switch (Admission.of(record, clock.millis(), 0, /* isPrivate= */ true)) {
       case ACCEPTABLE, AGED -> null;

@@ -162,7 +162,8 @@ public final class FilesVerticle extends VerticleBase {
       return Future.failedFuture(Refusal.UNAVAILABLE.toException("the node is stopping"));
     }
     if (queued >= MAX_QUEUED || bytes > 0 && queuedBytes + bytes > MAX_QUEUED_BYTES) {
-      return Future.failedFuture(Refusal.OVERLOADED.toException("too many pieces wait"));
+      return Future.failedFuture(
+          Refusal.OVERLOADED.toException("the queue of file pieces is full"));
     }
     queued++;
     queuedBytes += bytes;

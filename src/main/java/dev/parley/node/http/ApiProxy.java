@@ -95,7 +95,7 @@ final class ApiProxy {
     http.request(target)
         .compose(call -> send(call, request))
         .onSuccess(answer -> exchange.run(() -> answer(exchange, answer)))
-        .onFailure(away -> exchange.run(() -> refuse(exchange, "the node does not answer")));
+        .onFailure(away -> exchange.run(() -> refuse(exchange, "the node does not respond")));
   }
 
   private static Future<HttpClientResponse> send(
@@ -103,7 +103,7 @@ final class ApiProxy {
     // If the page disconnects, cancel the call, even if it is an event stream.
     request.response().closeHandler(gone -> call.reset());
     if (request.response().closed()) {
-      return call.reset().compose(done -> Future.failedFuture("nobody waits for the answer"));
+      return call.reset().compose(done -> Future.failedFuture("the client has disconnected"));
     }
     for (String name : SENT) {
       String value = request.getHeader(name);

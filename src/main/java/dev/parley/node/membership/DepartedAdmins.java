@@ -49,7 +49,8 @@ final class DepartedAdmins {
     reader
         .rosterOps(new RosterQuery.AddsOfDepartedAdmins())
         .compose(adds -> confirmed.containsAll(adds) ? Future.succeededFuture() : end(adds))
-        .onFailure(e -> LOG.warn("cannot end the power of a former admin: {}", e.getMessage()))
+        .onFailure(
+            e -> LOG.warn("cannot revoke the authority of a former admin: {}", e.getMessage()))
         .onComplete(
             done -> {
               isRunning = false;

@@ -40,7 +40,8 @@ public final class MembershipClient {
     return ask()
         .recover(
             silent -> {
-              LOG.info("waiting for the process with the role store, which says who may come in");
+              LOG.info(
+                  "waiting for the process with the role store, which decides the access mode");
               return askUntil(any -> true);
             })
         .map(

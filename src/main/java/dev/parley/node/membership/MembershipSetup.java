@@ -110,7 +110,7 @@ public final class MembershipSetup {
       throw cannotSaveRootKey(e);
     }
     LOG.info(
-        "founded a private network{}. Whoever has {} owns it: save it with `parley save-keys`",
+        "created a private network{}. Whoever has {} owns it: save it with `parley save-keys`",
         options.access() == null ? ", because " + exposure.reason() : "",
         RootKeyFile.in(node.data()));
     if (hasRecords) {

@@ -54,7 +54,7 @@ public final class HealthMonitor {
     StoreChecks.disk(now, diskFullInMs(), found);
     if (isRemoved.getAsBoolean()) {
       found.add(
-          Finding.of(Code.NODE_REMOVED, "The roster does not list it, so it takes no messages."));
+          Finding.of(Code.NODE_REMOVED, "The roster does not list it, so it rejects messages."));
     }
     if (now.store() != null) {
       StoreChecks.warnings(now.store().warnings(), found);
@@ -121,10 +121,7 @@ public final class HealthMonitor {
   public String summary() {
     String first = "";
     if (worst() == Level.NOTE) {
-      first =
-          isAtRisk()
-              ? "This node works, but one bad day could end the network. "
-              : "This node is well. ";
+      first = isAtRisk() ? "Running, but with a single point of failure. " : "Healthy. ";
     }
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
@@ -138,13 +135,10 @@ public final class HealthMonitor {
     int all = connected.size();
     long same = connected.stream().filter(peer -> peer.state() == State.SAME).count();
     if (all == 0) {
-      return "No other node is connected.";
+      return "No peer is connected.";
     } else if (same == all) {
-      return all == 1
-          ? "Another node holds the same."
-          : "%d other nodes hold the same.".formatted(all);
+      return all == 1 ? "In sync with 1 peer." : "In sync with %d peers.".formatted(all);
     }
-    return "%s, %d %s the same."
-        .formatted(HumanFormat.count(all, "other node"), same, same == 1 ? "holds" : "hold");
+    return "In sync with %d of %s.".formatted(same, HumanFormat.count(all, "peer"));
   }
 }

@@ -26,7 +26,7 @@ public final class LoopDelay {
   public static LoopDelay register(int instance, MeterRegistry registry) {
     LoopDelay delay = new LoopDelay();
     Gauge.builder("parley.event.loop.delay", delay, own -> own.delayNanos / 1e9)
-        .description("How late the last timer of an HTTP event loop was")
+        .description("Event loop lag: the delay of the last timer of an HTTP event loop")
         .baseUnit("seconds")
         .tag("loop", Integer.toString(instance))
         .strongReference(true)

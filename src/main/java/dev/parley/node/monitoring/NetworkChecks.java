@@ -35,7 +35,7 @@ final class NetworkChecks {
       found.add(
           new Finding(
               Code.PEERS_SILENT,
-              "%s not answer, or the last comparison failed."
+              "%s not respond, or the last comparison failed."
                   .formatted(silent == 1 ? "The only peer does" : silent + " peers do"),
               Map.of("peers", silent)));
       return;
@@ -45,7 +45,7 @@ final class NetworkChecks {
       return;
     }
     if (now.network().catchingUp()) {
-      found.add(Finding.of(Code.CATCHING_UP, "No peer was found to hold the same records so far."));
+      found.add(Finding.of(Code.CATCHING_UP, "No peer has been in sync yet."));
       return;
     }
     long records =
@@ -58,7 +58,7 @@ final class NetworkChecks {
       found.add(
           new Finding(
               Code.PEERS_DIFFER,
-              "For more than five minutes no peer was found to hold the same; %s at most."
+              "For more than five minutes no peer has been in sync; %s at most."
                   .formatted(
                       HumanFormat.count(records, "record")
                           + (records == 1 ? " differs" : " differ")),

@@ -38,7 +38,7 @@ public final class NetworkMetrics {
     this.clock = clock;
     this.ages =
         MultiGauge.builder("parley.sync.equal.age")
-            .description("Time since a peer last had equal records, by domain")
+            .description("Time since a peer was last in sync, by domain")
             .baseUnit("seconds")
             .register(registry);
     peers();
@@ -86,7 +86,7 @@ public final class NetworkMetrics {
         all -> count(all, peer -> !peer.mesh().isEmpty()));
     gauge(
         "parley.network.silent.peers",
-        "Peers in the gossip mesh that do not answer there",
+        "Peers in the gossip mesh that do not respond there",
         Tags.empty(),
         all -> count(all, peer -> !peer.mesh().isEmpty() && peer.silentMs() > 0));
     gauge(
@@ -96,7 +96,7 @@ public final class NetworkMetrics {
         all -> all.peers().stream().mapToDouble(Peer::score).min().orElse(0));
     gauge(
         "parley.network.catching.up",
-        "1 while no comparison with a peer has found equal records",
+        "1 until the node has been in sync with a peer",
         Tags.empty(),
         all -> all.catchingUp() ? 1 : 0);
     gauge(
@@ -139,7 +139,7 @@ public final class NetworkMetrics {
     counter(records, inside, outcome("dropped"), all -> all.gossip().dropped());
     counter(
         "parley.gossip.reconnects",
-        "Connections replaced because a peer did not answer in gossip",
+        "Connections replaced because a peer did not respond in gossip",
         Tags.empty(),
         all -> all.gossip().reconnects());
     commit("0.5", all -> all.gossip().commitP50Micros());

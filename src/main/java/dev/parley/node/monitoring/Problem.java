@@ -35,13 +35,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
   public enum Code {
     STORE_SILENT(
         Level.ERROR,
-        "The store does not answer",
+        "The store does not respond",
         "In a cluster, start the process with the role store. If it runs, or if the node is a single"
-            + " process, see its log. The node resumes by itself when the store answers.",
+            + " process, see its log. The node resumes by itself when the store responds.",
         "run/problems#the-node-is-slow-or-does-not-answer"),
     NOT_WRITABLE(
         Level.ERROR,
-        "This node takes no messages",
+        "This node rejects writes",
         "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
             + " resumes by itself when the cause is gone.",
         "run/bad-days#the-disk-is-full"),
@@ -122,19 +122,19 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "run/bad-days#the-disk-is-full"),
     P2P_SILENT(
         Level.WARNING,
-        "The peer-to-peer part does not answer",
+        "The peer-to-peer service does not respond",
         "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
             + " process with the role p2p runs.",
         "run/problems#the-node-is-slow-or-does-not-answer"),
     NO_PEERS(
         Level.WARNING,
-        "This node has lost its network",
+        "This node is isolated from its peers",
         "Check that the other nodes run, their addresses, and the network and firewall on both"
             + " sides. The log says why a node cannot be reached.",
         "run/problems#nodes-do-not-find-each-other"),
     WRONG_PEER(
         Level.WARNING,
-        "Somebody else answers for a bootstrap peer",
+        "A bootstrap peer has an unexpected peer id",
         "Ask its operator. If the key was lost, replace the address with the new one.",
         "run/network#a-bootstrap-node-that-has-lost-its-key"),
     CLOCK_DIFFERS(
@@ -161,29 +161,29 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "run/problems#files-are-missing"),
     PEERS_DIFFER(
         Level.WARNING,
-        "No peer holds the same records",
+        "No peer is in sync",
         "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
             + " of the two is too slow.",
         "run/problems#a-node-lags-behind"),
     PEERS_SILENT(
         Level.WARNING,
-        "No peer answers comparisons",
+        "No peer responds to sync requests",
         "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
         "run/problems#a-node-lags-behind"),
     OVERLOADED(
         Level.WARNING,
-        "The node has too much to do",
+        "The node is overloaded",
         "Give it more memory, cores or a faster disk, or let clients use other nodes too.",
         "run/capacity#the-node-is-overloaded"),
     LIMITS(
         Level.WARNING,
-        "Clients run into limits",
+        "Clients hit rate or connection limits",
         "If they are your users, raise http.connections and http.limits. Else nothing: the limits do"
             + " their work.",
         "run/capacity#clients-run-into-limits"),
     INTERNAL_ERRORS(
         Level.WARNING,
-        "Requests failed by a fault of the node",
+        "Requests failed with internal errors",
         "This is a bug. Please report it, with the report of this page and the node's log.",
         "run/problems#report-a-bug"),
     CATCHING_UP(

@@ -17,12 +17,12 @@ public final class RecoveryMetrics {
     for (Topic topic : Topic.values()) {
       Gauge.builder("parley.survival.risk", () -> of(topic, fact -> fact.risk().ordinal()))
           .description(
-              "0 if the fact is fine, 1 for a note, 2 if one bad day could end the network")
+              "Result of a disaster recovery check: 0 passed, 1 note, 2 single point of failure")
           .tag("fact", topic.toString())
           .register(registry);
       if (topic != Topic.ADMINS) {
         Gauge.builder("parley.survival.timestamp", () -> of(topic, RecoveryCheck::timeMs) / 1e3)
-            .description("The time that the fact is about, in seconds since 1970; 0 for never")
+            .description("The time that the check refers to, in seconds since 1970; 0 for never")
             .baseUnit("seconds")
             .tag("fact", topic.toString())
             .register(registry);

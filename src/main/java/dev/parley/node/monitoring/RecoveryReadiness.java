@@ -165,8 +165,8 @@ public final class RecoveryReadiness {
 
   private String describe(Replica replica) {
     return replica.equalAt() == 0
-        ? "The node %s has not been seen with everything yet.".formatted(replica.name())
-        : "The node %s last held everything %s.".formatted(replica.name(), ago(replica.equalAt()));
+        ? "The node %s has not been in sync yet.".formatted(replica.name())
+        : "The node %s was last in sync %s.".formatted(replica.name(), ago(replica.equalAt()));
   }
 
   private RecoveryCheck backup() {
@@ -245,7 +245,7 @@ public final class RecoveryReadiness {
         ("This node was restored from a backup that was made %s. Later joins, removals and messages"
                 + " are undone until a node or a device that knows them has connected.")
             .formatted(ago(saved.restoredMs())),
-        "Ask the admins to open the page: until then a removed person may be in again.",
+        "Ask the admins to open the web client: until then a removed person may be in again.",
         saved.restoredMs());
   }
 

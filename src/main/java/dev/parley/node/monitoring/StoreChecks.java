@@ -51,7 +51,7 @@ final class StoreChecks {
       found.add(
           new Finding(
               Code.DISK_FILLING,
-              "%s are free, and used up in %s at the present rate."
+              "%s are free, and used up in %s at the current rate."
                   .formatted(Sizes.text(free), HumanFormat.time(fullInMs)),
               Map.of("free", free, "full_in_ms", fullInMs)));
     }

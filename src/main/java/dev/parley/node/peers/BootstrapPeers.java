@@ -286,7 +286,7 @@ final class BootstrapPeers implements PeerListener {
       LOG.info("the bootstrap peer {} is disconnected", peer);
     } else if (!target.refuses) {
       LOG.warn(
-          "the connection to the bootstrap peer {} ended at once and is tried again: it may belong to a"
+          "the connection to the bootstrap peer {} closed immediately, retrying: it may belong to a"
               + " private network; if not, check that its p2p.allow_peers lists {}",
           peer,
           host.peerId());
@@ -383,7 +383,7 @@ final class BootstrapPeers implements PeerListener {
 
   private static void logFailure(String peer, Target target, String reason) {
     if (target.dialer.failures() == 1) {
-      LOG.warn("the bootstrap peer {} cannot be reached and is tried again: {}", peer, reason);
+      LOG.warn("the bootstrap peer {} is unreachable, retrying: {}", peer, reason);
     } else {
       LOG.debug("the bootstrap peer {} cannot be reached: {}", peer, reason);
     }

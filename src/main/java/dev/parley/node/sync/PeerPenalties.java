@@ -32,7 +32,7 @@ final class PeerPenalties {
     if (count >= options.offences()) {
       counts.remove(peer);
       LOG.warn("{} is banned for {} minutes", peer, options.banMillis() / 60_000);
-      host.ban(peer, options.banMillis(), "it sent forged records again and again");
+      host.ban(peer, options.banMillis(), "it sent forged records repeatedly");
     }
   }
 

@@ -48,7 +48,7 @@ final class RangePages {
         .map(
             answer -> {
               if (answer.more() && answer.records().isEmpty()) {
-                throw node.violation("a range continues after an answer without records");
+                throw node.violation("a range continues after a response without records");
               }
               page = answer.records().iterator();
               more = answer.more();

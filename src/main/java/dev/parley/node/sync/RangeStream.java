@@ -75,7 +75,7 @@ final class RangeStream {
   private Future<Void> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.isEmpty() && answer.more()) {
-      throw new Malformed("records", "continue after an answer without any");
+      throw new Malformed("records", "continue after a response without any");
     }
     SyncContext.requireSize(records);
     Range requested = rest;

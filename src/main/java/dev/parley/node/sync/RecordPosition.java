@@ -42,7 +42,7 @@ record RecordPosition(long hlc, Hash key) {
       }
     }
     if (key == null || hlc < 0) {
-      throw new Malformed("record", "has no id or no stamp");
+      throw new Malformed("record", "has no id or no HLC timestamp");
     }
     return new RecordPosition(hlc, key);
   }

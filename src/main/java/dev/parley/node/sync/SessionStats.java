@@ -93,7 +93,7 @@ final class SessionStats {
     fetched = fetched.plus(records);
     listener.stored(records);
     if (records.forged() > 0) {
-      throw new Malformed("records", "are not what their authors signed");
+      throw new Malformed("records", "have invalid signatures");
     }
   }
 

@@ -115,7 +115,7 @@ final class StreamChannel implements SyncChannel {
     try {
       answer = SyncCodec.decodeAnswer(next.request(), FramedStream.bytes(frame));
     } catch (Malformed e) {
-      abort(new Libp2pException(Reason.VIOLATION, "an answer is malformed: " + e.getMessage()));
+      abort(new Libp2pException(Reason.VIOLATION, "a response is malformed: " + e.getMessage()));
       return;
     }
     pending.remove();
@@ -123,7 +123,7 @@ final class StreamChannel implements SyncChannel {
   }
 
   private void timedOut() {
-    abort("the peer did not answer in time");
+    abort("the peer timed out");
   }
 
   /** Resets the stream; pending requests fail. */

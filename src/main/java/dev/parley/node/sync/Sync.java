@@ -285,9 +285,9 @@ public final class Sync implements PeerListener {
     peer.ended(session.summary());
     compareClocks();
     if (session.isEqual()) {
-      LOG.debug("compared with {} in {} ms: equal", peer.peer(), session.millis());
+      LOG.debug("synced with {} in {} ms: no differences", peer.peer(), session.millis());
     } else {
-      LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
+      LOG.info("synced with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
     }
     if (completesInitialSync(session) && peer.markCaughtUp()) {
       LOG.info(
@@ -326,7 +326,7 @@ public final class Sync implements PeerListener {
     boolean notStored = Unavailable.isLocal(cause);
     peer.ended((notStored ? NetworkState.Peer.NOT_STORED : "failed: ") + cause.getMessage());
     LOG.info(
-        "the comparison with {} failed after {} ms, {} new records and {} bytes: {}",
+        "sync with {} failed after {} ms, {} new records and {} bytes: {}",
         peer.peer(),
         session.millis(),
         session.stored(),

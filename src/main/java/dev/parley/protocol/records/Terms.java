@@ -140,12 +140,12 @@ public record Terms(Bytes bytes) {
     SortedMap<Integer, byte[]> items = new TreeMap<>();
     for (ByteBuffer in = ByteBuffer.wrap(bytes.view()); in.hasRemaining(); ) {
       if (in.remaining() < HEAD) {
-        throw new Malformed("terms", "is cut off");
+        throw new Malformed("terms", "is truncated");
       }
       int type = in.get() & 0xff;
       int length = in.getShort() & 0xffff;
       if (length > in.remaining()) {
-        throw new Malformed("terms", "is cut off");
+        throw new Malformed("terms", "is truncated");
       }
       if (!items.isEmpty() && type <= items.lastKey()) {
         throw new Malformed("terms", "must be in ascending order of type, without repetition");

@@ -18,7 +18,7 @@ class HealthFormatTest {
   void a_problem_shows_its_start_time_reason_remedy_and_help_page() {
     List<String> lines = HealthFormat.of(seen("Port 4001 is closed."), NODE);
     assertThat(lines.get(0)).isEqualTo("This node works.");
-    assertThat(lines.get(2)).startsWith("! This node has lost its network, since 1 January ");
+    assertThat(lines.get(2)).startsWith("! This node is isolated from its peers, since 1 January ");
     assertThat(lines.subList(3, 6))
         .containsExactly(
             "  Port 4001 is closed.", "  Open it.", "  http://127.0.0.1:3000/docs/run/network");
@@ -71,7 +71,7 @@ class HealthFormatTest {
             """
             {"summary": "This node works.", "node": {}, "survival": [],
              "problems": [{"level": "warning", "since": 1767268800000,
-             "title": "This node has lost its network", "remedy": "Open it.", "help": "/docs/run/network"}]}
+             "title": "This node is isolated from its peers", "remedy": "Open it.", "help": "/docs/run/network"}]}
             """);
     seen.getJsonArray("problems").getJsonObject(0).put("reason", reason);
     return seen;

@@ -86,7 +86,7 @@ class ImportAttackTest {
     Result result =
         fails(lines(null, List.of(samples.message("a"), forged(), samples.message("b"))));
 
-    assertThat(result.err()).startsWith("line 3: its author has not signed this\n");
+    assertThat(result.err()).startsWith("line 3: invalid signature\n");
     assertThat(result.out()).contains("new=2", "refused=1");
     assertThat(messages()).isEqualTo(2);
   }

@@ -22,7 +22,7 @@ class NetworkViewTest {
             """
             node  %s  version 0.1.0
                   /ip4/192.0.2.1/tcp/4001
-                  2 peers, 1 in the mesh, 1 found equal by the last comparison
+                  2 peers, 1 in the mesh, 1 in sync at the last comparison
 
             [node]                 score     rtt message    member     identity   read
               |
@@ -33,7 +33,7 @@ class NetworkViewTest {
                     /ip4/192.0.2.2/tcp/4001  parley/0.1.0
 
               == in the mesh   -- connected only   > dialled by this node   < by the peer
-              =3s held the same 3 s ago   -7 +2 missing here and there   ? never compared
+              =3s in sync 3 s ago   -7 +2 missing here and there   ? never compared
 
             records 96 new from peers, 3 duplicates
             gossip  out 10 messages of 25 records, in 1.2k messages of 90k records
@@ -48,7 +48,7 @@ class NetworkViewTest {
   void without_names_the_peers_are_counted() {
     JsonObject peer = new JsonObject().put("sync", equal(3_000));
     assertThat(NetworkView.of(node(1, peer)))
-        .contains("1 of 1 peer hold the same")
+        .contains("1 of 1 peer in sync")
         .anyMatch(line -> line.contains("--data DIR"));
   }
 
@@ -60,7 +60,7 @@ class NetworkViewTest {
     assertThat(NetworkView.of(node(1, peer("aa", true, true, domains))))
         .anyMatch(line -> line.contains("-1.2k +0   =3s        =3s        -0 +2"))
         .anyMatch(line -> line.endsWith("message: 1234 missing here, 0 there; equal 9min ago"))
-        .anyMatch(line -> line.endsWith("read: 0 missing here, 2 there; never known equal"));
+        .anyMatch(line -> line.endsWith("read: 0 missing here, 2 there; never in sync"));
   }
 
   @Test

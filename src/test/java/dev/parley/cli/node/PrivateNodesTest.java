@@ -48,7 +48,7 @@ class PrivateNodesTest {
 
   @Test
   void doctor_and_stats_work_with_the_data_directory() {
-    assertThat(new Shell().run("doctor", "--data", data).out()).startsWith("This node works, but");
+    assertThat(new Shell().run("doctor", "--data", data).out()).startsWith("Running, but");
     assertThat(succeeds("stats", "--node", url, "--data", data)).contains("no peers");
   }
 

@@ -81,7 +81,7 @@ class RunningNodesTest {
     String data = directory.resolve("ann").toString();
     Result result = new Shell().run("doctor", "--node", url(ann), "--data", data);
     assertThat(result.code()).as(result.err()).isZero();
-    assertThat(result.out()).startsWith("This node is well. No other node is connected. ");
+    assertThat(result.out()).startsWith("Healthy. No peer is connected. ");
     Result json = new Shell().run("doctor", "--node", url(ann), "--data", data, "--json");
     assertThat(new JsonObject(json.out()).getString("state")).isEqualTo("well");
   }

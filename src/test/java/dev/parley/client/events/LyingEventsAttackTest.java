@@ -64,7 +64,7 @@ class LyingEventsAttackTest {
     JsonObject forged = RecordJson.message(fromBob("I owe you 5"));
     Message other = liar.message(mallory, alice.address(), "I owe you 5");
     forged.put("sig", other.signed().signature().toHex());
-    assertRejected("message", forged, "sig is not its author's");
+    assertRejected("message", forged, "sig is not a valid signature of the author");
   }
 
   @Test
@@ -77,7 +77,7 @@ class LyingEventsAttackTest {
   void a_forged_op_and_a_forged_identity_are_reported() throws Exception {
     assertRejected("member", liar.founding(bob, "Tea").put("title", "Coffee"), "op_id");
     JsonObject identity = RecordJson.identity(liar.identity(bob, 1)).put("blob", "Ag==");
-    assertRejected("identity", identity, "sig is not its author's");
+    assertRejected("identity", identity, "sig is not a valid signature of the author");
   }
 
   @Test

@@ -35,7 +35,7 @@ final class SimDial {
   }
 
   Future<RawConnection> start(long timeoutMillis) {
-    timeout = loop.schedule(timeoutMillis, () -> fail(Reason.TIMEOUT, "did not answer in time"));
+    timeout = loop.schedule(timeoutMillis, () -> fail(Reason.TIMEOUT, "timed out"));
     network.after(latency, this::ask);
     return promise.future();
   }

@@ -109,7 +109,7 @@ class WebClientVerticleTest {
     assertThat(call(client, "GET", "/", null, Map.of()).status()).isEqualTo(200);
     Reply reply = call(client, "GET", "/node", null, Map.of());
     assertThat(reply.status()).isEqualTo(502);
-    assertThat(reply.body()).isEqualTo("the node does not answer\n");
+    assertThat(reply.body()).isEqualTo("the node does not respond\n");
   }
 
   @Test

@@ -42,8 +42,7 @@ class HealthMonitorTest {
     peers = List.of(peer("a", now), peer("b", now));
     observe();
     assertThat(monitor.state()).isEqualTo("well");
-    assertThat(monitor.summary())
-        .isEqualTo("This node is well. 2 other nodes hold the same. 38 GB free.");
+    assertThat(monitor.summary()).isEqualTo("Healthy. In sync with 2 peers. 38 GB free.");
   }
 
   @Test
@@ -71,7 +70,7 @@ class HealthMonitorTest {
     observe();
     assertThat(codes()).containsExactly(Code.NOT_WRITABLE, Code.NO_PEERS);
     assertThat(monitor.state()).isEqualTo("failing");
-    assertThat(monitor.summary()).startsWith("This node takes no messages. ");
+    assertThat(monitor.summary()).startsWith("This node rejects writes. ");
   }
 
   @Test
@@ -116,7 +115,7 @@ class HealthMonitorTest {
     assertThat(codes()).containsExactly(Code.DISK_FILLING);
     assertThat(monitor.diskFullInMs() / HOUR).isBetween(50L, 51L);
     assertThat(monitor.problems().get(0).reason())
-        .isEqualTo("26 GB are free, and used up in 2 days at the present rate.");
+        .isEqualTo("26 GB are free, and used up in 2 days at the current rate.");
   }
 
   @Test
@@ -180,7 +179,7 @@ class HealthMonitorTest {
 
   @Test
   void peers_that_fail_or_differ_for_long_are_a_problem() {
-    peers = List.of(peer("a", now, 0, 0, "failed: it did not answer"));
+    peers = List.of(peer("a", now, 0, 0, "failed: it did not respond"));
     observe();
     assertThat(codes()).containsExactly(Code.PEERS_SILENT);
     peers = List.of(peer("a", now - HOUR, 120, 3, "differs"));
@@ -239,7 +238,7 @@ class HealthMonitorTest {
   void a_port_that_is_open_to_every_peer_is_noted() {
     openToStrangers = true;
     observe();
-    assertThat(monitor.summary()).startsWith("This node is well. Any node may join.");
+    assertThat(monitor.summary()).startsWith("Healthy. Any node may join.");
   }
 
   private List<Code> codes() {

@@ -63,7 +63,7 @@ class RecoveryReadinessTest {
     equalAt = now - 3 * DAY;
     assertThat(warnings()).containsExactly(Topic.NODES);
     assertThat(fact(Topic.NODES).text())
-        .isEqualTo("The node Boathouse last held everything 3 days ago.");
+        .isEqualTo("The node Boathouse was last in sync 3 days ago.");
   }
 
   @Test

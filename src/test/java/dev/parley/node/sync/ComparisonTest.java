@@ -249,7 +249,7 @@ class ComparisonTest {
     cluster.await(here.connect(cluster.node(2).address()));
     Future<Result> compared = between(cluster, here);
     cluster.run(2 * MINUTE);
-    assertThat(compared.cause()).hasMessageStartingWith("bob: the peer did not answer in time");
+    assertThat(compared.cause()).hasMessageStartingWith("bob: the peer timed out");
   }
 
   private Future<Result> between(Cluster cluster, Host here) {

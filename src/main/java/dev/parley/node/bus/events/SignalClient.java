@@ -30,7 +30,7 @@ public final class SignalClient {
   /** For the signal of a peer: see {@link EventQuery.Relay}. */
   public Future<Boolean> toStreams(Signal signal) {
     if (inFlight >= MAX_IN_FLIGHT) {
-      return Future.failedFuture(Refusal.OVERLOADED.toException("too many signals wait"));
+      return Future.failedFuture(Refusal.OVERLOADED.toException("the signal queue is full"));
     }
     inFlight++;
     return bus.<Boolean>request(addresses.events(), new EventQuery.Relay(signal), timeout)

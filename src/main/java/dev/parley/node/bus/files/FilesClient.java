@@ -99,7 +99,8 @@ public final class FilesClient {
 
   private <T> Future<T> ask(FileRequest request) {
     if (inFlight >= maxInFlight) {
-      return Future.failedFuture(Refusal.OVERLOADED.toException("too many pieces wait"));
+      return Future.failedFuture(
+          Refusal.OVERLOADED.toException("the queue of file pieces is full"));
     }
     inFlight++;
     return bus.<T>request(addresses.files(), request, timeout)

@@ -162,7 +162,7 @@ public final class GroupOpsApi {
     }
 
     private static Future<OpResult> notSigned(MemberOp op) {
-      String detail = "sig does not sign the op by X-User";
+      String detail = "sig is not a valid signature of the op by X-User";
       return Future.succeededFuture(
           OpResult.rejected(op, HttpError.because(ErrorCode.BAD_SIGNATURE, detail)));
     }

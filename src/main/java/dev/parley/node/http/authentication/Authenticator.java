@@ -107,7 +107,7 @@ public final class Authenticator {
             call.bodyHash());
     if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
       throw HttpError.because(
-          ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");
+          ErrorCode.BAD_SIGNATURE, "X-Sig is not a valid signature of this request by X-User");
     }
     return text;
   }
@@ -126,7 +126,8 @@ public final class Authenticator {
       throw call.credentials().stale();
     }
     if (!signatures.verify(signal)) {
-      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this signal by X-User");
+      throw HttpError.because(
+          ErrorCode.BAD_SIGNATURE, "X-Sig is not a valid signature of this signal by X-User");
     }
     chargeWrite(call);
   }
@@ -134,7 +135,8 @@ public final class Authenticator {
   /** The error for a wrong signature, which may also be due to a wrong clock. */
   public static HttpError notSigned(HttpCall call) {
     return call.credentials().isFresh()
-        ? HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this record by X-User")
+        ? HttpError.because(
+            ErrorCode.BAD_SIGNATURE, "X-Sig is not a valid signature of this record by X-User")
         : call.credentials().stale();
   }
 

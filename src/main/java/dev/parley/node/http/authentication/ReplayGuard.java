@@ -42,7 +42,7 @@ public final class ReplayGuard {
     }
     long freshUntil = ts + Limits.REQUEST_WINDOW_MS;
     if (taken.putIfAbsent(Bytes.of(Blake3.hash(signedText)), freshUntil) != null) {
-      throw HttpError.because(ErrorCode.REPEATED, "this request was done already: sign a new one");
+      throw HttpError.because(ErrorCode.REPEATED, "this request is a replay: sign a new one");
     }
   }
 }

@@ -50,7 +50,7 @@ public final class StreamMetrics {
       resyncs.put(
           resync,
           Counter.builder("parley.http.resyncs")
-              .description("Streams whose client had to read its lists again")
+              .description("Streams whose client had to resync")
               .tag("reason", resync.toString())
               .register(registry));
     }

@@ -61,7 +61,8 @@ public final class JoinApi {
     call.query().waitUntil();
     JoinBody body = JoinBody.read(call);
     if (!body.ops().stream().allMatch(authenticator::isSigned)) {
-      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by invitation");
+      throw HttpError.because(
+          ErrorCode.BAD_SIGNATURE, "sig is not a valid signature of the op by invitation");
     }
     Hash group = body.group() == null ? null : body.group().chat();
     call.then(

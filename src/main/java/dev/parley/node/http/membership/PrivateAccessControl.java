@@ -220,7 +220,7 @@ public final class PrivateAccessControl implements AccessControl {
   static HttpError nodeRemoved() {
     return HttpError.because(
         ErrorCode.NODE_REMOVED,
-        "the roster does not list this node, so it takes only changes of the roster: use another"
+        "the roster does not list this node, so it accepts only changes of the roster: use another"
             + " node of the network");
   }
 }

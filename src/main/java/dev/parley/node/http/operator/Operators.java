@@ -153,6 +153,6 @@ public final class Operators {
   private static HttpError taken() {
     return HttpError.because(
         ErrorCode.EXISTS,
-        "this node takes no code: ask its operator to add your address to the setting `operators`");
+        "this node accepts no operator code: ask its operator to add your address to the setting `operators`");
   }
 }

@@ -94,7 +94,7 @@ public final class PeerAdminApi {
               failure.getMessage());
       case NO_HANDLERS ->
           HttpError.because(ErrorCode.UNAVAILABLE, "no process with the role p2p is running");
-      default -> HttpError.because(ErrorCode.PEER_FAILED, "there was no answer in time");
+      default -> HttpError.because(ErrorCode.PEER_FAILED, "the request timed out");
     };
   }
 

@@ -100,7 +100,8 @@ public final class HttpError extends RuntimeException {
     if (refused.unseen().isEmpty()) {
       return by(refused.refusal());
     }
-    String detail = "the op would undo ops that it is not after: name those in unseen too";
+    String detail =
+        "the op would undo ops that are not its ancestors: reference those in unseen too";
     return new HttpError(
         ErrorCode.STALE_PREV,
         null,
@@ -154,7 +155,8 @@ public final class HttpError extends RuntimeException {
       case INVITATION_EXPIRED -> because(ErrorCode.INVITATION_ENDED, "the link has expired");
       case INVITATION_USED_UP -> because(ErrorCode.INVITATION_ENDED, "the link is used up");
       case INVITATION_REVOKED -> because(ErrorCode.INVITATION_ENDED, "the link was revoked");
-      case INVITER_LEFT -> because(ErrorCode.INVITATION_ENDED, "the link's maker is no longer in");
+      case INVITER_LEFT ->
+          because(ErrorCode.INVITATION_ENDED, "the link's creator is no longer a member");
       case NEWCOMER_REMOVED, NEW_KEY_NEEDED ->
           because(
               ErrorCode.INVITATION_ENDED,
@@ -224,7 +226,7 @@ public final class HttpError extends RuntimeException {
       case DISK_LOW ->
           because(
               ErrorCode.DISK_LOW,
-              "this node has little free disk space, so it takes only short texts: tell its"
+              "this node has little free disk space, so it accepts only short texts: tell its"
                   + " operator");
       case DISK_FULL ->
           because(ErrorCode.UNAVAILABLE, "the disk is nearly full").withReason("disk_full");
@@ -269,7 +271,7 @@ public final class HttpError extends RuntimeException {
       case TIMEOUT ->
           because(
               ErrorCode.STORE_TIMEOUT,
-              "the store did not answer; it may have stored a write: send the same request again");
+              "the store did not respond; it may have stored a write: send the same request again");
       case ERROR -> because(ErrorCode.UNAVAILABLE, "the node's store cannot be reached");
     };
   }

@@ -102,7 +102,8 @@ public final class BodyReader {
             () ->
                 exchange.fail(
                     HttpError.because(
-                        ErrorCode.OVERLOADED, "others wait for memory: send faster")));
+                        ErrorCode.OVERLOADED,
+                        "the upload is too slow while other requests wait for memory")));
     Body body = new Body(exchange, endpoint, whenComplete);
     request.handler(body::add);
     request.endHandler(end -> body.complete());

@@ -67,7 +67,7 @@ public final class HttpMetrics {
               .tag("code", code.toString())
               .register(registry);
     }
-    gauge("parley.http.in.flight", "Requests without a response yet", inFlight);
+    gauge("parley.http.in.flight", "Requests in flight", inFlight);
     gauge("parley.http.connections", "Open connections", connections);
     replaced = closed("idle");
     refusedConnections = closed("new");
@@ -151,7 +151,7 @@ public final class HttpMetrics {
 
   private Timer timer(int row) {
     return Timer.builder("parley.http.requests")
-        .description("Time from a request's head to its response")
+        .description("Request latency, from the headers to the response")
         .tag("endpoint", label(row))
         .serviceLevelObjectives(
             Duration.ofMillis(1),
@@ -217,7 +217,7 @@ public final class HttpMetrics {
 
   private void commits(String quantile, ToLongFunction<StoreCondition> micros) {
     Gauge.builder("parley.store.commit", this, own -> micros.applyAsLong(own.condition) / 1e6)
-        .description("Time that records wait for their commit, in the last minutes")
+        .description("Commit latency of records, in the last minutes")
         .baseUnit("seconds")
         .tag("quantile", quantile)
         .register(registry);

@@ -20,7 +20,7 @@ public final class MissingStoreLog {
     long now = System.nanoTime();
     if (now - loggedAt >= INTERVAL_NANOS) {
       loggedAt = now;
-      LOG.warn("requests fail because the store does not answer: {}", failure.getMessage());
+      LOG.warn("requests fail because the store does not respond: {}", failure.getMessage());
     }
   }
 }

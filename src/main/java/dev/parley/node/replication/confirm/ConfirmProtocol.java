@@ -50,7 +50,7 @@ final class ConfirmProtocol {
     List<SignedRecord> records = new ArrayList<>();
     while (in.hasRemaining()) {
       if (records.size() == MAX_RECORDS || in.remaining() < HEAD_BYTES) {
-        throw new Malformed("a request has too many records, or is cut short");
+        throw new Malformed("a request has too many records, or is truncated");
       }
       int domain = Byte.toUnsignedInt(in.get());
       int length = in.getInt();

@@ -64,7 +64,7 @@ final class TransferCodec {
       requireEnd(in);
       return request;
     } catch (BufferUnderflowException e) {
-      throw new Malformed("a request is cut short");
+      throw new Malformed("a request is truncated");
     }
   }
 
@@ -115,7 +115,7 @@ final class TransferCodec {
         held.add(held(in));
       }
     } catch (BufferUnderflowException e) {
-      throw new Malformed("an answer is cut short");
+      throw new Malformed("a response is truncated");
     }
     requireEnd(in);
     return held;
@@ -128,7 +128,7 @@ final class TransferCodec {
     }
     int length = Short.toUnsignedInt(in.getShort());
     if (hasList != 1 || length > Pieces.MAX_PIECES / Byte.SIZE) {
-      throw new Malformed("an answer describes no file");
+      throw new Malformed("a response describes no file");
     }
     return BitSet.valueOf(bytes(in, length));
   }

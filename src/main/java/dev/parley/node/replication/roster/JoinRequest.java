@@ -119,7 +119,7 @@ sealed interface JoinRequest {
       ops.add(body.getBytes(start, Math.min(at, body.length())));
     }
     if (at != body.length()) {
-      throw new Malformed("ops", "are cut off, or more than " + MAX_ITEMS);
+      throw new Malformed("ops", "are truncated, or more than " + MAX_ITEMS);
     }
     return new Ops(ops);
   }

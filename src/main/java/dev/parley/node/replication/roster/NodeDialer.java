@@ -132,7 +132,7 @@ final class NodeDialer implements PeerListener {
       LOG.info("exchanging no records with the node {}: {}", peer, why);
     } else {
       LOG.atLevel(host.connections().isEmpty() ? Level.WARN : Level.INFO)
-          .log("the node {} cannot be reached and is tried again: {}", peer, why);
+          .log("the node {} is unreachable, retrying: {}", peer, why);
     }
   }
 

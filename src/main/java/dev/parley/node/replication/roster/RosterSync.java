@@ -31,9 +31,7 @@ final class RosterSync {
   Future<Void> compare(PeerId peer) {
     Connection connection = context.host().connection(peer);
     return (connection == null ? Future.<Void>succeededFuture() : exchange(connection))
-        .onFailure(
-            failure ->
-                LOG.debug("the roster was not compared with {}: {}", peer, failure.toString()))
+        .onFailure(failure -> LOG.debug("roster sync failed with {}: {}", peer, failure.toString()))
         .eventually(nodes::refresh)
         .transform(
             done ->

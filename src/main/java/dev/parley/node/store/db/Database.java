@@ -122,8 +122,7 @@ public final class Database implements AutoCloseable {
     Upgrade upgrade = new Upgrade(options, layout);
     upgrade.finishInterrupted();
     if (Files.isSymbolicLink(directory) && !Files.exists(directory)) {
-      throw new StoreException(
-          directory + " is a link to a place that is not there: is its disk mounted?");
+      throw new StoreException(directory + " is a dangling symbolic link: is its disk mounted?");
     }
     try {
       Files.createDirectories(directory);

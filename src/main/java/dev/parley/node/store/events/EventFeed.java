@@ -119,7 +119,7 @@ final class EventFeed {
     try {
       ArrivalLog.after(database, -1, Integer.MAX_VALUE, this::follow);
     } catch (StoreException e) {
-      LOG.warn("clients have to read their lists again: {}", e.getMessage());
+      LOG.warn("clients must resync: {}", e.getMessage());
       oldest = newest.number();
     }
   }

@@ -169,7 +169,7 @@ public final class EventVerticle extends VerticleBase {
     } catch (RuntimeException e) {
       // The listeners notice that the feed was reset, and read all their streams again.
       feed = null;
-      LOG.error("cannot read what has arrived", e);
+      LOG.error("cannot read the arrival log", e);
     }
   }
 }

@@ -389,7 +389,7 @@ public final class Verifier {
           peer != null && Arrays.equals(peer, other.view()),
           Column.MESSAGES,
           key,
-          "stamped %d is the latest of its dialog, but not in the inbox of %s"
+          "with HLC timestamp %d is the latest of its dialog, but not in the inbox of %s"
               .formatted(Hlc.physicalMs(message.hlc()), user));
     }
   }

@@ -216,7 +216,7 @@ public final class Purger {
       restedAtMs = now + RESTORE_REST * (now - restoreBeganMs);
       restoreAtMs = restore.restoredCreate() ? 0 : restoreAtMs;
       if (restore.restored() > 0) {
-        LOG.info("restored {} records that no purge takes any more", restore.restored());
+        LOG.info("restored {} records that no purge covers any more", restore.restored());
       }
       restore = null;
     }

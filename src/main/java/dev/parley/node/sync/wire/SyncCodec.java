@@ -107,7 +107,7 @@ public final class SyncCodec {
     } else if (answer instanceof SyncResponse.Sketch sketch) {
       out.map(1).key("symbols").bytes(sketch.symbols());
     } else {
-      throw new IllegalArgumentException("not an answer for peers: " + answer);
+      throw new IllegalArgumentException("not a response for peers: " + answer);
     }
     return out.toArray();
   }
@@ -195,7 +195,7 @@ public final class SyncCodec {
     } else if (name.equals(name(request))) {
       answer = in.answer(name);
     } else {
-      throw new Malformed("sync", "is not the answer to this request");
+      throw new Malformed("sync", "is not the response to this request");
     }
     in.end();
     return answer;

@@ -72,7 +72,7 @@ final class SyncFields implements AutoCloseable {
       case "Digests" -> fields(1, () -> new SyncResponse.Digests(digests()));
       case "Sketch" ->
           fields(1, () -> new SyncResponse.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));
-      default -> throw new Malformed("sync", "no answer has this name");
+      default -> throw new Malformed("sync", "unknown response type");
     };
   }
 

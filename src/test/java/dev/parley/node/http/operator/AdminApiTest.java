@@ -69,8 +69,7 @@ class AdminApiTest {
     new TestUser(node).send(operator.address(), "hello");
     JsonObject seen = overview();
     assertThat(seen.getString("state")).isEqualTo("well");
-    assertThat(seen.getString("summary"))
-        .startsWith("This node is well. No other node is connected. ");
+    assertThat(seen.getString("summary")).startsWith("Healthy. No peer is connected. ");
     assertThat(seen.getJsonArray("problems")).isEmpty();
     assertThat(seen.getJsonObject("messages").getInteger("total")).isEqualTo(1);
     assertThat(seen.getJsonObject("commit_ms").getDouble("median")).isPositive();
@@ -96,7 +95,7 @@ class AdminApiTest {
     node.network().says(null);
     JsonObject seen = operator.get("/operator").json();
     assertThat(seen.getString("state")).isEqualTo("attention");
-    assertThat(seen.encode()).contains("p2p_silent").doesNotContain("No other node");
+    assertThat(seen.encode()).contains("p2p_silent").doesNotContain("No peer");
   }
 
   @Test
