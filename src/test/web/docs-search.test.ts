@@ -7,16 +7,16 @@ import { Node } from './nodes.mjs';
 
 /** What somebody types, and the section that answers it. */
 const QUESTIONS: Record<string, string> = {
-  'move to new server': 'run/data#move-to-a-new-server',
+  'move to new server': 'run/backup#move-to-a-new-server',
   'reverse proxy': 'run/tls#behind-a-reverse-proxy',
-  'disk full': 'run/bad-days#the-disk-is-full',
-  'change domain': 'run/bad-days#the-domain-changes',
+  'disk full': 'run/disaster-recovery#the-disk-is-full',
+  'change domain': 'run/disaster-recovery#the-domain-changes',
   'which ports': 'run/install#which-ports-to-open',
-  'delete user': 'run/private#remove-a-person-delete-a-user',
-  'max file size': 'run/private#max-file-size',
-  'admin lost phone': 'run/bad-days#an-admin-has-lost-their-phone',
-  'keep messages forever': 'run/private#keep-messages-forever-or-for-a-shorter-time',
-  'server died': 'run/bad-days#the-server-is-gone',
+  'delete user': 'run/administration#remove-a-person-delete-a-user',
+  'max file size': 'run/administration#max-file-size',
+  'admin lost phone': 'run/disaster-recovery#an-admin-has-lost-their-phone',
+  'keep messages forever': 'run/administration#keep-messages-forever-or-for-a-shorter-time',
+  'server died': 'run/disaster-recovery#the-server-is-gone',
   'not getting notifications iphone': 'start/client#notifications',
   'lost my phone messages gone': 'start/account#if-you-lose-a-device',
   'cant see older messages': 'start/client#why-cant-i-see-older-messages',
@@ -24,8 +24,8 @@ const QUESTIONS: Record<string, string> = {
   'can admin read my dms': 'start/client#who-can-read-my-messages',
   'is there an app': 'start/client#install-it-as-an-app',
   'nginx websocket 502': 'run/tls#with-nginx',
-  'kick someone who left club': 'run/private#remove-a-person-delete-a-user',
-  'https cert expired': 'run/problems#the-node-gets-no-certificate',
+  'kick someone who left club': 'run/administration#remove-a-person-delete-a-user',
+  'https cert expired': 'run/troubleshooting#the-node-gets-no-certificate',
   'send message with curl': 'build/gateway#send-a-message-with-curl-or-by-a-webhook',
   'I forgot my password, how do I get my messages back': 'start/account#forgot-your-password-or-your-words',
   'how do I use it on my phone and laptop at the same time': 'start/account#use-a-second-device',
@@ -37,19 +37,19 @@ const QUESTIONS: Record<string, string> = {
   forward: 'start/client#reply-react-edit-and-forward',
   'who has read': 'start/client#see-who-has-read-a-message',
   'close a poll': 'start/client#polls-and-events',
-  'rename club': 'run/private#rename-your-club',
+  'rename club': 'run/administration#rename-your-club',
   GDPR: 'start/account#export-or-delete-your-data-gdpr',
   'how to upgrade to a new version': 'run/upgrade',
-  'ban a user': 'run/private#remove-a-person-delete-a-user',
+  'ban a user': 'run/administration#remove-a-person-delete-a-user',
   'maven dependency for java client': 'build/java-client#add-the-dependencies',
   'how do I send a voice message': 'start/client#voice-messages',
   'search old messages': 'start/client#search-and-export',
   'can I edit a message after sending?': 'start/client#reply-react-edit-and-forward',
   'change my display name and photo': 'start/account#change-your-name-or-photo',
-  'automatic backup every night': 'run/data',
+  'automatic backup every night': 'run/backup',
   'how much RAM do I need, is a raspberry pi enough': 'run/install#on-a-raspberry-pi',
-  "service won't start after reboot where are the logs": 'run/problems#the-node-does-not-start',
-  'make someone else admin': 'run/private#make-somebody-an-admin',
+  "service won't start after reboot where are the logs": 'run/troubleshooting#the-node-does-not-start',
+  'make someone else admin': 'run/administration#make-somebody-an-admin',
   'java bot reply to command example': 'build/bots#reply-to-messages',
   'API 429 too many requests rate limit': 'build/errors#the-node-is-busy-or-has-a-problem',
 };
@@ -73,7 +73,7 @@ for (const [question, answer] of Object.entries(QUESTIONS))
 
 test('a word may be mistyped, in another form, or on no page', () => {
   for (const query of ['dissk full', 'disks are full', 'help my disk is full qqzzq'])
-    assertFinds(query, 'run/bad-days#the-disk-is-full');
+    assertFinds(query, 'run/disaster-recovery#the-disk-is-full');
 });
 
 test('a word may be unfinished', () => assertFinds('reverse pro', 'run/tls#behind-a-reverse-proxy'));

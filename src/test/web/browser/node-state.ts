@@ -33,7 +33,7 @@ const peer = (id: string, now: number, about: Partial<Peer>): Peer => ({
 });
 
 function fine(code: SurvivalFact['code'], text: string): SurvivalFact {
-  return { code, risk: 'ok', text, step: null, help: '/docs/run/bad-days' };
+  return { code, risk: 'ok', text, step: null, help: '/docs/run/disaster-recovery' };
 }
 
 /** A node that is well, among three others. */
@@ -91,7 +91,7 @@ export function frozen(now: number): NodeState {
     title: 'A group cannot be changed any more',
     reason: `Group ${'c7'.repeat(32)} has more ops than fit in memory, and ${ada.address} wrote most of them.`,
     remedy: 'If the group was flooded, remove whoever did it, and ask an admin of the group to undo it.',
-    help: '/docs/run/problems',
+    help: '/docs/run/troubleshooting',
   } as const;
   return { ...well(now), state: 'attention', problems: [problem] };
 }

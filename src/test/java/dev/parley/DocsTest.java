@@ -92,7 +92,7 @@ class DocsTest {
     assertThat(brokenHelpLinks(links)).isEmpty();
   }
 
-  /** Those of the links, such as {@code /docs/run/data#backups}, that lead nowhere. */
+  /** Those of the links, such as {@code /docs/run/backup#backups}, that lead nowhere. */
   private static List<String> brokenHelpLinks(List<String> links) throws IOException {
     List<String> broken = new ArrayList<>();
     for (String link : links) {
@@ -146,7 +146,7 @@ class DocsTest {
 
   @Test
   void every_package_is_described() throws IOException {
-    String overview = Files.readString(DOCS.resolve("internals/overview.md"));
+    String overview = Files.readString(DOCS.resolve("internals/architecture.md"));
     try (Stream<Path> packages = Files.list(Path.of("src/main/java/dev/parley"))) {
       assertThat(packages.map(directory -> "| `" + directory.getFileName() + "` |"))
           .isNotEmpty()
@@ -235,7 +235,7 @@ class DocsTest {
     byte[] encoded = RecordCodec.encode(message);
     assertThat(hexOf(page, "is these " + encoded.length + " bytes:"))
         .isEqualTo(HexFormat.of().formatHex(encoded));
-    page = Files.readString(DOCS.resolve("protocol/nodes.md"));
+    page = Files.readString(DOCS.resolve("protocol/replication.md"));
     long fingerprint = Fingerprint.of(message);
     byte[] item = Fingerprint.item(message.key().toArray(), 0, fingerprint);
     assertThat(page).contains("`" + HexFormat.of().toHexDigits(fingerprint) + "`");
@@ -245,7 +245,7 @@ class DocsTest {
   @Test
   void the_example_of_a_sketch_is_a_vector() throws IOException {
     JsonObject vector = new JsonObject(Files.readString(SYNC_VECTORS));
-    String page = Files.readString(DOCS.resolve("protocol/nodes.md"));
+    String page = Files.readString(DOCS.resolve("protocol/replication.md"));
     assertThat(page).contains(vector.getString("asker"), vector.getString("answerer"));
     assertThat(page).contains("`" + vector.getString("salt") + "`");
     for (String part : List.of("items", "short_keys", "checks")) {
@@ -257,7 +257,7 @@ class DocsTest {
   @Test
   void the_examples_of_digests_are_vectors() throws IOException {
     JsonObject vectors = new JsonObject(Files.readString(SYNC_VECTORS));
-    String page = Files.readString(DOCS.resolve("protocol/nodes.md"));
+    String page = Files.readString(DOCS.resolve("protocol/replication.md"));
     for (Object one : vectors.getJsonArray("digests")) {
       JsonObject vector = (JsonObject) one;
       if (vector.getInteger("count") <= 65) {

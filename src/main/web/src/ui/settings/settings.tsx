@@ -128,7 +128,7 @@ function Help(): JSX.Element {
       <Card hint={t('help.hint')}>
         <Row icon="chat" label={t('help.using')} href="docs/start/client" arrow />
         <Row icon="addPerson" label={t('help.inviting')} href="docs/start/invite" arrow />
-        <Row icon="shield" label={t('help.security')} href="docs/design/security" arrow />
+        <Row icon="shield" label={t('help.security')} href="docs/design/threat-model" arrow />
         <Row icon="file" label={t('help.docs')} href="docs" arrow />
       </Card>
       <Card label={t('help.flags')}>

@@ -191,7 +191,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
     if (!network.equals(NetworkFile.networkOf(data))) {
       throw new BackupException(
           ("%s belongs to another network than these keys. If the node there has only just founded"
-                  + " one, put it aside first: see /docs/run/bad-days")
+                  + " one, put it aside first: see /docs/run/disaster-recovery")
               .formatted(data));
     }
     if (root == null) {

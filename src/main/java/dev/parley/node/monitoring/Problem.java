@@ -38,13 +38,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The store does not respond",
         "In a cluster, start the process with the role store. If it runs, or if the node is a single"
             + " process, see its log. The node resumes by itself when the store responds.",
-        "run/problems#the-node-is-slow-or-does-not-answer"),
+        "run/troubleshooting#the-node-is-slow-or-does-not-answer"),
     NOT_WRITABLE(
         Level.ERROR,
         "This node rejects writes",
         "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
             + " resumes by itself when the cause is gone.",
-        "run/bad-days#the-disk-is-full"),
+        "run/disaster-recovery#the-disk-is-full"),
     NODE_REMOVED(
         Level.ERROR,
         "This node is not in its network",
@@ -56,82 +56,82 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "HTTPS has no valid certificate",
         "Nobody can open the node's address until it has one. The first one takes about a"
             + " minute. If it fails, the cause is listed here too.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     CERTIFICATE_DNS(
         Level.WARNING,
         "DNS prevents a new certificate",
         "Correct the domain's records at your DNS provider. Then wait for the next attempt,"
             + " or restart the node to try sooner.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     CERTIFICATE_PORT(
         Level.WARNING,
         "The certificate authority does not reach this node",
         "Let TCP port 443 through every firewall and router, also that of your hosting"
             + " provider. Then wait for the next attempt, or restart the node to try sooner.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     CERTIFICATE_AUTHORITY(
         Level.WARNING,
         "The certificate authority issues no certificate",
         "An outage or a rate limit ends by itself, and the node tries again. Otherwise"
             + " check domain, https.acme_url, and that this machine can reach the internet.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     CERTIFICATE_FILES(
         Level.WARNING,
         "A certificate file cannot be used",
         "Correct the file, its permissions or the disk. The node tries again by itself.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     CERTIFICATE_EXPIRING(
         Level.WARNING,
         "The certificate expires soon",
         "If it is your own, replace its files: the node loads them without a restart."
             + " Otherwise fix what prevents the renewal, which is listed here too.",
-        "run/problems#the-node-gets-no-certificate"),
+        "run/troubleshooting#the-node-gets-no-certificate"),
     RECORDS_MISSING(
         Level.WARNING,
         "Records that were stored are missing",
         "Nothing, if the node has peers: they bring them back. Without peers, restore a backup, or"
             + " accept the loss with `parley repair --accept-loss`.",
-        "run/problems#the-database-is-damaged"),
+        "run/troubleshooting#the-database-is-damaged"),
     TABLE_DAMAGED(
         Level.WARNING,
         "A part of the database is damaged",
         "Stop the node soon, run `parley repair`, and start it again. Until then, expired messages may"
             + " stay and keep their space. Check the disk.",
-        "run/problems#the-database-is-damaged"),
+        "run/troubleshooting#the-database-is-damaged"),
     BACKUP_FAILED(
         Level.WARNING,
         "The scheduled backup has failed",
         "Remove the cause. The node tries again within 15 minutes, and keeps the earlier backups.",
-        "run/data#when-a-backup-fails"),
+        "run/backup#when-a-backup-fails"),
     GROUP_FROZEN(
         Level.WARNING,
         "A group cannot be changed any more",
         "If the group was flooded, remove whoever did it, and ask an admin of the group to undo it."
             + " Otherwise restart the node with a larger heap (-Xmx).",
-        "run/problems#a-group-is-frozen"),
+        "run/troubleshooting#a-group-is-frozen"),
     DISK_LOW(
         Level.WARNING,
         "The disk is nearly full",
         "Free space or enlarge the disk. The operator's page shows who stores the most.",
-        "run/bad-days#the-disk-is-full"),
+        "run/disaster-recovery#the-disk-is-full"),
     DISK_FILLING(
         Level.WARNING,
         "The disk will be full soon",
         "Enlarge the disk, or keep messages for fewer days: a setting of a private network, or else"
             + " store.retention_days on all nodes.",
-        "run/bad-days#the-disk-is-full"),
+        "run/disaster-recovery#the-disk-is-full"),
     P2P_SILENT(
         Level.WARNING,
         "The peer-to-peer service does not respond",
         "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
             + " process with the role p2p runs.",
-        "run/problems#the-node-is-slow-or-does-not-answer"),
+        "run/troubleshooting#the-node-is-slow-or-does-not-answer"),
     NO_PEERS(
         Level.WARNING,
         "This node is isolated from its peers",
         "Check that the other nodes run, their addresses, and the network and firewall on both"
             + " sides. The log says why a node cannot be reached.",
-        "run/problems#nodes-do-not-find-each-other"),
+        "run/troubleshooting#nodes-do-not-find-each-other"),
     WRONG_PEER(
         Level.WARNING,
         "A bootstrap peer has an unexpected peer id",
@@ -141,35 +141,35 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "The clocks of the nodes differ",
         "Run a time service on this machine, such as systemd-timesyncd or chrony.",
-        "run/problems#the-clock-is-wrong"),
+        "run/troubleshooting#the-clock-is-wrong"),
     CLOCK_UNCONFIRMED(
         Level.WARNING,
         "The clock has jumped",
         "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
-        "run/problems#the-clock-is-wrong"),
+        "run/troubleshooting#the-clock-is-wrong"),
     SYNC_FAILING(
         Level.WARNING,
         "Some records cannot be synced",
         "Look at the health and the log of the node that is named: its disk may be full or damaged."
             + " Records that can be read are still synced.",
-        "run/problems#a-node-lags-behind"),
+        "run/troubleshooting#a-node-lags-behind"),
     FILES_PAUSED(
         Level.WARNING,
         "Files are not fetched from other nodes",
         "Free space or enlarge the disk, until a tenth of it is free. The node then fetches the"
             + " missing files by itself.",
-        "run/problems#files-are-missing"),
+        "run/troubleshooting#files-are-missing"),
     PEERS_DIFFER(
         Level.WARNING,
         "No peer is in sync",
         "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
             + " of the two is too slow.",
-        "run/problems#a-node-lags-behind"),
+        "run/troubleshooting#a-node-lags-behind"),
     PEERS_SILENT(
         Level.WARNING,
         "No peer responds to sync requests",
         "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
-        "run/problems#a-node-lags-behind"),
+        "run/troubleshooting#a-node-lags-behind"),
     OVERLOADED(
         Level.WARNING,
         "The node is overloaded",
@@ -185,12 +185,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "Requests failed with internal errors",
         "This is a bug. Please report it, with the report of this page and the node's log.",
-        "run/problems#report-a-bug"),
+        "run/troubleshooting#report-a-bug"),
     CATCHING_UP(
         Level.NOTE,
         "The node is still fetching messages",
         "Wait. Some messages may be missing until it is done.",
-        "run/problems#a-node-lags-behind"),
+        "run/troubleshooting#a-node-lags-behind"),
     FORGED_RECORDS(
         Level.NOTE,
         "A peer sends forged records",

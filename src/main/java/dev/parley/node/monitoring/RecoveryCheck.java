@@ -13,12 +13,12 @@ public record RecoveryCheck(Topic topic, Risk risk, String text, String step, lo
 
   /** What a fact is about. */
   public enum Topic {
-    ADMINS("run/private#make-somebody-an-admin"),
+    ADMINS("run/administration#make-somebody-an-admin"),
     NODES("run/second-server"),
-    BACKUP("run/data#backups"),
-    COPY("run/data#a-copy-elsewhere"),
-    ROOT_KEY("run/bad-days#before-anything-happens"),
-    RESTORE("run/data#restore-a-backup"),
+    BACKUP("run/backup#backups"),
+    COPY("run/backup#a-copy-elsewhere"),
+    ROOT_KEY("run/disaster-recovery#before-anything-happens"),
+    RESTORE("run/backup#restore-a-backup"),
     VERSION("run/upgrade");
 
     private final String help;

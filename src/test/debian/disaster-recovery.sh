@@ -2,13 +2,13 @@
 # Runs the commands of the page "Bad days" as they stand. After each event, Ada's phone must go on chatting.
 
 write_restic_settings() {
-  block data 'A copy elsewhere' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
+  block backup 'A copy elsewhere' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
 }
 
 get_ready() {
   chapter "Before anything happens"
   eventually on server 'find /var/backups/parley -name root.key | grep .'
-  follow server "$(block bad-days 'Before anything happens')"
+  follow server "$(block disaster-recovery 'Before anything happens')"
   shows 'root key was saved'
   sed -n '/^Root key:/,/^Keep this text/p' "$work/screen" | grep '^ \|:$' >"$work/keys.txt"
 
@@ -16,8 +16,8 @@ get_ready() {
   check server '! find "$(ls -d /var/backups/parley/* | tail -n 1)" -name root.key | grep .'
   check server '! find /var/lib/parley /var/backups/parley ! -user parley | grep .'
   write_restic_settings
-  block data 'A copy elsewhere' 2 >"$work/server/etc/cron.daily/parley-copy"
-  follow server "$(block data 'A copy elsewhere' 3)"
+  block backup 'A copy elsewhere' 2 >"$work/server/etc/cron.daily/parley-copy"
+  follow server "$(block backup 'A copy elsewhere' 3)"
   cp -a "$work/server/srv/elsewhere" "$work/"
   eventually doctor_says '+ The last backup on another disk'
   eventually on server 'parley doctor'
@@ -27,7 +27,7 @@ upgrade_fails() {
   chapter "An upgrade has failed"
   enter server 'apt-get -qq update && apt-get -qq -y upgrade'
   shows 'could not start'
-  follow server "$(block bad-days 'An upgrade has failed' | sed "s/VERSION/$newer/")" y
+  follow server "$(block disaster-recovery 'An upgrade has failed' | sed "s/VERSION/$newer/")" y
   shows 'Parley is running at'
   check server "apt-get -qq -y upgrade && dpkg-query --show parley | grep -F $newer"
   exchange 'after the failed upgrade'
@@ -36,11 +36,11 @@ upgrade_fails() {
 disk_is_full() {
   chapter "The disk is full"
   on server 'cat /dev/zero >/var/cache/apt/archives/forgotten.deb' 2>/dev/null || true
-  eventually doctor_says 'takes no messages.*https://chat.example.org/docs/run/bad-days#the-disk-is-full'
-  follow server "$(block bad-days 'The disk is full')"
+  eventually doctor_says 'takes no messages.*https://chat.example.org/docs/run/disaster-recovery#the-disk-is-full'
+  follow server "$(block disaster-recovery 'The disk is full')"
   check server 'parley restore --from /var/backups/parley --check'
   exchange 'after the full disk'
-  follow server "$(block bad-days 'The disk is full' 2)"
+  follow server "$(block disaster-recovery 'The disk is full' 2)"
 }
 
 # server_is_gone HEADING
@@ -52,10 +52,10 @@ server_is_gone() {
     on home 'systemctl stop parley'
     cp -a "$work/elsewhere" "$work/server/srv/"
     write_restic_settings
-    follow server "$(block data 'A copy elsewhere' 4)"
+    follow server "$(block backup 'A copy elsewhere' 4)"
   fi
   cp "$work/keys.txt" "$work/server/root/"
-  follow server "$(block bad-days "$1")" chat.example.org restore
+  follow server "$(block disaster-recovery "$1")" chat.example.org restore
   eventually doctor_says 'The network has one admin.*The root key was saved'
   eventually on server '! parley doctor | grep "no valid certificate"'
   phone answer 'Ben before the upgrade' "Still here: $1"
@@ -69,8 +69,8 @@ restore_was_forgotten() {
   replace_machine server
   cp "$work/keys.txt" "$work/server/root/"
   enter server 'apt-get -qq install ./parley_*.deb' chat.example.org ''
-  shows 'NEW network.* https://chat.example.org/docs/run/bad-days'
-  follow server "$(block bad-days 'If you did not answer "restore"' && block bad-days 'With only another node' | sed 1d)"
+  shows 'NEW network.* https://chat.example.org/docs/run/disaster-recovery'
+  follow server "$(block disaster-recovery 'If you did not answer "restore"' && block disaster-recovery 'With only another node' | sed 1d)"
   eventually doctor_says 'The network has one admin.*The root key was saved'
   eventually on server '! parley doctor | grep "no valid certificate"'
   exchange 'after the second attempt'
@@ -78,7 +78,7 @@ restore_was_forgotten() {
 
 phone_is_lost() {
   chapter "An admin has lost their phone"
-  follow server "$(block bad-days 'An admin has lost their phone')" y
+  follow server "$(block disaster-recovery 'An admin has lost their phone')" y
   rm -r "$work/phone"
   phone return "$(link_on_screen)"
   eventually doctor_says 'The network has one admin'
@@ -90,7 +90,7 @@ phone_is_lost() {
 domain_changes() {
   chapter "The domain changes"
   add_dns_record talk.example.org 203.0.113.10
-  follow server "$(block bad-days 'The domain changes')" talk.example.org yes
+  follow server "$(block disaster-recovery 'The domain changes')" talk.example.org yes
   shows 'Passkeys do not move.*Parley is running at https://talk.example.org'
   exchange 'at the old address'
   phone move https://chat.example.org https://talk.example.org
@@ -107,7 +107,7 @@ home_is_broken_into() {
   cp -a "$work/home/root" "$work/ben"
   replace_machine home
   cp -a "$work/ben/." "$work/home/root"
-  follow server "$(block bad-days 'A node without the root key' | sed "s/NODE/$node/")"
+  follow server "$(block disaster-recovery 'A node without the root key' | sed "s/NODE/$node/")"
   shows "Nodes:.*$node"
   link=$(link_on_screen)
   enter home 'apt-get -qq install ./parley_*.deb' '' "$link"
@@ -120,7 +120,7 @@ server_is_broken_into() {
   address=https://chat.example.org
   add_dns_record chat.example.org 203.0.113.10
   replace_machine server
-  follow server "$(block bad-days 'The first server')" chat.example.org ''
+  follow server "$(block disaster-recovery 'The first server')" chat.example.org ''
   rm -r "$work/phone"
   phone found "$(link_on_screen)" >/dev/null
 }
