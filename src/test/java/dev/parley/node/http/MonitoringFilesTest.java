@@ -61,7 +61,7 @@ class MonitoringFilesTest {
     assertThat(names).hasSizeGreaterThan(10).doesNotHaveDuplicates();
     String tried = Files.readString(Path.of("src", "test", "prometheus", "alerts_test.yml"));
     String documented =
-        Files.readString(Path.of("src", "main", "resources", "docs", "run", "monitor.md"));
+        Files.readString(Path.of("src", "main", "resources", "docs", "run", "monitoring.md"));
     assertThat(names)
         .allSatisfy(name -> assertThat(tried).contains("alertname: " + name + "\n"))
         .allSatisfy(name -> assertThat(documented).contains("`" + name + "`"));
