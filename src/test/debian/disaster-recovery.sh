@@ -1,14 +1,14 @@
 # shellcheck shell=bash disable=SC2154 # The variables are those of `run`, which sources this file.
-# Runs the commands of the page "Bad days" as they stand. After each event, Ada's phone must go on chatting.
+# Runs the commands of the page "Disaster recovery" as they stand. After each event, Ada's phone must go on chatting.
 
 write_restic_settings() {
-  block backup 'A copy elsewhere' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
+  block backup 'Off-site backups' | sed 's|sftp:.*|/srv/elsewhere|' >"$work/server/root/restic.env"
 }
 
 get_ready() {
-  chapter "Before anything happens"
+  chapter "Prepare for recovery"
   eventually on server 'find /var/backups/parley -name root.key | grep .'
-  follow server "$(block disaster-recovery 'Before anything happens')"
+  follow server "$(block disaster-recovery 'Prepare for recovery')"
   shows 'root key was saved'
   sed -n '/^Root key:/,/^Keep this text/p' "$work/screen" | grep '^ \|:$' >"$work/keys.txt"
 
@@ -16,18 +16,18 @@ get_ready() {
   check server '! find "$(ls -d /var/backups/parley/* | tail -n 1)" -name root.key | grep .'
   check server '! find /var/lib/parley /var/backups/parley ! -user parley | grep .'
   write_restic_settings
-  block backup 'A copy elsewhere' 2 >"$work/server/etc/cron.daily/parley-copy"
-  follow server "$(block backup 'A copy elsewhere' 3)"
+  block backup 'Off-site backups' 2 >"$work/server/etc/cron.daily/parley-copy"
+  follow server "$(block backup 'Off-site backups' 3)"
   cp -a "$work/server/srv/elsewhere" "$work/"
   eventually doctor_says '+ The last backup on another disk'
   eventually on server 'parley doctor'
 }
 
 upgrade_fails() {
-  chapter "An upgrade has failed"
+  chapter "Recover from a failed upgrade"
   enter server 'apt-get -qq update && apt-get -qq -y upgrade'
   shows 'could not start'
-  follow server "$(block disaster-recovery 'An upgrade has failed' | sed "s/VERSION/$newer/")" y
+  follow server "$(block disaster-recovery 'Recover from a failed upgrade' | sed "s/VERSION/$newer/")" y
   shows 'Parley is running at'
   check server "apt-get -qq -y upgrade && dpkg-query --show parley | grep -F $newer"
   exchange 'after the failed upgrade'
@@ -52,7 +52,7 @@ server_is_gone() {
     on home 'systemctl stop parley'
     cp -a "$work/elsewhere" "$work/server/srv/"
     write_restic_settings
-    follow server "$(block backup 'A copy elsewhere' 4)"
+    follow server "$(block backup 'Off-site backups' 4)"
   fi
   cp "$work/keys.txt" "$work/server/root/"
   follow server "$(block disaster-recovery "$1")" chat.example.org restore
@@ -88,9 +88,9 @@ phone_is_lost() {
 }
 
 domain_changes() {
-  chapter "The domain changes"
+  chapter "Change the domain"
   add_dns_record talk.example.org 203.0.113.10
-  follow server "$(block disaster-recovery 'The domain changes')" talk.example.org yes
+  follow server "$(block disaster-recovery 'Change the domain')" talk.example.org yes
   shows 'Passkeys do not move.*Parley is running at https://talk.example.org'
   exchange 'at the old address'
   phone move https://chat.example.org https://talk.example.org
@@ -101,7 +101,7 @@ domain_changes() {
 }
 
 home_is_broken_into() {
-  chapter "A node was broken into"
+  chapter "Recover from a compromised node"
   local node link
   node=$(on home 'journalctl -u parley' | grep -o ' node=[0-9A-Za-z]*' | tail -n 1 | cut -d = -f 2)
   cp -a "$work/home/root" "$work/ben"
@@ -120,7 +120,7 @@ server_is_broken_into() {
   address=https://chat.example.org
   add_dns_record chat.example.org 203.0.113.10
   replace_machine server
-  follow server "$(block disaster-recovery 'The first server')" chat.example.org ''
+  follow server "$(block disaster-recovery 'The node with the root key')" chat.example.org ''
   rm -r "$work/phone"
   phone found "$(link_on_screen)" >/dev/null
 }

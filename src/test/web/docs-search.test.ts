@@ -10,13 +10,13 @@ const QUESTIONS: Record<string, string> = {
   'move to new server': 'run/backup#move-to-a-new-server',
   'reverse proxy': 'run/tls#behind-a-reverse-proxy',
   'disk full': 'run/disaster-recovery#the-disk-is-full',
-  'change domain': 'run/disaster-recovery#the-domain-changes',
-  'which ports': 'run/install#which-ports-to-open',
+  'change domain': 'run/disaster-recovery#change-the-domain',
+  'which ports': 'run/install#firewall-ports',
   'delete user': 'run/administration#remove-a-person-delete-a-user',
   'max file size': 'run/administration#max-file-size',
   'admin lost phone': 'run/disaster-recovery#an-admin-has-lost-their-phone',
-  'keep messages forever': 'run/administration#keep-messages-forever-or-for-a-shorter-time',
-  'server died': 'run/disaster-recovery#the-server-is-gone',
+  'keep messages forever': 'run/administration#retention-keep-messages-forever-or-for-a-shorter-time',
+  'server died': 'run/disaster-recovery#recover-from-a-lost-server',
   'not getting notifications iphone': 'start/client#notifications',
   'lost my phone messages gone': 'start/account#if-you-lose-a-device',
   'cant see older messages': 'start/client#why-cant-i-see-older-messages',
@@ -51,7 +51,35 @@ const QUESTIONS: Record<string, string> = {
   "service won't start after reboot where are the logs": 'run/troubleshooting#the-node-does-not-start',
   'make someone else admin': 'run/administration#make-somebody-an-admin',
   'java bot reply to command example': 'build/bots#reply-to-messages',
-  'API 429 too many requests rate limit': 'build/errors#the-node-is-busy-or-has-a-problem',
+  'API 429 too many requests rate limit': 'build/errors#overload-and-server-errors',
+};
+
+/** Engineers search in standard technical terms. */
+const TECHNICAL_QUESTIONS: Record<string, string> = {
+  'how does anti-entropy work': 'design/anti-entropy',
+  'threat model': 'design/threat-model',
+  'maximum throughput': 'internals/performance#throughput-and-latency',
+  'is sending idempotent': 'design/consistency#idempotent-writes-and-deduplication',
+  'run three nodes locally': 'run/network#run-multiple-nodes-locally',
+  architecture: 'internals/architecture',
+  pagination: 'protocol/http#pagination',
+  'how are API requests authenticated': 'design/authentication#request-authentication',
+  authorization: 'design/authentication#authorization-roles-and-permissions',
+  'consistency guarantees': 'design/consistency',
+  'CRDT conflict resolution': 'design/consistency#crdts-and-conflict-resolution',
+  'message ordering': 'design/consistency#message-ordering',
+  'what happens during a network partition': 'design/consistency#network-partitions-and-split-brain',
+  'exactly once delivery': 'design/consistency#delivery-guarantees',
+  'fsync durability': 'run/capacity#durability-and-fsync',
+  'forward secrecy': 'design/threat-model#forward-secrecy',
+  'Byzantine fault tolerance': 'design/threat-model#untrusted-nodes-and-byzantine-faults',
+  'event loop threading model': 'internals/architecture#threading-model',
+  backpressure: 'internals/architecture#backpressure',
+  'high availability': 'run/high-availability',
+  'rate limiting': 'build/errors#rate-limiting',
+  'group key rotation': 'protocol/encryption#key-rotation',
+  'NAT traversal': 'run/network#nat-and-port-forwarding',
+  'RocksDB column families': 'internals/storage#rocksdb-schema-and-key-layout',
 };
 
 const node = await new Node('local').start();
@@ -68,12 +96,16 @@ function assertFinds(query: string, answer: string): void {
   assert.ok(found.includes(answer), `"${query}" finds ${found.join(', ')} instead of ${answer}`);
 }
 
-for (const [question, answer] of Object.entries(QUESTIONS))
+for (const [question, answer] of Object.entries({ ...QUESTIONS, ...TECHNICAL_QUESTIONS }))
   test(`the answer to "${question}" is among the first three results`, () => assertFinds(question, answer));
 
 test('a word may be mistyped, in another form, or on no page', () => {
   for (const query of ['dissk full', 'disks are full', 'help my disk is full qqzzq'])
     assertFinds(query, 'run/disaster-recovery#the-disk-is-full');
+});
+
+test('a short word does not match words that are two edits away', () => {
+  assert.deepEqual(firstThree('thrush'), []);
 });
 
 test('a word may be unfinished', () => assertFinds('reverse pro', 'run/tls#behind-a-reverse-proxy'));

@@ -49,7 +49,9 @@ class DocsTest {
   private static final Path ENCRYPTION_VECTORS = Path.of("src/test/resources/vectors/e2ee.json");
   private static final Path SYNC_VECTORS = Path.of("src/test/resources/vectors/sync-v2.json");
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
-  private static final Pattern HELP_LINK = Pattern.compile("docs/run/[a-z-]+(#[a-z0-9-]+)?");
+  private static final Pattern HELP_LINK =
+      Pattern.compile(
+          "docs/(?:run|build|design|protocol|reference)/[a-z0-9-]++(?!\\.json)(#[a-z0-9-]+)?");
   private static final Set<String> NODE_PAGES = Set.of("/api", "/openapi.json");
   private static final List<Article> PAGES = Documentation.load(DocsLocation.NODE);
   private static final long EXAMPLE_HLC = 115816896929660933L;
@@ -92,7 +94,7 @@ class DocsTest {
     assertThat(brokenHelpLinks(links)).isEmpty();
   }
 
-  /** Those of the links, such as {@code /docs/run/backup#backups}, that lead nowhere. */
+  /** Those of the links, such as {@code /docs/run/backup#backup-and-restore}, that lead nowhere. */
   private static List<String> brokenHelpLinks(List<String> links) throws IOException {
     List<String> broken = new ArrayList<>();
     for (String link : links) {

@@ -92,7 +92,7 @@ function WrongClock({ aheadMs }: { aheadMs: number }): JSX.Element {
   return (
     <Verdict tone="alarm" title={title}>
       {t('clock.node.text')} {t('clock.node.remedy')}{' '}
-      <HelpLink path="docs/run/troubleshooting#the-clock-is-wrong">{t('problem.help')}</HelpLink>
+      <HelpLink path="docs/run/troubleshooting#clock-skew">{t('problem.help')}</HelpLink>
     </Verdict>
   );
 }

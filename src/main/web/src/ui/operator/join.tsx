@@ -49,7 +49,8 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
             )}
           </div>
           <small>
-            {t('join.risk')} <HelpLink path="docs/run/network#let-others-join">{t('join.help')}</HelpLink>
+            {t('join.risk')}{' '}
+            <HelpLink path="docs/run/network#peer-discovery-and-bootstrap-nodes">{t('join.help')}</HelpLink>
           </small>
         </div>
       </BoardCard>

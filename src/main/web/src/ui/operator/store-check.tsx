@@ -27,7 +27,7 @@ export function CheckStore({ controls, state: { check }, onClose }: NodeSheetPro
       {check && !check.running && check.damaged.length > 0 && (
         <p class="inset">
           <code>{check.damaged.join(', ')}</code>{' '}
-          <HelpLink path="docs/run/troubleshooting#the-database-is-damaged">{t('problem.help')}</HelpLink>
+          <HelpLink path="docs/run/troubleshooting#repair-a-corrupted-database">{t('problem.help')}</HelpLink>
         </p>
       )}
       <ErrorMessage of={problem} describe={describeRefusal} />

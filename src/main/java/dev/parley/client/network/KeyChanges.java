@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Which keys are out of a network, and who has a new one, computed from the roster's signed ops.
- * The rules are in the documentation of the protocol, under "A lost or stolen key". Immutable.
+ * The rules are in the documentation of the protocol, under "Key revocation". Immutable.
  */
 public final class KeyChanges {
   public static final KeyChanges NONE = of(List.of());

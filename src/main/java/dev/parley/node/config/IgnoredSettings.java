@@ -54,7 +54,7 @@ public record IgnoredSettings(List<String> names, Set<Access> at, String advice)
         "p2p.peer_kib_per_second");
     settings.ignoreAt(
         Set.of(LOCAL, OPEN),
-        "it is in no private network; see /docs/run/network#local-private-and-open",
+        "it is in no private network; see /docs/run/network#access-modes-local-private-and-open",
         "network_name",
         "first_group",
         "node.name");

@@ -38,7 +38,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The store does not respond",
         "In a cluster, start the process with the role store. If it runs, or if the node is a single"
             + " process, see its log. The node resumes by itself when the store responds.",
-        "run/troubleshooting#the-node-is-slow-or-does-not-answer"),
+        "run/troubleshooting#the-node-is-slow-or-unresponsive"),
     NOT_WRITABLE(
         Level.ERROR,
         "This node rejects writes",
@@ -91,18 +91,18 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Records that were stored are missing",
         "Nothing, if the node has peers: they bring them back. Without peers, restore a backup, or"
             + " accept the loss with `parley repair --accept-loss`.",
-        "run/troubleshooting#the-database-is-damaged"),
+        "run/troubleshooting#repair-a-corrupted-database"),
     TABLE_DAMAGED(
         Level.WARNING,
         "A part of the database is damaged",
         "Stop the node soon, run `parley repair`, and start it again. Until then, expired messages may"
             + " stay and keep their space. Check the disk.",
-        "run/troubleshooting#the-database-is-damaged"),
+        "run/troubleshooting#repair-a-corrupted-database"),
     BACKUP_FAILED(
         Level.WARNING,
         "The scheduled backup has failed",
         "Remove the cause. The node tries again within 15 minutes, and keeps the earlier backups.",
-        "run/backup#when-a-backup-fails"),
+        "run/backup#backup-failures"),
     GROUP_FROZEN(
         Level.WARNING,
         "A group cannot be changed any more",
@@ -125,13 +125,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The peer-to-peer service does not respond",
         "It may only be busy: ask again. If it stays so, see the log. In a cluster, check that the"
             + " process with the role p2p runs.",
-        "run/troubleshooting#the-node-is-slow-or-does-not-answer"),
+        "run/troubleshooting#the-node-is-slow-or-unresponsive"),
     NO_PEERS(
         Level.WARNING,
         "This node is isolated from its peers",
         "Check that the other nodes run, their addresses, and the network and firewall on both"
             + " sides. The log says why a node cannot be reached.",
-        "run/troubleshooting#nodes-do-not-find-each-other"),
+        "run/troubleshooting#peers-do-not-connect"),
     WRONG_PEER(
         Level.WARNING,
         "A bootstrap peer has an unexpected peer id",
@@ -141,18 +141,18 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.WARNING,
         "The clocks of the nodes differ",
         "Run a time service on this machine, such as systemd-timesyncd or chrony.",
-        "run/troubleshooting#the-clock-is-wrong"),
+        "run/troubleshooting#clock-skew"),
     CLOCK_UNCONFIRMED(
         Level.WARNING,
         "The clock has jumped",
         "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
-        "run/troubleshooting#the-clock-is-wrong"),
+        "run/troubleshooting#clock-skew"),
     SYNC_FAILING(
         Level.WARNING,
         "Some records cannot be synced",
         "Look at the health and the log of the node that is named: its disk may be full or damaged."
             + " Records that can be read are still synced.",
-        "run/troubleshooting#a-node-lags-behind"),
+        "run/troubleshooting#replication-lag"),
     FILES_PAUSED(
         Level.WARNING,
         "Files are not fetched from other nodes",
@@ -164,23 +164,23 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "No peer is in sync",
         "Compare with a peer to see what differs. If it stays so, the connection or the disk of one"
             + " of the two is too slow.",
-        "run/troubleshooting#a-node-lags-behind"),
+        "run/troubleshooting#replication-lag"),
     PEERS_SILENT(
         Level.WARNING,
         "No peer responds to sync requests",
         "Look at the peers: they may be overloaded, or run another program. Add a bootstrap peer.",
-        "run/troubleshooting#a-node-lags-behind"),
+        "run/troubleshooting#replication-lag"),
     OVERLOADED(
         Level.WARNING,
         "The node is overloaded",
         "Give it more memory, cores or a faster disk, or let clients use other nodes too.",
-        "run/capacity#the-node-is-overloaded"),
+        "run/capacity#overload"),
     LIMITS(
         Level.WARNING,
         "Clients hit rate or connection limits",
         "If they are your users, raise http.connections and http.limits. Else nothing: the limits do"
             + " their work.",
-        "run/capacity#clients-run-into-limits"),
+        "run/capacity#tuning-rate-and-connection-limits"),
     INTERNAL_ERRORS(
         Level.WARNING,
         "Requests failed with internal errors",
@@ -190,7 +190,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         Level.NOTE,
         "The node is still fetching messages",
         "Wait. Some messages may be missing until it is done.",
-        "run/troubleshooting#a-node-lags-behind"),
+        "run/troubleshooting#replication-lag"),
     FORGED_RECORDS(
         Level.NOTE,
         "A peer sends forged records",
@@ -201,7 +201,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Any node may join",
         "Make the network private, or list the peer ids of your nodes in p2p.allow_peers, unless a"
             + " firewall keeps others out.",
-        "run/network#what-a-stranger-can-do");
+        "run/network#risks-of-an-open-network");
 
     private final Level level;
     private final String title;

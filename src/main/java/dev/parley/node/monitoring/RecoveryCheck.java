@@ -15,9 +15,9 @@ public record RecoveryCheck(Topic topic, Risk risk, String text, String step, lo
   public enum Topic {
     ADMINS("run/administration#make-somebody-an-admin"),
     NODES("run/second-server"),
-    BACKUP("run/backup#backups"),
-    COPY("run/backup#a-copy-elsewhere"),
-    ROOT_KEY("run/disaster-recovery#before-anything-happens"),
+    BACKUP("run/backup#backup-and-restore"),
+    COPY("run/backup#off-site-backups"),
+    ROOT_KEY("run/disaster-recovery#prepare-for-recovery"),
     RESTORE("run/backup#restore-a-backup"),
     VERSION("run/upgrade");
 

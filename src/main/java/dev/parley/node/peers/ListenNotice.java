@@ -11,19 +11,19 @@ import org.slf4j.event.Level;
 record ListenNotice(Level level, String text) {
 
   private static final String HOW_TO_LISTEN =
-      "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"]; see /docs/run/network#let-others-join";
+      "set p2p.listen to [\"/ip4/0.0.0.0/tcp/4001\"]; see /docs/run/network#peer-discovery-and-bootstrap-nodes";
 
   private static final String RISK =
       "can copy names, groups, channels and who writes to whom, and fill the disk."
           + " List the peer ids of your nodes in p2p.allow_peers, or start with --private; see"
-          + " /docs/run/network#what-a-stranger-can-do";
+          + " /docs/run/network#risks-of-an-open-network";
 
   private static final ListenNotice WITHHELD =
       new ListenNotice(
           Level.INFO,
           "other nodes cannot connect to this open node through its HTTP port. To let yours in,"
               + " list their peer ids in p2p.allow_peers; to let in any node, set p2p.websocket to"
-              + " \"on\". See /docs/run/network#through-the-http-port");
+              + " \"on\". See /docs/run/network#peer-connections-over-websocket");
 
   private static final ListenNotice NO_PORT_NEEDED =
       new ListenNotice(

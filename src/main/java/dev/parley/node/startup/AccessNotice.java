@@ -13,7 +13,7 @@ record AccessNotice(Level level, String text) {
           new AccessNotice(
               Level.INFO,
               "this node is local: only people and nodes on this machine can use it. To let in"
-                  + " others, see /docs/run/network#local-private-and-open");
+                  + " others, see /docs/run/network#access-modes-local-private-and-open");
       case PRIVATE ->
           new AccessNotice(
               Level.INFO,
@@ -25,7 +25,7 @@ record AccessNotice(Level level, String text) {
               Level.WARN,
               "this node is open: anybody who reaches it can make a key, write, and fill the disk,"
                   + " and nobody can delete what strangers write. With --private, only invited"
-                  + " people get in; see /docs/run/network#what-a-stranger-can-do");
+                  + " people get in; see /docs/run/network#risks-of-an-open-network");
     };
   }
 

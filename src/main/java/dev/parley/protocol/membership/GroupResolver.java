@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 
 /**
  * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
- * protocol, under "Groups and channels"; the names here are those of the rules. The "past" of an op
- * is the set of its ancestors.
+ * protocol, under "Group membership"; the names here are those of the rules. The "past" of an op is
+ * the set of its ancestors.
  *
  * <p>Ops are identified by their index in the graph. The admins' ops are decided first, since they
  * depend on nothing else; then the limited ops; then which Adds are revoked.

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads which keys of the roster are retired, and which have followed them. The rules are in the
- * documentation of the protocol, under "A lost or stolen key".
+ * documentation of the protocol, under "Key revocation".
  */
 public final class RetiredKeys {
   private final GroupRows groups;
