@@ -17,12 +17,17 @@ interface Section {
 
 const MAX_WORDS = 12;
 
-/** Guides count in full. Pages for specialists come first only if they match much better. */
+/** A guide wins a close match against the specification. Pages that only mention many topics rank lowest. */
 const WEIGHTS: [RegExp, number][] = [
-  [/\b(protocol|internals)\/[^/]+$/, 0.25],
   // The table of contents.
   [/\b(docs|index\.html)$/, 0.25],
-  [/\b(reference|build)\/[^/]+$/, 0.6],
+  [/\b(glossary|conformance|protocol\/(demos|direct))(\.html)?$/, 0.5],
+  [/\breference\/commands(\.html)?$/, 0.6],
+  [/\breference\/limits(\.html)?$/, 1],
+  // Members search in everyday words, which also occur on every technical page.
+  [/\bstart\/(client|account)(\.html)?$/, 1.2],
+  [/\b(protocol|reference)\/[^/]+$/, 0.75],
+  [/\b(internals|build)\/[^/]+$/, 0.9],
 ];
 
 const STOP_WORDS = new Set(
@@ -31,13 +36,31 @@ const STOP_WORDS = new Set(
   when where which who why will with would you your`.split(/\s+/),
 );
 
-/** Readers have other words than the pages. The words of one line count as the same. */
+/** The words of each line are indexed and searched as one term. */
 const SYNONYMS = [
   'server node',
   'person people user member somebody someone',
   'admin administrator',
   'remove delete erase kick ban',
   'gone dead die died dies',
+  'authentication auth authn',
+  'authorization authz rbac acl',
+  'sync synchronization synchronisation',
+  'deduplication dedup dedupe duplicate',
+  'corrupt damaged',
+  'recovery recover',
+  'verify verification',
+  'discovery discover',
+  'delivery deliver',
+  'deploy deployment',
+  'resolution resolve',
+  'malicious hostile dishonest',
+  'database db',
+  'quick quickstart',
+  'specification spec',
+  'kubernetes k8s',
+  'multiple several multi',
+  'skew drift',
   'lost lose forgot forgotten',
   'stolen steal stole theft',
   'hacked compromised',
@@ -58,8 +81,11 @@ const SYNONYMS = [
   'cannot cant',
 ];
 
+/** Porter's algorithm would reduce "authorization" to "author". */
+const stemOf = (word: string): string => (/^authori[sz]/.test(word) ? 'authoriz' : stemmer(word));
+
 const FIRST_SYNONYM = new Map(
-  SYNONYMS.map(line => line.split(' ').map(stemmer)).flatMap(stems => stems.map(stem => [stem, stems[0]!] as const)),
+  SYNONYMS.map(line => line.split(' ').map(stemOf)).flatMap(stems => stems.map(stem => [stem, stems[0]!] as const)),
 );
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? [];
@@ -70,8 +96,14 @@ const wordsAndPartsOf = (text: string): string[] =>
 
 function termOf(word: string): string | null {
   if (STOP_WORDS.has(word)) return null;
-  const stem = stemmer(word);
+  const stem = stemOf(word);
   return FIRST_SYNONYM.get(stem) ?? stem;
+}
+
+/** The edit distance for fuzzy matching. Two edits turn a short word into an unrelated one: "threat" into "three". */
+function typoTolerance(term: string): number | false {
+  if (term.length < 4) return false;
+  return term.length < 9 ? 1 : 2;
 }
 
 function sectionsOf(pages: Page[]): Section[] {
@@ -113,7 +145,7 @@ export function index(pages: Page[]): (query: string, limit: number) => (Section
         boostDocument: id => sections[id]!.weight,
         // A word that no page has is probably unfinished or mistyped.
         prefix: term => !known.has(term),
-        fuzzy: term => !known.has(term) && term.length > 3 && 0.25,
+        fuzzy: term => !known.has(term) && typoTolerance(term),
       })
       .slice(0, limit)
       .map(result => {
