@@ -9,7 +9,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
+          summary: "{{ $labels.instance }} does not respond."
       - alert: ParleyNotWritable
         expr: parley_store_writable == 0
         for: 1m
@@ -51,7 +51,7 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "One bad day could end the network of {{ $labels.instance }} ({{ $labels.fact }}): parley doctor says what to do."
+          summary: "The network of {{ $labels.instance }} has a single point of failure ({{ $labels.fact }}): parley doctor says what to do."
       - alert: ParleyInternalErrors
         expr: increase(parley_http_refusals_total{code="internal"}[5m]) > 0
         labels: { severity: warning }
@@ -104,7 +104,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "A peer of {{ $labels.instance }} does not answer, though it was connected again."
+          summary: "A peer of {{ $labels.instance }} does not respond, though it was connected again."
       - alert: ParleyCatchingUp
         expr: parley_network_catching_up == 1
         for: 1h

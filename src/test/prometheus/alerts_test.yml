@@ -17,7 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", job: "parley", severity: "critical" }
             exp_annotations:
-              summary: "a does not answer."
+              summary: "a does not respond."
   - interval: 1m
     input_series:
       - series: 'up{job="parley",instance="a"}'
@@ -141,7 +141,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", fact: "root_key", severity: "warning" }
             exp_annotations:
-              summary: "One bad day could end the network of a (root_key): parley doctor says what to do."
+              summary: "The network of a has a single point of failure (root_key): parley doctor says what to do."
   - interval: 1m
     input_series:
       - series: 'parley_http_refusals_total{instance="a",code="internal"}'
@@ -310,7 +310,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", severity: "warning" }
             exp_annotations:
-              summary: "A peer of a does not answer, though it was connected again."
+              summary: "A peer of a does not respond, though it was connected again."
   - interval: 1m
     input_series:
       - series: 'parley_network_silent_peers{instance="a"}'

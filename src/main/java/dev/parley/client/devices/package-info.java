@@ -1,5 +1,5 @@
 /**
  * Replicates settings such as contacts, blocks and mutes between the devices of one user. The
- * protocol page "Devices" specifies the format.
+ * protocol page "Multi-device sync" specifies the format.
  */
 package dev.parley.client.devices;

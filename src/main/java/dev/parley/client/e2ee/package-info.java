@@ -1,5 +1,5 @@
 /**
  * End-to-end encryption: user keys, the rotation and distribution of chat keys, and message
- * encryption. The protocol page "Encryption" specifies the format.
+ * encryption. The protocol page "End-to-end encryption" specifies the format.
  */
 package dev.parley.client.e2ee;
