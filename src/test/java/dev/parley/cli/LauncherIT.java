@@ -49,6 +49,15 @@ class LauncherIT {
       Files.copy(Path.of(System.getProperty("parley.jar", "target/parley.jar")), out);
     }
     assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    // At a low priority, the archiving would be starved by the tests that run in parallel.
+    replaceNice("");
+  }
+
+  /** Replaces {@code nice}, under which the launcher archives, by a script with this first line. */
+  private void replaceNice(String line) throws IOException {
+    Path nice = Files.createDirectories(directory.resolve("bin")).resolve("nice");
+    Files.writeString(nice, "#!/bin/sh\n%s\nexec \"$@\"\n".formatted(line));
+    assertThat(nice.toFile().setExecutable(true)).isTrue();
   }
 
   private String run(Map<String, String> environment, String... words) throws Exception {
@@ -56,6 +65,7 @@ class LauncherIT {
     builder.command().addAll(List.of(words));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("XDG_CACHE_HOME", cache.toString());
+    builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().remove("JAVA_OPTS");
     builder.environment().putAll(environment);
     Process process = builder.redirectErrorStream(true).start();
@@ -150,17 +160,10 @@ class LauncherIT {
   @Test
   void a_command_ends_while_its_archive_is_still_being_written() throws Exception {
     Path release = directory.resolve("release");
-    Path bin = Files.createDirectory(directory.resolve("bin"));
-    // The launcher archives under nice, so this script holds that step.
-    Path nice =
-        Files.writeString(
-            bin.resolve("nice"),
-            "#!/bin/sh\nuntil [ -f '%s' ]; do sleep 0.1; done\nexec \"$@\"\n".formatted(release));
-    assertThat(nice.toFile().setExecutable(true)).isTrue();
-    Map<String, String> path = Map.of("PATH", bin + ":" + System.getenv("PATH"));
+    replaceNice("until [ -f '%s' ]; do sleep 0.1; done".formatted(release));
     try {
-      assertThat(run(path, "chat", "--help")).startsWith("0 ");
-      assertThat(run(path, "chat", "--help")).startsWith("0 ");
+      assertThat(run(Map.of(), "chat", "--help")).startsWith("0 ");
+      assertThat(run(Map.of(), "chat", "--help")).startsWith("0 ");
       assertThat(archives()).isEmpty();
     } finally {
       Files.createFile(release);
