@@ -45,6 +45,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- The last version that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jmh.version>1.37</jmh.version>
 
     <!-- Which benchmarks `mvn test-compile exec:exec` runs: a regular expression, and options of JMH. -->
@@ -457,10 +458,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
-        <dependencies>
-          <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
-          <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></dependency>
-        </dependencies>
         <executions>
           <execution>
             <!--
@@ -526,35 +523,6 @@
                   <fileset file="${project.build.directory}/parley.jar"/>
                 </concat>
                 <chmod file="${project.build.directory}/parley" perm="755"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Compiles the stable types once more, with NullAway: `mvn compile antrun:run@nullness`. -->
-            <id>nullness</id>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}/nullness"/>
-                <mkdir dir="${project.build.directory}/nullness"/>
-                <javac srcdir="${project.build.sourceDirectory}" sourcepath="" destdir="${project.build.directory}/nullness"
-                       classpathref="maven.compile.classpath" includeantruntime="false" encoding="UTF-8" fork="true">
-                  <containsregexp expression="^@NullMarked$"/>
-                  <compilerarg line="-proc:none -XDcompilePolicy=simple --should-stop=ifError=FLOW -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC"/>
-                  <compilerarg value="-processorpath"/>
-                  <compilerarg pathref="maven.plugin.classpath"/>
-                  <compilerarg value="-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED"/>
-                  <compilerarg value="-J--add-opens=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED"/>
-                </javac>
               </target>
             </configuration>
           </execution>
@@ -736,6 +704,8 @@
           reads the arrays of its own buffers, and chooses the console that is null without a terminal.
         -->
         <errorprone.intended>-Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:ByteBufferBackingArray:OFF -Xep:SystemConsoleNull:OFF</errorprone.intended>
+        <!-- NullAway checks every @NullMarked package. A verticle's start() initializes fields, as a constructor does. -->
+        <errorprone.nullness>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:KnownInitializers=io.vertx.core.VerticleBase.start -XepOpt:NullAway:ExcludedFieldAnnotations=dev.parley.base.LateInit -XepOpt:NullAway:CustomContractAnnotations=dev.parley.base.Contract</errorprone.nullness>
       </properties>
       <build>
         <directory>target/errorprone</directory>
@@ -749,9 +719,10 @@
                   <fork>true</fork>
                   <annotationProcessorPaths>
                     <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
                   </annotationProcessorPaths>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.style} ${errorprone.types} ${errorprone.intended}</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.style} ${errorprone.types} ${errorprone.intended} ${errorprone.nullness}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>

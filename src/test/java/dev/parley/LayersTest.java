@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -247,6 +248,14 @@ class LayersTest {
             name ->
                 assertThat(Path.of("src/main/java", name.replace('.', '/'), "package-info.java"))
                     .exists());
+  }
+
+  /** NullAway checks only the packages with this annotation. */
+  @Test
+  void every_package_is_null_marked() {
+    assertThat(classes.stream().map(JavaClass::getPackage).distinct())
+        .isNotEmpty()
+        .allMatch(one -> one.isAnnotatedWith(NullMarked.class));
   }
 
   @Test

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** A program can use the stable API without touching anything internal. */
@@ -88,12 +87,6 @@ class StableApiTest {
                 .filter(Throwable.class::isAssignableFrom))
         .allMatch(type -> errors.contains(type.getSimpleName() + "`"));
     assertThat(RefusedException.Reason.values()).allMatch(reason -> errors.contains(reason.name()));
-  }
-
-  /** NullAway checks only the classes with this annotation. */
-  @Test
-  void stable_types_declare_their_nullness() {
-    assertThat(marked).allMatch(type -> type.isAnnotationPresent(NullMarked.class));
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP proxy through which a machine makes its HTTPS connections, as the environment variables
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * @param user null if the proxy needs none
  * @param password null if there is no user
  */
-public record HttpsProxy(String host, int port, String user, String password) {
+public record HttpsProxy(String host, int port, @Nullable String user, @Nullable String password) {
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final Pattern IP4 = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
@@ -127,7 +128,7 @@ public record HttpsProxy(String host, int port, String user, String password) {
   }
 
   /** The bytes of an IP address; null for any other text. */
-  private static byte[] ip(String text) {
+  private static byte @Nullable [] ip(String text) {
     boolean isIp6 = IP6.matcher(text).matches();
     if (!isIp6 && !IP4.matcher(text).matches()) {
       return null;

@@ -1,12 +1,10 @@
 package dev.parley.base;
 
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown for invalid external input. Cheap to throw: it has no stack trace. */
 @Stable
-@NullMarked
 public final class Malformed extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,5 +1,7 @@
 package dev.parley.base;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -31,7 +33,7 @@ public final class SecretFile {
 
   /** Creates a file; throws {@link FileAlreadyExistsException} if it exists. */
   public static void create(Path file, byte[] content) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
+    Path directory = requireNonNull(file.toAbsolutePath().getParent());
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
@@ -73,7 +75,7 @@ public final class SecretFile {
     } finally {
       Files.deleteIfExists(temporary);
     }
-    makeNameDurable(file.toAbsolutePath().getParent());
+    makeNameDurable(requireNonNull(file.toAbsolutePath().getParent()));
   }
 
   /** On POSIX systems only the owner can read a temporary file. */

@@ -6,6 +6,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Says in plain words why a client has refused the certificate of a server. */
 public final class TlsFailure {
@@ -27,10 +28,13 @@ public final class TlsFailure {
     Throwable refusal = cause(failure, CertPathValidatorException.class);
     refusal = refusal == null ? cause(failure, CertificateException.class) : refusal;
     return Optional.ofNullable(refusal)
-        .map(found -> "the server's certificate was refused: " + printable(found.getMessage()));
+        .map(
+            found ->
+                "the server's certificate was refused: "
+                    + printable(String.valueOf(found.getMessage())));
   }
 
-  private static Throwable cause(Throwable failure, Class<?> kind) {
+  private static @Nullable Throwable cause(Throwable failure, Class<?> kind) {
     Throwable cause = failure;
     while (cause != null && !kind.isInstance(cause)) {
       cause = cause.getCause();

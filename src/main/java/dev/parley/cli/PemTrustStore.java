@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +17,7 @@ import java.util.Date;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A security provider for the read-only key store type {@code PEM}: a file of trusted certificates,
@@ -41,7 +44,8 @@ public final class PemTrustStore extends Provider {
     private final Map<String, Certificate> byAlias = new LinkedHashMap<>();
 
     @Override
-    public void engineLoad(InputStream file, char[] password) throws CertificateException {
+    public void engineLoad(@Nullable InputStream file, char[] password)
+        throws CertificateException {
       byAlias.clear();
       if (file != null) {
         for (Certificate next :
@@ -72,20 +76,20 @@ public final class PemTrustStore extends Provider {
     }
 
     @Override
-    public Certificate engineGetCertificate(String alias) {
+    public @Nullable Certificate engineGetCertificate(String alias) {
       return byAlias.get(alias);
     }
 
     @Override
-    public String engineGetCertificateAlias(Certificate certificate) {
+    public @Nullable String engineGetCertificateAlias(Certificate certificate) {
       return byAlias.keySet().stream()
-          .filter(alias -> byAlias.get(alias).equals(certificate))
+          .filter(alias -> requireNonNull(byAlias.get(alias)).equals(certificate))
           .findFirst()
           .orElse(null);
     }
 
     @Override
-    public Date engineGetCreationDate(String alias) {
+    public @Nullable Date engineGetCreationDate(String alias) {
       return byAlias.containsKey(alias) ? new Date(0) : null;
     }
 
@@ -95,12 +99,12 @@ public final class PemTrustStore extends Provider {
     }
 
     @Override
-    public Key engineGetKey(String alias, char[] password) {
+    public @Nullable Key engineGetKey(String alias, char[] password) {
       return null;
     }
 
     @Override
-    public Certificate[] engineGetCertificateChain(String alias) {
+    public Certificate @Nullable [] engineGetCertificateChain(String alias) {
       return null;
     }
 

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An error response of the node. */
 @Stable
-@NullMarked
 public final class ApiException extends RuntimeException {
 
   /** An invalid field of the request. */
@@ -25,7 +24,7 @@ public final class ApiException extends RuntimeException {
   private final int status;
   private final String code;
   private final String detail;
-  private final transient List<FieldError> errors;
+  private final transient @Nullable List<FieldError> errors;
   private final @Nullable Duration clockSkew;
   private final transient @Nullable JsonObject problem;
 
@@ -68,7 +67,7 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Returns whether a failure is an error response with this code. */
-  public static boolean hasCode(Throwable failure, String code) {
+  public static boolean hasCode(@Nullable Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code.equals(code);
   }
 

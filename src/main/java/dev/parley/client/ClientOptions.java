@@ -8,11 +8,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** Options of a {@link ParleyClient}. */
 @Stable
-@NullMarked
 public final class ClientOptions {
 
   private final List<URI> nodes;

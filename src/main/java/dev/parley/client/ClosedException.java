@@ -1,12 +1,10 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A request was not sent, because the client or its Vert.x is closed. */
 @Stable
-@NullMarked
 public final class ClosedException extends IllegalStateException {
 
   private static final long serialVersionUID = 1;

@@ -10,7 +10,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.clock.Hlc;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * authors, unless the page is from a {@code ChatClient}, which checks them against the ops.
  */
 @Stable
-@NullMarked
 public interface ConversationPage {
 
   /** A conversation in the inbox. */

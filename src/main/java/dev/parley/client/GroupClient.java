@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * the node knows; if the heads change in the meantime, the op is signed again.
  */
 @Stable
-@NullMarked
 public interface GroupClient {
 
   /** The maximum size of a group. Encrypting clients enforce it for adds, and nodes for joins. */

@@ -6,7 +6,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedMessage;
 import java.time.Duration;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * node's claims.
  */
 @Stable
-@NullMarked
 public sealed interface LiveEvent {
 
   /**

@@ -1,7 +1,6 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A membership change was not made, because it would permanently confirm unusually many joins.
@@ -10,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * ParleyClient#allowingManyJoins}.
  */
 @Stable
-@NullMarked
 public final class ManyJoinsException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -8,12 +8,10 @@ import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A page of a group's members. */
 @Stable
-@NullMarked
 public interface MemberPage {
 
   interface Member {

@@ -2,12 +2,10 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Selects messages of a chat. */
 @Stable
-@NullMarked
 public final class MessageFilter {
 
   private final int limit;

@@ -4,12 +4,10 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.SignedMessage;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A page of messages. */
 @Stable
-@NullMarked
 public interface MessagePage {
 
   /** A message that does not verify. */

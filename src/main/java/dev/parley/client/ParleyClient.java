@@ -12,7 +12,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * was lost fails with {@link UnconfirmedException}.
  */
 @Stable
-@NullMarked
 public interface ParleyClient {
 
   /** The maximum number of identities that a node returns for one request. */

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.base.async.PagedStream;
@@ -50,11 +52,9 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ParleyClient}, and adds the methods that only Parley itself uses. */
-@NullMarked
 public final class ParleyClientImpl implements ParleyClient {
 
   /** Null for a blocking client. */
@@ -366,7 +366,7 @@ public final class ParleyClientImpl implements ParleyClient {
             made ->
                 send(
                         new Recipient.Group(chat),
-                        new Content.Moved(made.chat()).toDraft(),
+                        new Content.Moved(requireNonNull(made.chat())).toDraft(),
                         WriteConcern.COMMITTED)
                     .map(made));
   }

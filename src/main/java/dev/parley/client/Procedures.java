@@ -13,6 +13,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs procedures: code that reads from top to bottom, and waits for the node and the disk. They
@@ -45,7 +46,7 @@ public final class Procedures {
   }
 
   /** Null for a blocking client. */
-  private final Vertx vertx;
+  private final @Nullable Vertx vertx;
 
   /** The procedures that have not ended, and do not {@link #await} anything. */
   private final AtomicInteger busy = new AtomicInteger();
@@ -68,7 +69,7 @@ public final class Procedures {
           new SynchronousQueue<>(),
           Worker::new);
 
-  Procedures(Vertx vertx) {
+  Procedures(@Nullable Vertx vertx) {
     this.vertx = vertx;
     calls.allowCoreThreadTimeOut(true);
   }

@@ -3,17 +3,17 @@ package dev.parley.client;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a write. */
 @Stable
-@NullMarked
 public interface Receipt {
 
   /** Returns the record's id, as computed by this client. */
   Hash key();
 
   /** Returns the chat to which the record belongs. */
-  Hash chat();
+  @Nullable Hash chat();
 
   /** Returns the signed time. */
   long ts();

@@ -8,11 +8,9 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.SignedMessage;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 
 /** The recipient of a message: a user, or a group or channel. */
 @Stable
-@NullMarked
 public sealed interface Recipient {
 
   /** One other user. */

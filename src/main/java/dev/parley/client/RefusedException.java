@@ -1,14 +1,12 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The client refused a well-formed request because of the current state of a chat, the network or
  * the device. Decide by {@link #reason}; the message is for people.
  */
 @Stable
-@NullMarked
 public final class RefusedException extends RuntimeException {
 
   /** Why the request was refused. */

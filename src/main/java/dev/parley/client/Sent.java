@@ -3,11 +3,9 @@ package dev.parley.client;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** A message that a {@code ChatClient} has sent. */
 @Stable
-@NullMarked
 public interface Sent {
 
   Receipt receipt();

@@ -2,7 +2,6 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The response to a write was lost, so the record may or may not be stored. Repeating the write
@@ -10,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
  * {@link ClientOptions#withRetry}, the client repeats writes safely by itself.
  */
 @Stable
-@NullMarked
 public final class UnconfirmedException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -11,11 +11,9 @@ import java.net.UnknownHostException;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.NullMarked;
 
 /** The node did not respond: it does not run, or the connection failed. */
 @Stable
-@NullMarked
 public final class UnreachableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

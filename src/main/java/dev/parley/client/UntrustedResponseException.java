@@ -1,11 +1,9 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** The node's response is invalid, or does not verify. */
 @Stable
-@NullMarked
 public final class UntrustedResponseException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

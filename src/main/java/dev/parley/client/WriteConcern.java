@@ -1,11 +1,9 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** The durability that a write must reach before the node acknowledges it. */
 @Stable
-@NullMarked
 public enum WriteConcern {
   /** The node has written the message to its write-ahead log. */
   ACCEPTED(""),

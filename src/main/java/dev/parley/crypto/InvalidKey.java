@@ -1,11 +1,9 @@
 package dev.parley.crypto;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** An invalid key, key file, wallet or mnemonic; the message is for the user. */
 @Stable
-@NullMarked
 public final class InvalidKey extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -13,14 +13,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * An invite link to a group or a network: {@code https://HOST/#join=CODE}. The code is a bearer
  * secret, from which the invitation's signing key is derived.
  */
 @Stable
-@NullMarked
 public final class JoinLink {
 
   /** The destination of an invite link. It is encoded as the ordinal plus one. */

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs the ops by which a listed group begins, and by which people join it. They join by its
@@ -43,7 +44,7 @@ public record ListedGroupOps(NodeId node) {
    * @param key the node's own
    * @param founder the member who has asked for the group; null for the first group of a network
    */
-  public List<MemberOp> create(SigningKey key, Draft draft, Address founder, long ts) {
+  public List<MemberOp> create(SigningKey key, Draft draft, @Nullable Address founder, long ts) {
     ChatKind kind = draft.kind();
     Terms terms = draft.terms().with(Term.LISTED);
     Bytes nonce = draft.nonce();

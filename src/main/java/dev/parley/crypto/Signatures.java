@@ -10,6 +10,7 @@ import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.Arrays;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies the signatures of records and requests. Thread-safe. */
 public final class Signatures {
@@ -25,13 +26,15 @@ public final class Signatures {
   /** Whether a record was signed by its author. */
   public boolean verify(SignedRecord record) {
     byte[] text = SigningString.ofRecord(record);
-    return signedBy(record.author(), record.signed().version(), text, record.signed().signature());
+    return signedBy(
+        record.author(), record.signed().version(), text, record.signed().requireSignature());
   }
 
   /** Whether a signal was signed by its author. */
   public boolean verify(Signal signal) {
     Signed signed = signal.signed();
-    return signedBy(signed.author(), signed.version(), signal.signingString(), signed.signature());
+    return signedBy(
+        signed.author(), signed.version(), signal.signingString(), signed.requireSignature());
   }
 
   /**
@@ -48,7 +51,7 @@ public final class Signatures {
   }
 
   /** Compares in constant time. */
-  private static boolean matches(Address claimed, byte[] point) {
+  private static boolean matches(Address claimed, byte @Nullable [] point) {
     if (point == null) {
       return false;
     }
@@ -61,7 +64,7 @@ public final class Signatures {
   }
 
   /** The address by which a node is in a roster; null if its id contains no valid key. */
-  public static Address addressOf(NodeId node) {
+  public static @Nullable Address addressOf(NodeId node) {
     try {
       byte[] point =
           CustomNamedCurves.getByName("secp256k1")
@@ -75,7 +78,7 @@ public final class Signatures {
   }
 
   /** The id of the node that has signed a record with its own key; null for any other author. */
-  public static NodeId nodeOf(SignedRecord record) {
+  public static @Nullable NodeId nodeOf(SignedRecord record) {
     NodeId origin = record.signed().origin();
     return record.author().equals(addressOf(origin)) ? origin : null;
   }

@@ -5,11 +5,9 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import java.security.SecureRandom;
-import org.jspecify.annotations.NullMarked;
 
 /** A user's private key. */
 @Stable
-@NullMarked
 public final class SigningKey {
 
   private final Secp256k1 curve;

@@ -1,6 +1,7 @@
 package dev.parley.libp2p;
 
 import dev.parley.libp2p.keys.PeerId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides who becomes a peer of a host that is not open to all. Each new connection, dialled or
@@ -15,7 +16,7 @@ public interface AdmissionPolicy {
   boolean expects(PeerId peer);
 
   /** Why the host must not dial now; null if it may. */
-  default String whyNotDial() {
+  default @Nullable String whyNotDial() {
     return null;
   }
 

@@ -5,6 +5,7 @@ import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PublicKey;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to a peer with a proven identity; it carries many streams. Only for the loop's
@@ -40,7 +41,7 @@ public interface Connection {
   List<Stream> streams();
 
   /** What the peer said of itself; null until it has. */
-  PeerInfo info();
+  @Nullable PeerInfo info();
 
   boolean isClosed();
 

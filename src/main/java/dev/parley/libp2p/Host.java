@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a libp2p network. Its handlers run on its loop, and its methods are for that thread;
@@ -37,7 +38,7 @@ public interface Host {
   Future<Connection> connect(Multiaddr address);
 
   /** The connection that new streams to a peer use; null if there is none. */
-  Connection connection(PeerId peer);
+  @Nullable Connection connection(PeerId peer);
 
   /** All connections. A peer may have two for a few seconds. */
   Collection<Connection> connections();

@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Creates hosts. */
 public final class Libp2p {
@@ -47,7 +48,7 @@ public final class Libp2p {
   }
 
   /** Loads native libraries, which blocks on the disk. */
-  private static Void load() {
+  private static @Nullable Void load() {
     Noise.load();
     return null;
   }

@@ -1,6 +1,7 @@
 package dev.parley.libp2p;
 
 import dev.parley.libp2p.keys.PeerId;
+import org.jspecify.annotations.Nullable;
 
 /** A failure between two peers, with a reason for programs and a message for people. */
 public final class Libp2pException extends RuntimeException {
@@ -28,18 +29,22 @@ public final class Libp2pException extends RuntimeException {
   }
 
   private final Reason reason;
-  private final transient PeerId answered;
+  private final transient @Nullable PeerId answered;
 
-  public Libp2pException(Reason reason, String message) {
+  public Libp2pException(Reason reason, @Nullable String message) {
     this(reason, message, null);
   }
 
   /** Creates no stack trace, since peers can cause many of these. */
-  public Libp2pException(Reason reason, String message, Throwable cause) {
+  public Libp2pException(Reason reason, @Nullable String message, @Nullable Throwable cause) {
     this(reason, message, cause, null);
   }
 
-  private Libp2pException(Reason reason, String message, Throwable cause, PeerId answered) {
+  private Libp2pException(
+      Reason reason,
+      @Nullable String message,
+      @Nullable Throwable cause,
+      @Nullable PeerId answered) {
     super(message, cause, false, false);
     this.reason = reason;
     this.answered = answered;
@@ -61,7 +66,7 @@ public final class Libp2pException extends RuntimeException {
   }
 
   /** The peer that answered in place of the one that was dialled; null if none has. */
-  public PeerId answered() {
+  public @Nullable PeerId answered() {
     return answered;
   }
 }

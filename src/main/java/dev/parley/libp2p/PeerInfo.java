@@ -3,6 +3,7 @@ package dev.parley.libp2p;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a peer reported about itself by identify. Only the peer id is proven; texts have no control
@@ -15,7 +16,7 @@ public record PeerInfo(
     PeerId peer,
     List<Multiaddr> addresses,
     List<String> protocols,
-    Multiaddr observedAddress,
+    @Nullable Multiaddr observedAddress,
     String protocolVersion,
     String agentVersion) {
 

@@ -5,6 +5,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bidirectional stream over a connection, in one protocol. It is a read and a write stream of
@@ -29,7 +30,7 @@ public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
   void reset();
 
   /** Called once when both directions have closed; the cause is null if both ended in order. */
-  Stream closeHandler(Handler<Throwable> handler);
+  Stream closeHandler(Handler<@Nullable Throwable> handler);
 
   @Override
   Stream handler(Handler<Buffer> handler);

@@ -3,4 +3,7 @@
  * connections to peers, and multiplexes {@link Stream streams} over them. All state of a host is
  * confined to its {@link Loop}, so the code needs no locks.
  */
+@NullMarked
 package dev.parley.libp2p;
+
+import org.jspecify.annotations.NullMarked;

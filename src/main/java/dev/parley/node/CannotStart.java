@@ -1,12 +1,10 @@
 package dev.parley.node;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The node cannot start. The message is for the operator, and {@link #reason} for programs. */
 @Stable
-@NullMarked
 public final class CannotStart extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,11 +1,9 @@
 package dev.parley.node;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** A setting is invalid. The message names it, its source and what would be valid. */
 @Stable
-@NullMarked
 public final class InvalidSetting extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,14 +1,12 @@
 package dev.parley.node;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A stream of committed messages cannot continue without a gap: its reader is more than a million
  * records behind, the database was replaced, or the node closes before the reader has finished.
  */
 @Stable
-@NullMarked
 public final class MissedMessagesException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

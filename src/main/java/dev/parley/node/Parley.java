@@ -28,12 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A running node inside a Vert.x. Several nodes can run in the same one. */
 @Stable
-@NullMarked
 public final class Parley {
 
   private final Vertx vertx;

@@ -11,11 +11,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** Options of a node. Immutable; start from {@link #at} or {@link #fromJson}. */
 @Stable
-@NullMarked
 public interface ParleyOptions {
 
   /** Returns the defaults, with all files below {@code data}. */

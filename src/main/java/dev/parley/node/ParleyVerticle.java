@@ -4,7 +4,6 @@ import dev.parley.base.Stable;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.shareddata.LocalMap;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * writer, and the node deploys an HTTP verticle for each core by itself.
  */
 @Stable
-@NullMarked
 public final class ParleyVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(ParleyVerticle.class);

@@ -6,4 +6,7 @@
  * reconciles them with peers. {@link dev.parley.node.startup.NodeParts} lists all components in
  * start order.
  */
+@NullMarked
 package dev.parley.node;
+
+import org.jspecify.annotations.NullMarked;

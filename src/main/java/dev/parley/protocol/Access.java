@@ -2,11 +2,9 @@ package dev.parley.protocol;
 
 import dev.parley.base.Stable;
 import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
 
 /** The access mode of a node, which decides who is authorized to use it. */
 @Stable
-@NullMarked
 public enum Access {
   /** Any user, but only from the node's own machine. */
   LOCAL,

@@ -2,11 +2,9 @@ package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** A user: the last 20 bytes of Keccak-256 over an uncompressed secp256k1 public key. */
 @Stable
-@NullMarked
 public final class Address extends Bytes {
 
   public static final int LENGTH = 20;

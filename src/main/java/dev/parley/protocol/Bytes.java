@@ -4,12 +4,10 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Arrays;
 import java.util.HexFormat;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable byte string with value equality and unsigned lexicographic order. */
 @Stable
-@NullMarked
 public class Bytes implements Comparable<Bytes> {
 
   public static final Bytes EMPTY = new Bytes(new byte[0]);

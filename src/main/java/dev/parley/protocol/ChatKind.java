@@ -3,11 +3,9 @@ package dev.parley.protocol;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
 
 /** The kind of a chat; the ordinal is its number on the wire. */
 @Stable
-@NullMarked
 public enum ChatKind {
   DM,
   GROUP,

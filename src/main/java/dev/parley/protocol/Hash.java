@@ -1,11 +1,9 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** 32 bytes: a chat id, message id, op id, record key or digest. */
 @Stable
-@NullMarked
 public final class Hash extends Bytes {
 
   public static final int LENGTH = 32;

@@ -4,12 +4,10 @@ import dev.parley.base.Base58;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The id of a node: the libp2p peer id of a secp256k1 key, which contains the public key. */
 @Stable
-@NullMarked
 public final class NodeId extends Bytes {
 
   public static final int LENGTH = 39;

@@ -1,7 +1,6 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * How far a user has read a chat.
@@ -10,5 +9,4 @@ import org.jspecify.annotations.NullMarked;
  * @param ts when the user signed it, in Unix milliseconds
  */
 @Stable
-@NullMarked
 public record ReadPosition(long position, long ts) {}

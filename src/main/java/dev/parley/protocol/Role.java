@@ -3,11 +3,9 @@ package dev.parley.protocol;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Locale;
-import org.jspecify.annotations.NullMarked;
 
 /** The role that an op grants or revokes; the ordinal is its number on the wire. */
 @Stable
-@NullMarked
 public enum Role {
   MEMBER,
   ADMIN,

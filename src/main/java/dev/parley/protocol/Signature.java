@@ -3,11 +3,9 @@ package dev.parley.protocol;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Arrays;
-import org.jspecify.annotations.NullMarked;
 
 /** A recoverable ECDSA signature: {@code r[32] || s[32] || v[1]}, s low, v one of 0, 1, 27, 28. */
 @Stable
-@NullMarked
 public final class Signature extends Bytes {
 
   public static final int LENGTH = 65;

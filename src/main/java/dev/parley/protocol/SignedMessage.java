@@ -1,12 +1,10 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A message as its author signed it and nodes store it. Its content may be encrypted. */
 @Stable
-@NullMarked
 public interface SignedMessage {
 
   /** Returns the id of the message. */

@@ -3,4 +3,7 @@
  * its subpackages perform no I/O and do not depend on Vert.x. The glossary in the documentation
  * defines their terms.
  */
+@NullMarked
 package dev.parley.protocol;
+
+import org.jspecify.annotations.NullMarked;

@@ -39,14 +39,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
  */
 @Stable
-@NullMarked
 public final class ChatClient {
 
   private final dev.parley.client.chat.ChatClient delegate;

@@ -18,7 +18,6 @@ import io.reactivex.rxjava3.core.Single;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * channels.
  */
 @Stable
-@NullMarked
 public final class GroupClient {
 
   private final dev.parley.client.GroupClient delegate;

@@ -12,11 +12,9 @@ import dev.parley.client.content.Content;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** {@link dev.parley.client.chat.Outbox} for RxJava 3: a persistent queue of outgoing messages. */
 @Stable
-@NullMarked
 public final class Outbox {
 
   private final dev.parley.client.chat.Outbox delegate;

@@ -20,12 +20,10 @@ import io.vertx.rxjava3.ext.web.Router;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** {@link dev.parley.node.Parley} for RxJava 3: a running node. */
 @Stable
-@NullMarked
 public final class Parley {
 
   private final dev.parley.node.Parley delegate;

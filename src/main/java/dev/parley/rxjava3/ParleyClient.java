@@ -24,7 +24,6 @@ import io.reactivex.rxjava3.core.Single;
 import io.vertx.core.json.JsonObject;
 import io.vertx.rxjava3.core.Vertx;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * encryption.
  */
 @Stable
-@NullMarked
 public final class ParleyClient {
 
   private final dev.parley.client.ParleyClient delegate;

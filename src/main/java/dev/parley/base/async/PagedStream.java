@@ -1,5 +1,7 @@
 package dev.parley.base.async;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.streams.ReadStream;
@@ -7,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the items of a paginated list. The next page is requested only when the previous one has
@@ -15,16 +18,16 @@ import java.util.function.Function;
 public final class PagedStream<P, T> implements ReadStream<T> {
 
   private final Function<String, Future<P>> fetchPage;
-  private final Function<P, String> nextCursor;
+  private final Function<P, @Nullable String> nextCursor;
   private final Function<P, List<T>> items;
   private final Queue<T> buffered = new ArrayDeque<>();
 
-  private Handler<T> handler;
-  private Handler<Void> endHandler;
-  private Handler<Throwable> exceptionHandler;
+  private @Nullable Handler<T> handler;
+  private @Nullable Handler<Void> endHandler;
+  private @Nullable Handler<Throwable> exceptionHandler;
   private long demand = Long.MAX_VALUE;
-  private String cursor;
-  private Throwable failure;
+  private @Nullable String cursor;
+  private @Nullable Throwable failure;
   private boolean hasMorePages = true;
   private boolean isFetching;
   private boolean isDraining;
@@ -37,7 +40,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
    * @param nextCursor returns null for the last page
    */
   public PagedStream(
-      String cursor,
+      @Nullable String cursor,
       Function<String, Future<P>> fetchPage,
       Function<P, String> nextCursor,
       Function<P, List<T>> items) {
@@ -96,7 +99,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
   }
 
   /** Returns null, and ends the drain loop, if there is nothing to do. */
-  private synchronized Runnable nextStep() {
+  private synchronized @Nullable Runnable nextStep() {
     Runnable step = null;
     if (handler != null && !isTerminated && !isFetching) {
       boolean isOver = failure != null || buffered.isEmpty() && !hasMorePages;
@@ -107,7 +110,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
   }
 
   /** The outcome is kept until its handler is set, which may be after the last item. */
-  private Runnable terminalStep() {
+  private @Nullable Runnable terminalStep() {
     Runnable step = failure == null ? bind(endHandler, null) : bind(exceptionHandler, failure);
     isTerminated = step != null;
     return step;
@@ -120,7 +123,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
       return failingOnError(() -> fetchPage.apply(after).onComplete(this::addPage, this::fail));
     }
     demand -= demand == Long.MAX_VALUE ? 0 : 1;
-    return failingOnError(bind(handler, buffered.remove()));
+    return failingOnError(requireNonNull(bind(handler, buffered.remove())));
   }
 
   private void addPage(P page) {
@@ -151,7 +154,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     };
   }
 
-  private static <E> Runnable bind(Handler<E> target, E event) {
+  private static <E> @Nullable Runnable bind(@Nullable Handler<E> target, @Nullable E event) {
     return target == null ? null : () -> target.handle(event);
   }
 }

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A context of Vert.x, with what Netty code needs to run on its event loop. */
 public final class NettyContext {
@@ -87,7 +88,7 @@ public final class NettyContext {
   }
 
   /** Calls a handler in the calling thread as the current context, and reports its exception. */
-  public <T> void dispatch(T event, Handler<T> handler) {
+  public <T> void dispatch(@Nullable T event, Handler<T> handler) {
     context.dispatch(event, handler);
   }
 

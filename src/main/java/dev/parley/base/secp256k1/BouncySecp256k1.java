@@ -1,5 +1,6 @@
 package dev.parley.base.secp256k1;
 
+import dev.parley.base.LateInit;
 import java.math.BigInteger;
 import java.util.Arrays;
 import org.bouncycastle.asn1.x9.X9ECParameters;
@@ -15,6 +16,7 @@ import org.bouncycastle.math.ec.ECMultiplier;
 import org.bouncycastle.math.ec.ECPoint;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.util.BigIntegers;
+import org.jspecify.annotations.Nullable;
 
 /** The BouncyCastle implementation: slower than the native one, but portable. */
 public final class BouncySecp256k1 implements Secp256k1 {
@@ -42,7 +44,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
   }
 
   @Override
-  public byte[] recover(byte[] hash, byte[] signature, int recoveryId) {
+  public byte @Nullable [] recover(byte[] hash, byte[] signature, int recoveryId) {
     if ((recoveryId & 1) != recoveryId) {
       throw new IllegalArgumentException("recovery id must be 0 or 1");
     }
@@ -63,7 +65,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
   }
 
   /** The curve's point with r as x and the given parity of y; null if there is none. */
-  private ECPoint point(byte[] signature, int parity) {
+  private @Nullable ECPoint point(byte[] signature, int parity) {
     byte[] compressed = new byte[1 + NUMBER_LENGTH];
     compressed[0] = (byte) (2 | parity);
     System.arraycopy(signature, 0, compressed, 1, NUMBER_LENGTH);
@@ -107,7 +109,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
   /** Remembers the last computed point, which is the nonce point of the signature. */
   private static final class NonceMultiplier extends FixedPointCombMultiplier {
 
-    private ECPoint point;
+    @LateInit private ECPoint point;
 
     @Override
     public ECPoint multiply(ECPoint base, BigInteger number) {

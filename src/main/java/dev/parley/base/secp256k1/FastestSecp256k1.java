@@ -2,6 +2,7 @@ package dev.parley.base.secp256k1;
 
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the native or the portable implementation, once per process. */
 final class FastestSecp256k1 {
@@ -51,7 +52,7 @@ final class FastestSecp256k1 {
     }
   }
 
-  private static String cause(Throwable e) {
+  private static @Nullable String cause(Throwable e) {
     Throwable root = e;
     while (root.getCause() != null) {
       root = root.getCause();

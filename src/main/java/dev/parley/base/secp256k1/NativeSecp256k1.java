@@ -2,6 +2,7 @@ package dev.parley.base.secp256k1;
 
 import fr.acinq.secp256k1.Secp256k1Exception;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** libsecp256k1 over JNI. */
 public final class NativeSecp256k1 implements Secp256k1 {
@@ -30,7 +31,7 @@ public final class NativeSecp256k1 implements Secp256k1 {
   }
 
   @Override
-  public byte[] recover(byte[] hash, byte[] signature, int recoveryId) {
+  public byte @Nullable [] recover(byte[] hash, byte[] signature, int recoveryId) {
     if ((recoveryId & 1) != recoveryId) {
       throw new IllegalArgumentException("recovery id must be 0 or 1");
     }

@@ -1,6 +1,7 @@
 package dev.parley.base.secp256k1;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** ECDSA over secp256k1. Implementations are stateless, thread-safe, and give identical results. */
 public interface Secp256k1 {
@@ -39,7 +40,7 @@ public interface Secp256k1 {
    * @param recoveryId 0 or 1: the parity of the point that r is taken from
    * @return x and y, 64 bytes without the leading 0x04, or null if no key can have made it
    */
-  byte[] recover(byte[] hash, byte[] signature, int recoveryId);
+  byte @Nullable [] recover(byte[] hash, byte[] signature, int recoveryId);
 
   /**
    * The public key as x and y, 64 bytes without the leading 0x04.

@@ -1,8 +1,8 @@
 package dev.parley.cli.bench;
 
 import dev.parley.cli.load.BenchReport;
-import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadPlan.Mode;
+import dev.parley.cli.load.LoadPlan;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.LoadTarget;
@@ -26,11 +26,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley bench http}: signed load on a node over HTTP. */
 final class BenchHttpCommand extends Command implements Callable<Integer> {
 
-  private final Argument<URI> url =
+  private final Argument<@Nullable URI> url =
       option("--node", "URL", URI.class, "The URL of a running node.");
   private final Argument<Boolean> spawn = flag("--spawn", "Start a node in a temporary directory.");
   private final Argument<Mode> mode =
@@ -61,7 +62,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
       flag("--binary", "Send random bytes, which can't be compressed, instead of random text.");
   private final Argument<Boolean> plain =
       flag("--plain", "Ask for uncompressed responses. Default: accept gzip, as browsers do.");
-  private final Argument<Integer> prefill =
+  private final Argument<@Nullable Integer> prefill =
       option(
           "--prefill",
           "N",
@@ -74,7 +75,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
               long.class,
               "Seed for the users' keys: the same seed gives the same users.")
           .byDefault("1");
-  private final Argument<String> durability =
+  private final Argument<@Nullable String> durability =
       option(
           "--durability",
           "WHEN",

@@ -5,6 +5,7 @@ import dev.parley.cli.shell.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The options that all benchmarks share: their duration, and the process that they measure. */
@@ -13,9 +14,9 @@ public final class BenchOptions {
   private final Command command;
   private final Argument<Integer> seconds;
   private final Argument<Integer> warmup;
-  private final Argument<String> jvm;
+  private final Argument<@Nullable String> jvm;
   private final Argument<List<String>> settings;
-  private final Argument<Long> pid;
+  private final Argument<@Nullable Long> pid;
   private final Argument<Boolean> json;
 
   public BenchOptions(Command command) {

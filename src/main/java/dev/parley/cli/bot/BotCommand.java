@@ -36,20 +36,21 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley bot}: a gateway that holds a bot's key, and encrypts for programs that cannot. */
 public final class BotCommand extends Command implements Callable<Void> {
 
   private static final int PASSPHRASE_BYTES = 24;
 
-  private final Argument<Path> key =
+  private final Argument<@Nullable Path> key =
       option(
               "--key",
               "FILE",
               Path.class,
               "The bot's own key file. With --join it is made if there is none.")
           .inherited();
-  private final Argument<Path> passphraseFile =
+  private final Argument<@Nullable Path> passphraseFile =
       option(
               "--passphrase-file",
               "FILE",
@@ -58,7 +59,7 @@ public final class BotCommand extends Command implements Callable<Void> {
                   + " key gets a random one, in a file beside it.")
           .inherited();
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
-  private final Argument<JoinLink> link =
+  private final Argument<@Nullable JoinLink> link =
       option(
               "--join",
               "LINK",
@@ -67,9 +68,9 @@ public final class BotCommand extends Command implements Callable<Void> {
           .parsedBy(JoinLink::parse);
   private final Argument<List<String>> groups =
       repeatableOption("--group", "TITLE", String.class, "Join this listed group. Repeatable.");
-  private final Argument<String> name =
+  private final Argument<@Nullable String> name =
       option("--name", "NAME", String.class, "What people see as the bot's name.");
-  private final Argument<URI> node =
+  private final Argument<@Nullable URI> node =
       option(
           "--node", "URL", URI.class, "The node, by default PARLEY_NODE, or the one of the link.");
   private final Argument<HostPort> listen =
@@ -122,7 +123,7 @@ public final class BotCommand extends Command implements Callable<Void> {
   }
 
   /** Null if the passphrase comes from the environment or a prompt. */
-  private Path passphrasePath() {
+  private @Nullable Path passphrasePath() {
     if (passphraseFile.get() != null
         || terminal().environment(Account.PASSPHRASE_VARIABLE).isPresent()) {
       return passphraseFile.get();
@@ -137,7 +138,7 @@ public final class BotCommand extends Command implements Callable<Void> {
 
   @Override
   @SuppressWarnings("try")
-  public Void call() throws IOException, InterruptedException {
+  public @Nullable Void call() throws IOException, InterruptedException {
     if (name.get() != null) {
       // A bad name must fail before the link is used up.
       IdentityBlob.EMPTY.withName(name.get());

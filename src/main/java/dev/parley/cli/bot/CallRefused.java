@@ -7,6 +7,7 @@ import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileException;
 import dev.parley.client.http.Retries;
 import dev.parley.client.store.StorageException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that the gateway does not carry out. Its message is for the caller, and has no secret.
@@ -17,7 +18,7 @@ final class CallRefused extends RuntimeException {
 
   final int status;
 
-  CallRefused(int status, String reason) {
+  CallRefused(int status, @Nullable String reason) {
     super(reason, null, false, false);
     this.status = status;
   }
@@ -27,14 +28,14 @@ final class CallRefused extends RuntimeException {
   }
 
   /** Null if the failure is a defect of the gateway. */
-  static CallRefused of(Throwable failure) {
+  static @Nullable CallRefused of(Throwable failure) {
     if (failure instanceof CallRefused refusal) {
       return refusal;
     } else if (failure instanceof Malformed || failure instanceof FileException) {
-      return badRequest(failure.getMessage());
+      return badRequest(String.valueOf(failure.getMessage()));
     } else if (failure instanceof RefusedException refused
         && refused.reason() != RefusedException.Reason.NODE_SYNCING) {
-      return badRequest(failure.getMessage());
+      return badRequest(String.valueOf(failure.getMessage()));
     } else if (failure instanceof RefusedException
         || failure instanceof StorageException
         || Retries.isTemporary(failure)) {

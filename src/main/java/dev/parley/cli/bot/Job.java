@@ -4,6 +4,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.content.Poll;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that the gateway has accepted to send.
@@ -13,7 +14,13 @@ import java.util.List;
  * @param poll null unless it is one
  * @param fileName null without a file
  */
-record Job(Kind kind, Recipient chat, Text text, int target, Poll poll, String fileName) {
+record Job(
+    Kind kind,
+    Recipient chat,
+    Text text,
+    int target,
+    @Nullable Poll poll,
+    @Nullable String fileName) {
 
   enum Kind {
     MESSAGE,

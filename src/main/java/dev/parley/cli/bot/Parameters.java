@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a call of Telegram's API. Libraries send them in the query, as a form or as
@@ -45,7 +46,7 @@ final class Parameters {
   /**
    * @param query null if there is none
    */
-  static Parameters of(String query, Body body) {
+  static Parameters of(@Nullable String query, Body body) {
     JsonObject values = new JsonObject();
     parseForm(Objects.requireNonNullElse(query, "")).forEach(values::put);
     if (body.isMultipart()) {
@@ -81,7 +82,7 @@ final class Parameters {
     return parsed == null ? new JsonObject() : (JsonObject) parsed;
   }
 
-  private static Object parse(String json, String what) {
+  private static @Nullable Object parse(String json, String what) {
     try {
       return JacksonCodec.fromParser(JSON.createParser(json), Object.class);
     } catch (DecodeException | IOException e) {
@@ -123,7 +124,7 @@ final class Parameters {
     return objectOf(name, nested(name));
   }
 
-  private static Parameters objectOf(String name, Object value) {
+  private static Parameters objectOf(String name, @Nullable Object value) {
     if (value != null && !(value instanceof JsonObject)) {
       throw CallRefused.badRequest(name + " must be a JSON object");
     }
@@ -144,7 +145,7 @@ final class Parameters {
                 .toList();
   }
 
-  private Object nested(String name) {
+  private @Nullable Object nested(String name) {
     Object value = values.getValue(name);
     if (value instanceof String json) {
       return json.isEmpty() ? null : parse(json, name);

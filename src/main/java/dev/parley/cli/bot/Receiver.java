@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +49,7 @@ final class Receiver {
   private final InstantSource clock;
 
   /** That of the latest event. More events may come with the same cursor. */
-  private String cursor;
+  private @Nullable String cursor;
 
   private Instant savedAt = Instant.EPOCH;
   private boolean isInterrupted;
@@ -72,7 +73,7 @@ final class Receiver {
   }
 
   /** Where the events go on; null at the first start. */
-  String cursor() {
+  @Nullable String cursor() {
     return cursor;
   }
 
@@ -109,7 +110,7 @@ final class Receiver {
     return false;
   }
 
-  private void noteCursor(String next) {
+  private void noteCursor(@Nullable String next) {
     if (next == null || next.equals(cursor)) {
       return;
     }
@@ -191,7 +192,8 @@ final class Receiver {
       if (ApiException.hasCode(e, "not_member")) {
         noteRemoved(group);
       } else {
-        LOG.warn("The group {} cannot be read: {}", group, Printable.of(e.getMessage()));
+        LOG.warn(
+            "The group {} cannot be read: {}", group, Printable.of(String.valueOf(e.getMessage())));
       }
       return;
     }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,7 +157,7 @@ final class SendQueue implements Outbox.Listener {
   }
 
   @Override
-  public void sent(Outbox.Entry entry, Hash messageId) {
+  public void sent(Outbox.Entry entry, @Nullable Hash messageId) {
     numbers.put(numberOf(entry.id()), new TelegramIds.Target(entry.chat(), messageId, true));
     if (delayedChats.remove(entry.chat())) {
       LOG.warn("Delivery to {} has resumed", entry.chat());

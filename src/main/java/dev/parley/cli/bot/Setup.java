@@ -1,6 +1,7 @@
 package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.chat.text.ListedGroupText;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a bot into its network and its groups. Each step is done once, so the same command line
@@ -47,10 +49,10 @@ final class Setup {
    * @param link null if there is none
    * @param name null to keep the bot's name
    */
-  void run(Account account, JoinLink link, String name, List<String> groups)
+  void run(Account account, @Nullable JoinLink link, @Nullable String name, List<String> groups)
       throws InterruptedException, IOException {
     String linkId = link == null ? done.child("link").text() : link.key().address().toString();
-    once("link", linkId, () -> join(account, link));
+    once("link", linkId, () -> join(account, requireNonNull(link)));
     once("profile", "of " + linkId, this::publishProfile);
     if (name != null) {
       once("name", name, () -> await(client.setName(name)));
@@ -80,7 +82,8 @@ final class Setup {
       if (refused.reason() != LinkRefusedException.Reason.USED_UP || !isAdmitted) {
         throw refused;
       }
-      err.println(Printable.of(refused.getMessage()) + " The bot starts without it.");
+      err.println(
+          Printable.of(String.valueOf(refused.getMessage())) + " The bot starts without it.");
     }
     String url = client.encrypted().plain().urls().get(0).toString();
     account.rememberNode(URI.create(url.replaceFirst("/$", "")));

@@ -1,6 +1,7 @@
 package dev.parley.cli.bot;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Emoji;
 import dev.parley.client.Recipient;
@@ -204,7 +205,7 @@ final class TelegramApi {
             .filter(Matcher::matches)
             .flatMap(matched -> numbers.message(Long.parseLong(parts.group(1))))
             .filter(target -> target.id() != null)
-            .flatMap(target -> json.text(target.chat(), target.id()))
+            .flatMap(target -> json.text(target.chat(), requireNonNull(target.id())))
             .flatMap(
                 text ->
                     text.downloads().stream().skip(Integer.parseInt(parts.group(2))).findFirst())

@@ -7,6 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the few tags that Telegram allows in a text, and refuses all others. */
 final class TelegramHtml {
@@ -92,7 +93,7 @@ final class TelegramHtml {
     return ENTITY.matcher(text).replaceAll(entity -> Matcher.quoteReplacement(characterOf(entity)));
   }
 
-  private static String characterOf(MatchResult entity) {
+  private static @Nullable String characterOf(MatchResult entity) {
     if (entity.group(1) != null) {
       return NAMED.get(entity.group(1));
     }

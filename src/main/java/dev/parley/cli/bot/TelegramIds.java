@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers by which Telegram's programs know users, groups and messages. The methods block.
@@ -32,7 +33,7 @@ final class TelegramIds {
    *
    * @param id null while the message waits to be sent
    */
-  record Target(Recipient chat, Hash id, boolean isOwn) {}
+  record Target(Recipient chat, @Nullable Hash id, boolean isOwn) {}
 
   private final byte[] secret;
   private final Document chats;

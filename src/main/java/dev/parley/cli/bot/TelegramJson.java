@@ -131,7 +131,7 @@ final class TelegramJson {
    *
    * @param file null if it has none
    */
-  JsonObject sent(int number, Job job, Attachment file) {
+  JsonObject sent(int number, Job job, @Nullable Attachment file) {
     JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
     return job.poll() != null
         ? json.put("poll", poll(number, job.poll()))
@@ -208,7 +208,8 @@ final class TelegramJson {
     return '@' + (mention.user().equals(client.address()) ? username() : nameOf(mention.user()));
   }
 
-  private static JsonObject withContent(JsonObject json, String words, Attachment file, int index) {
+  private static JsonObject withContent(
+      JsonObject json, String words, @Nullable Attachment file, int index) {
     if (!words.isEmpty()) {
       json.put(file == null ? "text" : "caption", words);
     }

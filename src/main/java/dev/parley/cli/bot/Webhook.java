@@ -1,5 +1,7 @@
 package dev.parley.cli.bot;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the body of a webhook: JSON as Slack and Mattermost take it, or plain text. */
 final class Webhook {
@@ -33,7 +36,7 @@ final class Webhook {
   static Text textOf(String body, boolean isCalledJson) {
     Text text;
     if (body.startsWith(FORM_FIELD)) {
-      text = flatten(Parameters.parseObject(payloadOf(body)));
+      text = flatten(Parameters.parseObject(requireNonNull(payloadOf(body))));
     } else if (isCalledJson || JSON_START.matcher(body).lookingAt()) {
       text = flatten(Parameters.parseObject(body));
     } else {
@@ -47,7 +50,7 @@ final class Webhook {
   }
 
   /** Scripts often do not encode the field. */
-  private static String payloadOf(String form) {
+  private static @Nullable String payloadOf(String form) {
     String raw = form.substring(FORM_FIELD.length());
     return raw.startsWith("{") ? raw : Parameters.parseForm(form).get("payload");
   }
@@ -113,20 +116,20 @@ final class Webhook {
     return element.getValue("url") instanceof String url ? link(words, url) : words;
   }
 
-  private void add(Object text) {
+  private void add(@Nullable Object text) {
     String words = wordsOf(text).strip();
     if (!words.isEmpty()) {
       lines.add(words);
     }
   }
 
-  private void addBold(Object text) {
+  private void addBold(@Nullable Object text) {
     String words = wordsOf(text).strip();
     add(words.isEmpty() || words.contains("*") || words.contains("\n") ? words : '*' + words + '*');
   }
 
   /** Slack has a text as a string, or as an object with one. */
-  private static String wordsOf(Object text) {
+  private static String wordsOf(@Nullable Object text) {
     if (text instanceof JsonObject object) {
       return wordsOf(object.getValue("text"));
     }

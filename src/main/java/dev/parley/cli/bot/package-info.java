@@ -1,2 +1,6 @@
 /** The bot gateway, {@code parley bot}: it serves the Telegram Bot API and Slack-style webhooks. */
+@NullMarked
 package dev.parley.cli.bot;
+
+import org.jspecify.annotations.NullMarked;
+

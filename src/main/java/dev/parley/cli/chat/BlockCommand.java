@@ -6,12 +6,13 @@ import dev.parley.cli.shell.Command;
 import dev.parley.client.chat.NameResolver;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat block}: blocks a user, or lists the blocked ones. */
 final class BlockCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<String> user =
+  private final Argument<@Nullable String> user =
       parameter("PERSON", String.class, "Leave it out to list the blocked users.").optional();
 
   BlockCommand(ChatCommand chat) {

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.MessageLines;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats chats for people. Text from others is made {@link Printable}. */
 final class ChatFormat {
@@ -60,7 +63,8 @@ final class ChatFormat {
    *
    * @param peerRead how far the peer has read, null for a page that does not say so
    */
-  List<String> dated(ChatPage page, ReadPosition peerRead, boolean withIds, List<Hash> pins) {
+  List<String> dated(
+      ChatPage page, @Nullable ReadPosition peerRead, boolean withIds, List<Hash> pins) {
     List<String> lines = new ArrayList<>();
     page.rejected().forEach(rejected -> lines.add(0, rejected(rejected)));
     MessageLines format = linesFor(page.messages());
@@ -106,7 +110,7 @@ final class ChatFormat {
   }
 
   /** Describes an event if it changes the members or settings of the given group. */
-  Optional<String> groupChange(LiveEvent event, Recipient group) {
+  Optional<String> groupChange(LiveEvent event, @Nullable Recipient group) {
     if (!(event instanceof GroupChangeImpl change
         && new Recipient.Group(change.op().chat()).equals(group))) {
       return Optional.empty();
@@ -148,7 +152,7 @@ final class ChatFormat {
   }
 
   /** A line for each new reader of a group about whom the user has not been told yet. */
-  List<String> newReaders(Recipient chat) {
+  List<String> newReaders(@Nullable Recipient chat) {
     if (!(chat instanceof Recipient.Group group)) {
       return List.of();
     }
@@ -211,7 +215,7 @@ final class ChatFormat {
   /** The lines of an inbox. The chats of strangers come last, under a heading. */
   List<String> inbox(List<Conversation> conversations) {
     Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
-    List<Conversation> chats = byRequest.get(false);
+    List<Conversation> chats = requireNonNull(byRequest.get(false));
     List<Conversation> requests = byRequest.get(true);
     Map<Address, String> names = link.names(chats.stream().flatMap(ChatFormat::users).toList());
     Set<Recipient> mentioned = UnreadMentions.in(link, chats);
@@ -228,7 +232,7 @@ final class ChatFormat {
                         names,
                         mentioned.contains(line.recipient()),
                         marks(line, settings, now))));
-    if (!requests.isEmpty()) {
+    if (!requireNonNull(requests).isEmpty()) {
       lines.add("Message requests:");
       // No names are shown: a stranger could use the name of a friend.
       requests.forEach(line -> lines.add(inbox(line, Map.of(), false, marks(line, settings, now))));
@@ -241,17 +245,16 @@ final class ChatFormat {
     Map<Boolean, List<Conversation>> byRequest = partitionByRequest(conversations);
     Map<Address, String> names =
         link.names(
-            byRequest.get(false).stream()
+            requireNonNull(byRequest.get(false)).stream()
                 .map(Conversation::peer)
                 .filter(Objects::nonNull)
                 .toList());
     List<String> lines = new ArrayList<>();
-    for (Conversation chat : byRequest.get(false)) {
+    for (Conversation chat : requireNonNull(byRequest.get(false))) {
       String name = chat.peer() == null ? chat.title() : names.getOrDefault(chat.peer(), "");
       lines.add(unread(chat) + "  " + title(chat.recipient(), name));
     }
-    byRequest
-        .get(true)
+    requireNonNull(byRequest.get(true))
         .forEach(chat -> lines.add(unread(chat) + "  " + chat.recipient() + " (message request)"));
     return lines;
   }
@@ -354,7 +357,7 @@ final class ChatFormat {
         .toList();
   }
 
-  private static String name(String name) {
+  private static String name(@Nullable String name) {
     return name == null ? "" : "  " + Printable.quoted(name);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
@@ -26,6 +28,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** JSON output of the chat commands, with the same names and formats as the HTTP API. */
 final class ChatJson {
@@ -69,7 +72,7 @@ final class ChatJson {
     };
   }
 
-  private static JsonObject putText(JsonObject json, Content.Text text, Quote quote) {
+  private static JsonObject putText(JsonObject json, Content.Text text, @Nullable Quote quote) {
     json.put("text", text.text());
     if (!text.files().isEmpty()) {
       json.put("files", array(text.files(), ChatJson::file));
@@ -145,7 +148,7 @@ final class ChatJson {
   private static JsonObject quote(Quote quote) {
     JsonObject json = new JsonObject().put("msg_id", quote.id().toHex());
     return quote.isKnown()
-        ? json.put("author", quote.author().toString()).put("text", quote.text())
+        ? json.put("author", requireNonNull(quote.author()).toString()).put("text", quote.text())
         : json;
   }
 
@@ -200,7 +203,7 @@ final class ChatJson {
     return putRead(json, "peer_read", conversation.peerRead());
   }
 
-  private static JsonObject putRead(JsonObject json, String name, ReadPosition read) {
+  private static JsonObject putRead(JsonObject json, String name, @Nullable ReadPosition read) {
     return read == null
         ? json
         : json.put(

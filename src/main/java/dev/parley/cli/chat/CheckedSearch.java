@@ -13,6 +13,7 @@ import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches the history, and reads what is new in the chats of the results, once for each chat. So
@@ -23,14 +24,15 @@ final class CheckedSearch {
 
   private final ChatClientImpl client;
   private final Set<Recipient> checked = new HashSet<>();
-  private Throwable outage;
+  private @Nullable Throwable outage;
 
   CheckedSearch(ChatClientImpl client) {
     this.client = client;
   }
 
   /** See {@link ChatClient#search(String, Recipient, Address, MessageFilter)}. */
-  Future<ChatPage> search(String words, Recipient in, Address author, MessageFilter filter) {
+  Future<ChatPage> search(
+      String words, @Nullable Recipient in, @Nullable Address author, MessageFilter filter) {
     return client
         .search(words, in, author, filter)
         .compose(
@@ -63,7 +65,7 @@ final class CheckedSearch {
   }
 
   /** Why the node was no longer asked; null if it has answered. */
-  Throwable outage() {
+  @Nullable Throwable outage() {
     return outage;
   }
 }

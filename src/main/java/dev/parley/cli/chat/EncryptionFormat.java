@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the encryption state of messages, and advice for when encryption is not possible. */
 final class EncryptionFormat {
@@ -36,7 +37,7 @@ final class EncryptionFormat {
    *
    * @param plain the option or command that sends plain text; null if there is none
    */
-  static RuntimeException advise(RuntimeException failure, String plain) {
+  static RuntimeException advise(RuntimeException failure, @Nullable String plain) {
     if (failure instanceof MissingKeysException missing) {
       return new Failure("not sent. " + Notices.of(KeyStatus.of(missing)), missing);
     } else if (failure instanceof NoEncryptionException refused) {

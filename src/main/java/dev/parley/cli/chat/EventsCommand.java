@@ -10,12 +10,13 @@ import dev.parley.client.chat.ChatEvent;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat events}: prints live events for scripts. */
 final class EventsCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;
-  private final Argument<String> after =
+  private final Argument<@Nullable String> after =
       option(
           "--after",
           "CURSOR",

@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat group}: makes and changes groups. */
 final class GroupCommand extends Command {
@@ -244,7 +247,7 @@ final class GroupCommand extends Command {
   private final class Description extends Command implements Runnable {
 
     private final Argument<String> group = parameter(GROUP, String.class);
-    private final Argument<String> text =
+    private final Argument<@Nullable String> text =
         parameter("TEXT", String.class, "Up to 500 bytes; \"\" removes it. Only admins can set it.")
             .optional();
 
@@ -273,7 +276,7 @@ final class GroupCommand extends Command {
   private final class History extends Command implements Runnable {
 
     private final Argument<String> group = parameter(GROUP, String.class);
-    private final Argument<String> setting =
+    private final Argument<@Nullable String> setting =
         parameter("on|off", String.class, "Only admins can change it.").optional();
 
     History() {
@@ -384,7 +387,7 @@ final class GroupCommand extends Command {
   }
 
   private void printChat(Receipt created) {
-    chat.print(ChatJson.receipt(created), created.chat());
+    chat.print(ChatJson.receipt(created), requireNonNull(created.chat()));
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {

@@ -7,6 +7,7 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.protocol.Address;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat group invite}: makes, lists and revokes the links of a group. */
 final class GroupInviteCommand extends Command implements Runnable {
@@ -16,7 +17,7 @@ final class GroupInviteCommand extends Command implements Runnable {
   private final LinkLimits limits = new LinkLimits(this, LinkOptions.GROUP, "");
   private final Argument<Boolean> list =
       flag("--list", "List the links and who joined with them, instead of making one.");
-  private final Argument<Address> revoke =
+  private final Argument<@Nullable Address> revoke =
       option(
               "--revoke",
               "LINK",

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat join}: joins a listed group, or follows a link. */
 final class JoinCommand extends Command implements Runnable {
@@ -40,7 +41,7 @@ final class JoinCommand extends Command implements Runnable {
           String.class,
           "The title or id of a listed group, or a link in quotes.",
           "`-` reads it from standard input.");
-  private final Argument<String> name =
+  private final Argument<@Nullable String> name =
       option(
           "--name",
           "NAME",

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import static dev.parley.cli.shell.Await.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.cli.chat.text.ContentText;
 import dev.parley.cli.chat.text.Notices;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The interactive {@code parley chat}, and an example of the library's stable API. The console's
@@ -74,9 +76,9 @@ final class LineChat implements Outbox.Listener {
   private final Set<Recipient> announced = new HashSet<>();
 
   /** The open chat and its last printed page; null if there is none. */
-  private Recipient openChat;
+  private @Nullable Recipient openChat;
 
-  private ChatPage page;
+  private @Nullable ChatPage page;
 
   private Future<?> downloads = Future.succeededFuture();
   private boolean isOffline;
@@ -185,7 +187,7 @@ final class LineChat implements Outbox.Listener {
     showPage(null);
     format.newReaders(openChat).forEach(this::notice);
     format.warnings(openChat).forEach(this::notice);
-    markRead(page.readPosition());
+    markRead(requireNonNull(page).readPosition());
   }
 
   /** After a mistyped command or name, the next line must not go to the previous chat. */
@@ -205,7 +207,7 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  private void showPage(String cursor) {
+  private void showPage(@Nullable String cursor) {
     ReadResult<ChatPage> answer =
         await(client.messages(requireOpenChat(), MessageFilter.latest(PAGE_SIZE).next(cursor)));
     page = answer.page();
@@ -216,7 +218,7 @@ final class LineChat implements Outbox.Listener {
     ChatFormat.warning(answer).ifPresent(this::notice);
   }
 
-  private void send(String text, Hash replyTo) {
+  private void send(String text, @Nullable Hash replyTo) {
     Recipient chat = requireOpenChat();
     Markup markup = MarkupOption.parse(client, chat, text, this::notice);
     await(outbox.add(chat, Outgoing.of(text).withReplyTo(replyTo).withMarkup(markup)));
@@ -327,7 +329,7 @@ final class LineChat implements Outbox.Listener {
   /** A receipt that fails is not repeated, since the next one supersedes it. */
   private void markRead(long position) {
     if (position > 0 && sendsReceipts.getAsBoolean()) {
-      await(client.markRead(openChat, position).otherwiseEmpty());
+      await(client.markRead(requireNonNull(openChat), position).otherwiseEmpty());
     }
   }
 
@@ -339,7 +341,7 @@ final class LineChat implements Outbox.Listener {
   }
 
   @Override
-  public void sent(Outbox.Entry entry, Hash messageId) {
+  public void sent(Outbox.Entry entry, @Nullable Hash messageId) {
     if (delayed.remove(entry.id())) {
       notice("Sent " + quote(entry) + '.');
     }

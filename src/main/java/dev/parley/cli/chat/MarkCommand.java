@@ -8,13 +8,14 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.clock.Hlc;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat mark}: moves the user's read position. */
 final class MarkCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
-  private final Argument<String> position =
+  private final Argument<@Nullable String> position =
       parameter(
               "POSITION",
               String.class,

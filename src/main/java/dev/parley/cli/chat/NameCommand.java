@@ -8,14 +8,15 @@ import dev.parley.cli.shell.Printable;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat name}: shows and changes the names that users give themselves. */
 final class NameCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<String> name =
+  private final Argument<@Nullable String> name =
       parameter("NAME", String.class, "At most 64 bytes; an empty one removes yours.").optional();
-  private final Argument<String> other =
+  private final Argument<@Nullable String> other =
       option("--of", "PERSON", String.class, "Show somebody else's name.");
 
   NameCommand(ChatCommand chat) {

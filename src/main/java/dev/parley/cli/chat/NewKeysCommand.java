@@ -14,12 +14,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat newkeys}: lists who has a new key, or accepts one. */
 final class NewKeysCommand extends Command implements Runnable {
   private final ChatCommand chat;
 
-  private final Argument<String> accept =
+  private final Argument<@Nullable String> accept =
       option(
           "--accept", "PERSON", String.class, "Go on with the new key, in the same conversation.");
 

@@ -3,12 +3,13 @@ package dev.parley.cli.chat;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.MessageFilter;
+import org.jspecify.annotations.Nullable;
 
 /** The options that select a page of a list. */
 final class PageOptions {
 
   private final Argument<Integer> limit;
-  private final Argument<String> after;
+  private final Argument<@Nullable String> after;
 
   /**
    * @param items what the list holds, for the help
@@ -31,7 +32,7 @@ final class PageOptions {
   }
 
   /** The cursor; null for the first page. */
-  String after() {
+  @Nullable String after() {
     return after.get();
   }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat picture} and {@code parley chat group picture}. */
 final class PictureCommand extends Command implements Callable<Integer> {
@@ -22,9 +23,9 @@ final class PictureCommand extends Command implements Callable<Integer> {
   private final ChatCommand chat;
 
   /** Null for the user's own picture. */
-  private final Argument<String> group;
+  private final @Nullable Argument<String> group;
 
-  private final Argument<Path> file;
+  private final Argument<@Nullable Path> file;
   private final Argument<Boolean> remove;
 
   private PictureCommand(ChatCommand chat, boolean isOfGroup, String summary) {

@@ -20,6 +20,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat poll}: sends a poll or an event. */
 final class PollCommand extends MessageCommand {
@@ -29,7 +30,7 @@ final class PollCommand extends MessageCommand {
   private final Argument<List<String>> options =
       parameters("OPTION", String.class, "2 to 12 options; none for an event.").optional();
   private final Argument<Boolean> several = flag("--several", "A vote may choose several options.");
-  private final Argument<Instant> at =
+  private final Argument<@Nullable Instant> at =
       option(
               "--at",
               "TIME",
@@ -37,7 +38,7 @@ final class PollCommand extends MessageCommand {
               "Send an event, to which people answer yes, maybe or no.",
               "Such as 2027-01-09T09:30 in your time zone, or 2027-01-09T08:30Z.")
           .parsedBy(PollCommand::parseTime);
-  private final Argument<Duration> length =
+  private final Argument<@Nullable Duration> length =
       option("--for", "LENGTH", Duration.class, "How long the event takes, such as 90m or 2d.")
           .parsedBy(Durations::parse);
 

@@ -6,12 +6,13 @@ import dev.parley.cli.shell.BlockingClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Sent;
 import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat react}: reacts to a message, or takes the reaction back. */
 final class ReactCommand extends MessageCommand {
 
   private final Argument<String> id = parameter("ID", String.class, ID_HELP);
-  private final Argument<String> emoji =
+  private final Argument<@Nullable String> emoji =
       parameter("EMOJI", String.class, "One emoji, or a name such as :+1:, :heart: or :tada:.")
           .optional();
   private final Argument<Boolean> remove = flag("--remove", "Remove your reaction.");

@@ -8,13 +8,14 @@ import dev.parley.client.content.Attachment;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat save}: saves the files of a message. */
 final class SaveCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
-  private final Argument<String> id =
+  private final Argument<@Nullable String> id =
       parameter(
               "ID",
               String.class,

@@ -13,19 +13,20 @@ import dev.parley.protocol.Address;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat search}: searches what the user has read on this device. */
 final class SearchCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<List<String>> words = parameters("WORD", String.class).optional();
-  private final Argument<String> from =
+  private final Argument<@Nullable String> from =
       option(
           "--from",
           "PERSON",
           String.class,
           "Only what this user wrote: an address, a name, or `me`.");
-  private final Argument<String> in =
+  private final Argument<@Nullable String> in =
       option("--in", ChatCommand.RECIPIENT, String.class, "Only in this chat.");
   private final PageOptions paging = new PageOptions(this, "messages");
 
@@ -84,7 +85,7 @@ final class SearchCommand extends Command implements Runnable {
     return users.isEmpty() ? Map.of() : link.await(link.chat().names(users).otherwise(Map.of()));
   }
 
-  private Address author(BlockingClient link) {
+  private @Nullable Address author(BlockingClient link) {
     String who = from.get();
     if (who == null) {
       return null;

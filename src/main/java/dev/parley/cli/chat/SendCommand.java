@@ -20,13 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat send}: sends one message. */
 final class SendCommand extends Command implements Callable<Void> {
 
   private final ChatCommand chat;
   private final Argument<String> to = parameter(ChatCommand.RECIPIENT, String.class);
-  private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP).optional();
+  private final Argument<@Nullable String> text =
+      parameter("TEXT", String.class, TEXT_HELP).optional();
   private final Argument<List<Path>> files =
       repeatableOption(
           "--file",
@@ -34,7 +36,7 @@ final class SendCommand extends Command implements Callable<Void> {
           Path.class,
           "Attach this file; repeatable, up to 32 times. TEXT is then optional.",
           "If the command is interrupted, run it again to resume.");
-  private final Argument<String> reply =
+  private final Argument<@Nullable String> reply =
       option(
           "--reply",
           "ID",
@@ -60,7 +62,7 @@ final class SendCommand extends Command implements Callable<Void> {
   }
 
   @Override
-  public Void call() throws IOException {
+  public @Nullable Void call() throws IOException {
     if (text.get() == null && files.get().isEmpty()) {
       throw wrongUsage("Missing required parameter: 'TEXT'");
     } else if (files.get().size() > Attachment.MAX_FILES) {

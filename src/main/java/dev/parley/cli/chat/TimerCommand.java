@@ -9,13 +9,14 @@ import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley chat timer}: shows or sets the timer of disappearing messages. */
 final class TimerCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<String> with = parameter(ChatCommand.RECIPIENT, String.class);
-  private final Argument<Duration> time =
+  private final Argument<@Nullable Duration> time =
       parameter("TIME", Duration.class, "Such as 30s, 5m, 8h, 1d or 4w; `off` turns it off.")
           .parsedBy(TimerText::parse)
           .optional();

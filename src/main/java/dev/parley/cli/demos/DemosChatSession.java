@@ -9,6 +9,7 @@ import dev.parley.compat.demos.client.SignalingClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** The interactive chat on a Demos server: sends typed lines and shows what arrives. */
 final class DemosChatSession implements Callable<Integer> {
@@ -95,7 +96,7 @@ final class DemosChatSession implements Callable<Integer> {
     }
   }
 
-  private void switchTo(String peer) {
+  private void switchTo(@Nullable String peer) {
     if (peer == null) {
       throw new Failure("/to needs a recipient: /to PEER; /peers lists who is connected");
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley demos}: a client of Demos messaging servers. */
 public final class DemosCommand extends Command {
@@ -76,7 +77,7 @@ public final class DemosCommand extends Command {
     }
 
     @Override
-    public Void call() throws InterruptedException {
+    public @Nullable Void call() throws InterruptedException {
       DemosOutput output = output(out(), target.json()).reading();
       try (DemosLink<SignalingClient> link = target.open(output, nobody -> false)) {
         until.print(link.mail());
@@ -88,7 +89,7 @@ public final class DemosCommand extends Command {
   private final class Chat extends Command implements Callable<Integer> {
 
     private final DemosTarget target = new DemosTarget(this);
-    private final Argument<String> peer =
+    private final Argument<@Nullable String> peer =
         parameter("PEER", String.class, "The first recipient.").optional();
 
     Chat() {

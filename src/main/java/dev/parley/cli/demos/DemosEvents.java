@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Turns events of a signaling server into lines of output. */
 final class DemosEvents implements SignalingListener {
@@ -82,7 +83,7 @@ final class DemosEvents implements SignalingListener {
             .put("question", question.content()));
   }
 
-  private static String words(Object content) {
+  private static String words(@Nullable Object content) {
     return content instanceof JsonObject json && json.getValue("text") instanceof String text
         ? text
         : Json.encode(content);

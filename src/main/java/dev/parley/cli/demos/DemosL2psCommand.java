@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley demos l2ps}: a client of L2PS servers. */
 final class DemosL2psCommand extends Command {
@@ -134,7 +135,7 @@ final class DemosL2psCommand extends Command {
     }
 
     @Override
-    public Void call() throws InterruptedException {
+    public @Nullable Void call() throws InterruptedException {
       NetworkKey key = target.key();
       DemosOutput output = output(target).reading();
       try (DemosLink<L2psClient> link = target.open(output, key)) {
@@ -152,7 +153,7 @@ final class DemosL2psCommand extends Command {
     private final DemosSeed seed;
     private final Argument<URI> server;
     private final Argument<String> network;
-    private final Argument<Path> keyFile;
+    private final Argument<@Nullable Path> keyFile;
     private final Argument<Boolean> json;
 
     Target(Command command) {
@@ -198,7 +199,7 @@ final class DemosL2psCommand extends Command {
      *
      * @param networkKey null if no messages are shown
      */
-    private DemosLink<L2psClient> open(DemosOutput output, NetworkKey networkKey) {
+    private DemosLink<L2psClient> open(DemosOutput output, @Nullable NetworkKey networkKey) {
       Vertx vertx = Await.vertx();
       try {
         L2psOptions options =

@@ -1,5 +1,6 @@
 package dev.parley.cli.demos;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley demos log}: prints and verifies the audit log of a node's Demos servers. */
 final class DemosLogCommand extends Command implements Callable<Integer> {
@@ -41,14 +43,15 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
           "PEERID",
           String.class,
           "With --verify: the peer id of another node whose signatures are accepted.");
-  private final Argument<String> noted =
+  private final Argument<@Nullable String> noted =
       option(
           "--noted",
           "N:HASH",
           String.class,
           "With --verify: an end= that was printed earlier, which the log must still contain.");
-  private final Argument<Long> from = option("--from", "N", long.class, "Start with entry N.");
-  private final Argument<String> realm =
+  private final Argument<@Nullable Long> from =
+      option("--from", "N", long.class, "Start with entry N.");
+  private final Argument<@Nullable String> realm =
       option(
           "--realm",
           "REALM",
@@ -57,7 +60,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
   private final Argument<Boolean> json = jsonLinesFlag();
 
   private final Set<String> seen = new TreeSet<>();
-  private Set<String> trusted;
+  @LateInit private Set<String> trusted;
 
   DemosLogCommand() {
     super(
@@ -170,7 +173,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     return names;
   }
 
-  private String findError(Bytes signer, byte[] message, byte[] signature) {
+  private @Nullable String findError(Bytes signer, byte[] message, byte[] signature) {
     PublicKey key;
     try {
       key = PublicKey.decode(signer.view());
@@ -185,7 +188,7 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
     return key.verify(message, signature) ? null : "is wrong";
   }
 
-  private Head head() {
+  private @Nullable Head head() {
     if (noted.get() == null) {
       return null;
     }

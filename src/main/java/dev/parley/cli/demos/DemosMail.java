@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes messages from the server to the output. A command that shows no messages leaves them on
@@ -41,7 +42,7 @@ final class DemosMail {
         : vertx.executeBlocking(() -> keep(message), true);
   }
 
-  private Void keep(JsonObject message) {
+  private @Nullable Void keep(JsonObject message) {
     try {
       inbox.keep(message);
       output.wake();

@@ -1,5 +1,7 @@
 package dev.parley.cli.demos;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.Printable;
 import dev.parley.compat.demos.client.ConnectionState;
@@ -14,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded queue of lines from a client's event loop to the thread that prints them, since the
@@ -32,7 +35,7 @@ final class DemosOutput {
    *
    * @param done completes when it was printed; null for notices
    */
-  private record Queued(Line line, Promise<Void> done) {}
+  private record Queued(@Nullable Line line, @Nullable Promise<Void> done) {}
 
   private static final Queued WAKE = new Queued(null, null);
 
@@ -119,7 +122,7 @@ final class DemosOutput {
 
   void error(DemosException error) {
     notice(
-        "!! " + Printable.of(error.getMessage()),
+        "!! " + Printable.of(String.valueOf(error.getMessage())),
         new JsonObject()
             .put("event", "error")
             .put("code", error.code())
@@ -138,10 +141,10 @@ final class DemosOutput {
       return false;
     }
     if (next.done() == null) {
-      say(next.line());
+      say(requireNonNull(next.line()));
       return false;
     }
-    boolean shown = show(next.line(), next.done()::complete);
+    boolean shown = show(requireNonNull(next.line()), next.done()::complete);
     if (!shown) {
       next.done().fail(unread());
     }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The options for the signaling server and the user's name. */
 final class DemosTarget {
@@ -23,8 +24,8 @@ final class DemosTarget {
   private final Command command;
   private final DemosSeed seed;
   private final Argument<URI> server;
-  private final Argument<String> name;
-  private final Argument<String> proof;
+  private final Argument<@Nullable String> name;
+  private final Argument<@Nullable String> proof;
   private final Argument<Boolean> json;
 
   DemosTarget(Command command) {

@@ -9,6 +9,7 @@ import dev.parley.compat.demos.proof.NetworkKey;
 import dev.parley.compat.demos.proof.Undecryptable;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats a message of an L2PS network.
@@ -21,7 +22,7 @@ record L2psLine(String from, L2psLetter letter, String failure) {
     try {
       return new L2psLine(from, L2psLetter.open(encrypted, from, to, key), "");
     } catch (Undecryptable e) {
-      return new L2psLine(from, new L2psLetter("", false), e.getMessage());
+      return new L2psLine(from, new L2psLetter("", false), String.valueOf(e.getMessage()));
     }
   }
 
@@ -40,7 +41,7 @@ record L2psLine(String from, L2psLetter letter, String failure) {
    *
    * @param key null if unknown: then the ciphertext is shown
    */
-  static Line arrived(JsonObject sealed, String to, NetworkKey key) {
+  static Line arrived(JsonObject sealed, String to, @Nullable NetworkKey key) {
     if (key == null) {
       return new Line(sealed.encode(), sealed);
     }

@@ -1,5 +1,7 @@
 package dev.parley.cli.direct;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.shell.Failure;
 import dev.parley.cli.shell.LineConsole;
 import dev.parley.cli.shell.LineConsole.Input;
@@ -15,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An interactive chat over direct sessions, one after the other. One thread handles all events in
@@ -45,7 +48,7 @@ final class DirectChat {
   private final Semaphore lines = new Semaphore(LINES_AHEAD);
 
   private final DirectInput commands;
-  private volatile DirectSession session;
+  private volatile @Nullable DirectSession session;
   private int eventsAhead;
   private boolean inputEnded;
 
@@ -95,7 +98,7 @@ final class DirectChat {
     try {
       return future.toCompletionStage().toCompletableFuture().join();
     } catch (CompletionException e) {
-      throw new Failure(what + ": " + e.getCause().getMessage(), e.getCause());
+      throw new Failure(what + ": " + requireNonNull(e.getCause()).getMessage(), e.getCause());
     }
   }
 
@@ -251,6 +254,6 @@ final class DirectChat {
   /** Closes the session after a script's last line was sent, without a goodbye, as in p2p-chat. */
   private void closeSilently() {
     DirectSession current = session;
-    lastSent.eventually(current::close);
+    lastSent.eventually(requireNonNull(current)::close);
   }
 }

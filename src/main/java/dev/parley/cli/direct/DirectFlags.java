@@ -7,6 +7,7 @@ import dev.parley.cli.shell.LineConsole;
 import dev.parley.compat.direct.DirectOptions;
 import dev.parley.node.config.HostPort;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The options of both ends of a direct session. */
 final class DirectFlags {
@@ -16,8 +17,8 @@ final class DirectFlags {
 
   private final Command command;
   private final Argument<String> nick;
-  private final Argument<Path> key;
-  private final Argument<Path> passphraseFile;
+  private final Argument<@Nullable Path> key;
+  private final Argument<@Nullable Path> passphraseFile;
   private final Argument<Boolean> plain;
 
   DirectFlags(Command command) {
@@ -45,7 +46,7 @@ final class DirectFlags {
   }
 
   /** Parses the address to listen on or to connect to. Without a host it is this machine. */
-  HostPort address(String text) {
+  HostPort address(@Nullable String text) {
     if (text == null) {
       return new HostPort(LOOPBACK, PORT);
     }

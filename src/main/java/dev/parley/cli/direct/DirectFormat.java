@@ -14,6 +14,7 @@ import dev.parley.protocol.Address;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats events of a direct session. The beginning of each line shows where it comes from, and a
@@ -43,7 +44,7 @@ final class DirectFormat {
     throw new IllegalArgumentException("no line: " + event);
   }
 
-  static List<String> verification(DirectSession session, Address proven) {
+  static List<String> verification(DirectSession session, @Nullable Address proven) {
     return List.of(
         "Safety code: " + session.safetyCode(),
         "Ask the other side for theirs, where you recognize them: in a call, face to face.",

@@ -9,6 +9,7 @@ import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Handles typed lines in a direct session: commands, and messages to the peer. */
 final class DirectInput {
@@ -28,8 +29,8 @@ final class DirectInput {
   private final Consumer<String> later;
   private final Runnable quit;
   private volatile Nickname nickname;
-  private DirectSession session;
-  private Address proven;
+  private @Nullable DirectSession session;
+  private @Nullable Address proven;
 
   /**
    * @param later shows a line; thread-safe
@@ -55,7 +56,7 @@ final class DirectInput {
   }
 
   /** Sets the session for commands; null for none. */
-  void switchTo(DirectSession session) {
+  void switchTo(@Nullable DirectSession session) {
     this.session = session;
     proven = null;
   }

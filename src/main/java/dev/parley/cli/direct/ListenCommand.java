@@ -9,12 +9,13 @@ import dev.parley.compat.direct.DirectServer;
 import dev.parley.node.config.HostPort;
 import io.vertx.core.Vertx;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley listen}: waits for direct sessions. */
 public final class ListenCommand extends Command implements Callable<Integer> {
 
   private final DirectFlags flags = new DirectFlags(this);
-  private final Argument<String> address =
+  private final Argument<@Nullable String> address =
       parameter(
               "ADDRESS",
               String.class,

@@ -1,2 +1,6 @@
 /** The commands {@code parley listen} and {@code parley connect}, for direct p2p-chat sessions. */
+@NullMarked
 package dev.parley.cli.direct;
+
+import org.jspecify.annotations.NullMarked;
+

@@ -16,6 +16,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley key}: manages the key file, an encrypted Ethereum keystore. */
 public final class KeyCommand extends Command {
@@ -143,7 +144,7 @@ public final class KeyCommand extends Command {
     }
 
     @Override
-    public Void call() throws IOException {
+    public @Nullable Void call() throws IOException {
       Optional<UnlockedKeys> kept = UnlockedKeys.of(terminal());
       if (kept.isPresent()) {
         kept.get().forget();

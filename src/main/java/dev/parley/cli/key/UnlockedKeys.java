@@ -1,5 +1,7 @@
 package dev.parley.cli.key;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.shell.Terminal;
 import dev.parley.crypto.Keccak256;
 import dev.parley.crypto.SigningKey;
@@ -216,7 +218,8 @@ final class UnlockedKeys {
   private static void requireOwn(Path path) throws IOException {
     Map<String, Object> found =
         Files.readAttributes(path, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
-    if ((int) found.get("uid") != user() || ((int) found.get("mode") & FOR_OTHERS) != 0) {
+    if ((int) requireNonNull(found.get("uid")) != user()
+        || ((int) requireNonNull(found.get("mode")) & FOR_OTHERS) != 0) {
       throw new IOException(path + " is open to others");
     }
   }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The options for the key file and its passphrase. */
 public final class UserKeyFile {
@@ -38,7 +39,7 @@ public final class UserKeyFile {
   private final Supplier<String> keep;
 
   /** Null until the file is opened. */
-  private Account account;
+  private @Nullable Account account;
 
   public UserKeyFile(Command command) {
     this.command = command;

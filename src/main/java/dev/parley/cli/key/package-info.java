@@ -1,2 +1,6 @@
 /** The {@code parley key} commands, and the unlocking of a user's key file. */
+@NullMarked
 package dev.parley.cli.key;
+
+import org.jspecify.annotations.NullMarked;
+

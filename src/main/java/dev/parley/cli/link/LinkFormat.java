@@ -1,5 +1,7 @@
 package dev.parley.cli.link;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
 import dev.parley.client.Recipient;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Formats links for people and for scripts. The JSON has the names of the HTTP API. */
 public final class LinkFormat {
@@ -52,7 +55,8 @@ public final class LinkFormat {
    *
    * @param secret null if the user cannot compute it
    */
-  public static List<String> lines(Link link, JoinLink secret, Map<Address, String> names) {
+  public static List<String> lines(
+      Link link, @Nullable JoinLink secret, Map<Address, String> names) {
     String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
     String until =
         link.expires() == Link.NO_LIMIT || link.needsApproval()
@@ -88,14 +92,14 @@ public final class LinkFormat {
    *
    * @param name null if there is none
    */
-  public static String user(Address address, String name) {
+  public static String user(Address address, @Nullable String name) {
     return name == null ? address.toString() : address + "  " + Printable.quoted(name);
   }
 
   /**
    * @param secret null if the user cannot compute it
    */
-  public static JsonObject json(Link link, JoinLink secret) {
+  public static JsonObject json(Link link, @Nullable JoinLink secret) {
     return new JsonObject()
         .put("address", link.address().toString())
         .put("state", link.state().toString())
@@ -122,7 +126,7 @@ public final class LinkFormat {
   /** Where a link leads, such as: the group "Rowing" in the network "Club". */
   public static String destination(LinkPreview preview) {
     if (preview.group() == null) {
-      return name(preview.network());
+      return name(requireNonNull(preview.network()));
     }
     return name(preview.group())
         + (preview.network() == null ? "" : " in " + name(preview.network()));
@@ -131,8 +135,8 @@ public final class LinkFormat {
   /** The chat that a link leads to; empty if it leads to the network alone. */
   public static Optional<Recipient> chat(JoinLink link, LinkPreview preview) {
     return switch (link.form()) {
-      case GROUP -> Optional.of(new Recipient.Group(preview.group().chat()));
-      case PERSON -> Optional.of(new Recipient.Peer(preview.inviter().address()));
+      case GROUP -> Optional.of(new Recipient.Group(requireNonNull(preview.group()).chat()));
+      case PERSON -> Optional.of(new Recipient.Peer(requireNonNull(preview.inviter()).address()));
       case NETWORK -> Optional.empty();
     };
   }
@@ -163,7 +167,7 @@ public final class LinkFormat {
         .put("for_nodes", preview.forNodes());
   }
 
-  private static JsonObject json(Destination to) {
+  private static @Nullable JsonObject json(@Nullable Destination to) {
     return to == null
         ? null
         : new JsonObject()

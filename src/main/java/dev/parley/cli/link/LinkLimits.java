@@ -6,13 +6,14 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.LinkOptions;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The options {@code --uses} and {@code --expires}. */
 public final class LinkLimits {
 
   private final Command command;
-  private final Argument<Integer> uses;
-  private final Argument<Duration> lifetime;
+  private final Argument<@Nullable Integer> uses;
+  private final Argument<@Nullable Duration> lifetime;
 
   /**
    * @param exception what the help adds to the default lifetime

@@ -8,6 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** One keep-alive connection with a bounded number of requests in flight. */
 final class LoadConnection {
@@ -20,13 +21,14 @@ final class LoadConnection {
   private final long[] due;
 
   /** Null for plain HTTP. */
-  private final TlsCodec tls;
+  private final @Nullable TlsCodec tls;
 
   private int first;
   private int inFlight;
-  private ByteBuffer unwritten;
+  private @Nullable ByteBuffer unwritten;
 
-  private LoadConnection(SocketChannel channel, SelectionKey key, TlsCodec tls, int depth) {
+  private LoadConnection(
+      SocketChannel channel, SelectionKey key, @Nullable TlsCodec tls, int depth) {
     this.tls = tls;
     this.channel = channel;
     this.key = key;

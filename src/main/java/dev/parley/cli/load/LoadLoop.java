@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thread that writes prepared requests over many connections and reads the answers.
@@ -39,7 +40,7 @@ final class LoadLoop implements AutoCloseable {
   private long end;
   private double nanosPerRequest;
   private long sent;
-  private ResponseParser.NotHttp notHttp;
+  private ResponseParser.@Nullable NotHttp notHttp;
 
   /**
    * @param depth how many requests may be in flight on one connection

@@ -9,6 +9,7 @@ import dev.parley.protocol.records.Signed;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /** Whole signed HTTP requests as bytes, so that the run itself has only to write them. */
 final class RequestBytes {
@@ -65,7 +66,7 @@ final class RequestBytes {
         "GET", path, user.request("GET", path, System.currentTimeMillis(), NO_BODY), null);
   }
 
-  private byte[] request(String method, String path, Signed signed, String body) {
+  private byte[] request(String method, String path, Signed signed, @Nullable String body) {
     StringBuilder text = new StringBuilder(600 + (body == null ? 0 : body.length()));
     text.append(method)
         .append(' ')
@@ -76,7 +77,7 @@ final class RequestBytes {
     text.append("\r\nX-User: ").append(signed.author());
     text.append("\r\nX-Ts: ").append(signed.originTs());
     text.append("\r\nX-Node: ").append(signed.origin());
-    text.append("\r\nX-Sig: ").append(signed.signature().toHex());
+    text.append("\r\nX-Sig: ").append(signed.requireSignature().toHex());
     text.append("\r\nX-Sig-Version: ").append(signed.version());
     if (!plain) {
       text.append("\r\nAccept-Encoding: ").append(BROWSER_ENCODINGS);

@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs requests on background threads, shortly before they are sent. A request that has waited too
@@ -31,7 +32,7 @@ final class RequestSupply implements AutoCloseable {
   private final AtomicLong claimed = new AtomicLong();
   private final BlockingQueue<List<Request>> ready = new ArrayBlockingQueue<>(BATCHES);
   private final List<Thread> threads = new ArrayList<>();
-  private volatile RuntimeException failure;
+  private volatile @Nullable RuntimeException failure;
   private Iterator<Request> batch = Collections.emptyIterator();
   private long taken;
 
@@ -71,7 +72,7 @@ final class RequestSupply implements AutoCloseable {
   }
 
   /** Returns the next request, or null if none is ready. */
-  byte[] next() {
+  byte @Nullable [] next() {
     if (failure != null) {
       throw failure;
     }

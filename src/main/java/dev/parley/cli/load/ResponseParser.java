@@ -1,5 +1,7 @@
 package dev.parley.cli.load;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +12,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads just enough of HTTP/1.1 answers: the status, the error code and where each ends. Bodies are
@@ -49,7 +52,7 @@ final class ResponseParser {
   private boolean closing;
 
   /** The body so far, null unless it is compressed or an error. */
-  private ByteBuffer body;
+  private @Nullable ByteBuffer body;
 
   /** Consumes all of {@code in} and reports each answer that ends in it. */
   void feed(ByteBuffer in, Sink sink) {
@@ -66,7 +69,7 @@ final class ResponseParser {
       if (bodyLeft == 0) {
         bodyLeft = -1;
         if (compressed) {
-          decompress(body.array());
+          decompress(requireNonNull(body).array());
         }
         sink.answered(status, errorCode(), bodyLength);
       }

@@ -1,2 +1,5 @@
 /** The load generator of {@code parley bench}: low overhead, and no coordinated omission. */
+@NullMarked
 package dev.parley.cli.load;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.parley.cli.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.key.DefaultNode;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
@@ -20,16 +22,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The options that select the node to ask, and the key that signs. */
 final class NetworkAccess {
 
   private final Command command;
-  private final Argument<URI> node;
+  private final Argument<@Nullable URI> node;
   private final DataDirectory data;
-  private final Argument<Path> rootKey;
-  private final Argument<Path> key;
-  private final Argument<Path> passphraseFile;
+  private final Argument<@Nullable Path> rootKey;
+  private final Argument<@Nullable Path> key;
+  private final Argument<@Nullable Path> passphraseFile;
 
   NetworkAccess(Command command) {
     this.command = command;
@@ -58,7 +61,7 @@ final class NetworkAccess {
         path("--passphrase-file", "FILE", "A file whose first line is the passphrase of --key.");
   }
 
-  private Argument<Path> path(String name, String label, String help) {
+  private Argument<@Nullable Path> path(String name, String label, String help) {
     return command.option(name, label, Path.class, help).inherited();
   }
 
@@ -75,7 +78,7 @@ final class NetworkAccess {
   }
 
   /** Null if the root key signs. An option that leads to it counts more than the environment. */
-  private Path userKey() {
+  private @Nullable Path userKey() {
     return key.get() != null || data.named() != null || rootKey.get() != null
         ? key.get()
         : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
@@ -122,6 +125,6 @@ final class NetworkAccess {
           .orElse(DefaultNode.LOCAL);
     }
     return UrlFile.read(data.named())
-        .orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.named())));
+        .orElseThrow(() -> new Failure(UrlFile.whyUnknown(requireNonNull(data.named()))));
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.cli.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Sizes;
 import dev.parley.cli.shell.Printable;
 import dev.parley.cli.shell.TimeText;
@@ -104,7 +106,7 @@ final class NetworkFormat {
 
   private static JsonObject json(NetworkNode node) {
     return new JsonObject()
-        .put("address", node.address().toString())
+        .put("address", requireNonNull(node.address()).toString())
         .put("peer_id", Objects.toString(node.peerId(), null))
         .put("name", node.name())
         .put("url", Objects.toString(node.url(), null))

@@ -1,5 +1,7 @@
 package dev.parley.cli.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Failure;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the people and nodes of a network by name. Anybody can choose any name, so it must be
@@ -26,7 +29,7 @@ final class People {
   private final Session session;
 
   /** Null until a name is looked up. */
-  private List<Person> all;
+  private @Nullable List<Person> all;
 
   People(Session session) {
     this.session = session;
@@ -88,7 +91,9 @@ final class People {
           .await(session.admin().names(session.network().waiting()))
           .forEach((address, name) -> all.add(new Person(address, name, "waits for approval")));
       for (NetworkNode node : session.network().nodes()) {
-        all.add(new Person(node.address(), Objects.requireNonNullElse(node.name(), ""), NODE));
+        all.add(
+            new Person(
+                requireNonNull(node.address()), Objects.requireNonNullElse(node.name(), ""), NODE));
       }
       if (session.network().isAdmin()) {
         Map<Address, String> former = session.link().await(session.admin().formerNames());

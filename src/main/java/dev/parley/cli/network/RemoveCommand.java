@@ -1,5 +1,7 @@
 package dev.parley.cli.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
@@ -97,7 +99,10 @@ final class RemoveCommand extends Command implements Runnable {
   private void confirmNodes(Network network, Address target, List<Address> along) {
     for (NetworkNode node : network.nodes()) {
       if (along.contains(node.address())) {
-        err().println("came by the same link: " + LinkFormat.user(node.address(), node.name()));
+        err()
+            .println(
+                "came by the same link: "
+                    + LinkFormat.user(requireNonNull(node.address()), node.name()));
       }
     }
     if (!along.isEmpty()) {
@@ -106,7 +111,9 @@ final class RemoveCommand extends Command implements Runnable {
     boolean isAsked =
         network.nodes().stream()
             .filter(NetworkNode::isThis)
-            .anyMatch(one -> one.address().equals(target) || along.contains(one.address()));
+            .anyMatch(
+                one ->
+                    requireNonNull(one.address()).equals(target) || along.contains(one.address()));
     if (isAsked) {
       confirm(
           "This is the node that you are connected to. It will stop serving the network. Remove it?");

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley network replace}: locks out somebody's key, and makes a link for their new one. */
 final class ReplaceCommand extends Command implements Runnable {
@@ -24,7 +25,7 @@ final class ReplaceCommand extends Command implements Runnable {
 
   private final Argument<String> who =
       parameter("WHO", String.class, "The person's name, or the address of the lost key.");
-  private final Argument<String> since =
+  private final Argument<@Nullable String> since =
       option(
           "--stolen-for",
           "TIME",
@@ -48,7 +49,7 @@ final class ReplaceCommand extends Command implements Runnable {
     parent.run(this, session -> run(session, new People(session).resolve(who.get()), stolenFor));
   }
 
-  private void run(Session session, Address old, Duration stolenFor) {
+  private void run(Session session, Address old, @Nullable Duration stolenFor) {
     if (!yes.get()) {
       confirm("Lock " + old + " out, with all keys that have followed it?");
     }

@@ -9,31 +9,32 @@ import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.client.network.Network;
 import dev.parley.protocol.records.NetworkSettings;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley network set}: changes the name and the settings of the network. */
 final class SetCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;
-  private final Argument<String> name =
+  private final Argument<@Nullable String> name =
       option("--name", "NAME", String.class, "The network's name.");
-  private final Argument<Long> messageDays =
+  private final Argument<@Nullable Long> messageDays =
       option("--message-days", "DAYS", Long.class, "How long nodes keep messages; 0 is for ever.")
           .parsedBy(SetCommand::days);
-  private final Argument<Long> fileDays =
+  private final Argument<@Nullable Long> fileDays =
       option(
               "--file-days",
               "DAYS",
               Long.class,
               "How long nodes keep files; 0 is as long as messages.")
           .parsedBy(SetCommand::days);
-  private final Argument<Long> quota =
+  private final Argument<@Nullable Long> quota =
       option(
               "--quota",
               "SIZE",
               Long.class,
               "How much each person may store, such as 2GB; 0 is no limit.")
           .parsedBy(Sizes::parse);
-  private final Argument<Long> largestFile =
+  private final Argument<@Nullable Long> largestFile =
       option("--largest-file", "SIZE", Long.class, "The largest file, such as 50MB; 0 is no limit.")
           .parsedBy(Sizes::parse);
 

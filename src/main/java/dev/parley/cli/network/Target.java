@@ -5,6 +5,7 @@ import dev.parley.cli.link.LinkActions;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A person, node or link that the user has named.
@@ -38,7 +39,7 @@ record Target(Address address, boolean isNode) {
   }
 
   /** Null if the text is no peer id of a node. */
-  private static Address nodeAddress(String text) {
+  private static @Nullable Address nodeAddress(String text) {
     try {
       return Signatures.addressOf(NodeId.parse(text));
     } catch (Malformed noPeerId) {

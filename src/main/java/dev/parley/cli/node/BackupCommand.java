@@ -19,24 +19,25 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley backup}: makes a backup of a running or a stopped node. */
 public final class BackupCommand extends Command implements Callable<Integer> {
 
   private final DataDirectory data = new DataDirectory(this);
-  private final Argument<Path> to =
+  private final Argument<@Nullable Path> to =
       option(
           "--to",
           "DIR",
           Path.class,
           "The directory that holds this node's backups (default: the setting backup.directory).");
-  private final Argument<Integer> keep =
+  private final Argument<@Nullable Integer> keep =
       option(
           "--keep",
           "N",
           Integer.class,
           "How many backups to keep (default: the setting backup.keep, or as last time).");
-  private final Argument<Path> copied =
+  private final Argument<@Nullable Path> copied =
       option(
           "--copied",
           "DIR",

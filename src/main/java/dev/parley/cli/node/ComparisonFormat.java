@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.sync.Comparison.Copy;
 import dev.parley.node.sync.Comparison.Difference;
 import dev.parley.node.sync.Comparison.Result;
@@ -11,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the differences between two nodes, as text or JSON. */
 final class ComparisonFormat {
@@ -56,7 +59,7 @@ final class ComparisonFormat {
   private String line(Difference difference) {
     String record = difference.domain().kind() + " " + difference.key() + " ";
     if (difference.left() == null) {
-      return record + "only at " + against + " " + words(difference.right());
+      return record + "only at " + against + " " + words(requireNonNull(difference.right()));
     } else if (difference.right() == null) {
       return record + "only at " + node + " " + words(difference.left());
     }
@@ -78,7 +81,7 @@ final class ComparisonFormat {
         .put("against", object(difference.right()));
   }
 
-  private static JsonObject object(Copy copy) {
+  private static @Nullable JsonObject object(@Nullable Copy copy) {
     return copy == null
         ? null
         : new JsonObject()

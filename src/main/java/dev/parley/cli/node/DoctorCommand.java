@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
 public final class DoctorCommand extends Command implements Callable<Integer> {
@@ -21,7 +22,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
   private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
 
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
-  private final Argument<URI> node =
+  private final Argument<@Nullable URI> node =
       option(
           "--node",
           "URL",

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -28,6 +29,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** {@code parley export}: writes all records of a data directory as JSON lines. */
 public final class ExportCommand extends Command implements Callable<Integer> {
@@ -36,7 +39,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
   private static final Pattern CURSOR = Pattern.compile("[0-9]{1,18}-[0-9a-f]{8}");
 
   private final OperatorKeyFile operator = OperatorKeyFile.ofDataDirectory(this);
-  private final Argument<Path> to =
+  private final Argument<@Nullable Path> to =
       option(
           "--to",
           "FILE",
@@ -44,7 +47,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
           "The file to write; an old one is replaced at the end (default: standard output).");
   private final Argument<Boolean> follow =
       flag("--follow", "Keep exporting new records as they arrive, with cursors between them.");
-  private final Argument<String> after =
+  private final Argument<@Nullable String> after =
       option(
           "--after",
           "CURSOR",
@@ -54,7 +57,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
       flag("--json", "Print the summary as JSON; without --to, on standard error.");
 
   private long written;
-  private ExportWriter.End end;
+  @LateInit private ExportWriter.End end;
 
   public ExportCommand() {
     super(
@@ -158,8 +161,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
       throw new Failure(file + " is not a regular file: name one, or redirect the output");
     }
     try {
-      if (file.toAbsolutePath()
-          .getParent()
+      if (requireNonNull(file.toAbsolutePath().getParent())
           .toRealPath()
           .startsWith(operator.directory().toRealPath())) {
         throw new Failure(file + " is inside of the data directory: choose a file outside of it");
@@ -175,7 +177,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     } catch (IOException e) {
       throw cannotWrite(e);
     } catch (UncheckedIOException e) {
-      throw cannotWrite(e.getCause());
+      throw cannotWrite(requireNonNull(e.getCause()));
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.cli.shell.Failure;
 import dev.parley.client.ApiException;
 import dev.parley.client.http.Retries;
@@ -18,7 +21,7 @@ final class Follower {
   private final FeedWriter feed;
   private final PrintWriter out;
   private final PrintWriter err;
-  private String cursor;
+  @LateInit private String cursor;
   private boolean isWaiting;
 
   /**
@@ -67,7 +70,7 @@ final class Follower {
   }
 
   private void write(Query.Arrivals.Page page) {
-    if (!page.cursor().equals(cursor)) {
+    if (!requireNonNull(page.cursor()).equals(cursor)) {
       cursor = page.cursor();
       page.records().forEach(feed::write);
       feed.cursor(cursor);

@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Formats a node's health report for its operator, in 80 columns. */
 final class HealthFormat {
@@ -69,7 +70,7 @@ final class HealthFormat {
   }
 
   /** A missing or expiring certificate is among the problems. */
-  private void certificate(JsonObject certificate) {
+  private void certificate(@Nullable JsonObject certificate) {
     if (certificate != null) {
       String day = DAY.format(Instant.ofEpochMilli(certificate.getLong("expires")));
       wrapped(

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley import}: verifies the lines of an export file and stores their records. */
 public final class ImportCommand extends Command implements Callable<Integer> {
@@ -45,7 +46,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
   private static final String FROM = "--from";
 
   private final OperatorKeyFile operator = OperatorKeyFile.ofDataDirectory(this);
-  private final Argument<Path> from =
+  private final Argument<@Nullable Path> from =
       option(FROM, "FILE", Path.class, "A file of `parley export` (default: standard input).");
   private final Argument<Boolean> otherNetwork =
       flag("--other-network", "Import the file even if it is from another network.");
@@ -117,7 +118,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
   }
 
-  private void requireSameNetwork(Path data, Hash own, Hash ofFile) {
+  private void requireSameNetwork(Path data, @Nullable Hash own, @Nullable Hash ofFile) {
     if (!Objects.equals(own, ofFile) && !otherNetwork.get()) {
       throw new Failure(
           ("the file is from %s, but %s belongs to %s. Use an empty data directory, or mix their"
@@ -126,7 +127,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
   }
 
-  private static String describe(Hash network) {
+  private static String describe(@Nullable Hash network) {
     return network == null ? "a local or open node" : "the private network " + network;
   }
 

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,15 +39,15 @@ public final class NodeCommand extends Command implements Callable<Integer> {
 
   private static final int SHUTDOWN_SECONDS = 30;
 
-  private final Argument<Path> config =
+  private final Argument<@Nullable Path> config =
       option(
           "--config",
           "FILE",
           Path.class,
           "The configuration file (default: PARLEY_CONFIG, or else conf/node.toml if it exists).");
-  private final Argument<String> data =
+  private final Argument<@Nullable String> data =
       option("--data", "DIR", String.class, "The node's data directory.");
-  private final Argument<String> domain =
+  private final Argument<@Nullable String> domain =
       option(
           "--domain",
           "NAME",
@@ -58,7 +59,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "--private",
           "Create a private network, which only invited people and nodes can use. This is the"
               + " default if other machines can reach the node.");
-  private final Argument<String> join =
+  private final Argument<@Nullable String> join =
       option(
           "--join",
           "LINK",
@@ -67,21 +68,21 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "Other users of the machine can see a command line, so prefer PARLEY_JOIN.");
   private final Argument<Boolean> isOpen =
       flag("--open", "Let everybody who reaches the node use it, people and nodes.");
-  private final Argument<String> networkName =
+  private final Argument<@Nullable String> networkName =
       option(
           "--network-name",
           "NAME",
           String.class,
           "The name of the private network that this node creates (default: Parley).");
-  private final Argument<String> name =
+  private final Argument<@Nullable String> name =
       option("--name", "NAME", String.class, "This node's name in the network's list of nodes.");
-  private final Argument<String> url =
+  private final Argument<@Nullable String> url =
       option(
           "--url",
           "URL",
           String.class,
           "Where people reach this node, for links: https://chat.example.org.");
-  private final Argument<String> http =
+  private final Argument<@Nullable String> http =
       option(
           "--http",
           "HOST:PORT",
@@ -99,7 +100,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "URL",
           String.class,
           "A bootstrap peer: its URL, or a multiaddress with its /p2p/…; repeatable.");
-  private final Argument<String> roles =
+  private final Argument<@Nullable String> roles =
       option(
           "--roles",
           "ROLE,…",

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the records of two running nodes, as a peer that stores nothing. */
 final class NodeComparison {
@@ -82,7 +83,7 @@ final class NodeComparison {
   }
 
   /** Not on the event loop, since the reader of the output may be slow. */
-  private static Void print(ComparisonFormat format, List<Difference> found) {
+  private static @Nullable Void print(ComparisonFormat format, List<Difference> found) {
     found.forEach(format::print);
     return null;
   }
@@ -113,9 +114,10 @@ final class NodeComparison {
     List<Multiaddr> announced = new ArrayList<>();
     for (String text : node.addresses()) {
       Multiaddr address = read(text);
-      boolean own =
-          address != null && (address.peer() == null || address.peer().equals(peer(node)));
-      if (own && address.withoutPeer().isTcp() && address.port() != 0) {
+      if (address != null
+          && (address.peer() == null || address.peer().equals(peer(node)))
+          && address.withoutPeer().isTcp()
+          && address.port() != 0) {
         announced.add(address.withoutPeer());
       }
     }
@@ -128,7 +130,7 @@ final class NodeComparison {
         .toList();
   }
 
-  private static Multiaddr read(String text) {
+  private static @Nullable Multiaddr read(String text) {
     try {
       return Multiaddr.parse(text);
     } catch (Malformed e) {

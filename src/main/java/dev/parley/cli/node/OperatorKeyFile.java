@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.cli.shell.Argument;
@@ -15,14 +17,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The options that select the operator key with which a command signs. */
 final class OperatorKeyFile {
 
   private final Command command;
   private final DataDirectory data;
-  private final Argument<Path> key;
-  private final Argument<Path> passphraseFile;
+  private final @Nullable Argument<@Nullable Path> key;
+  private final @Nullable Argument<@Nullable Path> passphraseFile;
 
   OperatorKeyFile(Command command) {
     this(command, true);
@@ -56,7 +59,7 @@ final class OperatorKeyFile {
   }
 
   /** The data directory, null if none is named. */
-  Path data() {
+  @Nullable Path data() {
     return data.named();
   }
 
@@ -70,7 +73,7 @@ final class OperatorKeyFile {
   }
 
   boolean hasUserKey() {
-    return key != null && (key.get() != null || passphraseFile.get() != null);
+    return key != null && (key.get() != null || requireNonNull(passphraseFile).get() != null);
   }
 
   /** The operator's key; fails if neither key file is available. */
@@ -103,7 +106,8 @@ final class OperatorKeyFile {
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
     if (key != null && key.get() != null) {
-      return Optional.of(new UserKeyFile(command, key, passphraseFile).account().key());
+      return Optional.of(
+          new UserKeyFile(command, key, requireNonNull(passphraseFile)).account().key());
     }
     Path file = data.settings().keyFile();
     if (!Files.isReadable(file)) {

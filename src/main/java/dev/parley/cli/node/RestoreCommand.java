@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Sizes;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley restore}: restores, lists or checks backups. */
 public final class RestoreCommand extends Command implements Callable<Integer> {
@@ -34,21 +37,21 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
   private static final String START =
       "You can start the node now, but only if the original is not running.";
 
-  private final Argument<Path> from =
+  private final Argument<@Nullable Path> from =
       option("--from", "DIR", Path.class, "The directory that holds the backups.");
-  private final Argument<Path> keys =
+  private final Argument<@Nullable Path> keys =
       option(
           "--keys",
           "FILE",
           Path.class,
           "A file with the text of `parley save-keys`. Without --from, the node gets its records from the other nodes.");
-  private final Argument<Path> dataOption =
+  private final Argument<@Nullable Path> dataOption =
       option("--data", "DIR", Path.class, DataDirectory.HELP + " It must be new or empty.");
   private final DataDirectory data = new DataDirectory(this, dataOption);
   private final Argument<Boolean> list = flag("--list", "Only list the backups.");
   private final Argument<Boolean> check =
       flag("--check", "Only verify all files of the backups; exit with 1 if one is damaged.");
-  private final Argument<String> chosen =
+  private final Argument<@Nullable String> chosen =
       option(
           "--backup",
           "NAME",
@@ -64,7 +67,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     atMostOneOf(dataOption, list, check);
   }
 
-  static JsonObject json(Backup backup, Manifest manifest) {
+  static JsonObject json(Backup backup, @Nullable Manifest manifest) {
     JsonObject json = new JsonObject().put("backup", backup.name());
     if (manifest != null) {
       json.put("time", manifest.time().toEpochMilli()).put("node", manifest.node());
@@ -202,7 +205,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     out().flush();
   }
 
-  private void print(Backup backup, Manifest manifest, List<String> problems) {
+  private void print(Backup backup, @Nullable Manifest manifest, List<String> problems) {
     if (json.get()) {
       JsonObject line = json(backup, manifest);
       out().println(check.get() || manifest == null ? line.put("problems", problems) : line);
@@ -211,7 +214,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
           .printf(
               "%s  %7s  parley %s%s%n",
               backup.name(),
-              Sizes.text(manifest.bytes()),
+              Sizes.text(requireNonNull(manifest).bytes()),
               Printable.of(manifest.version()),
               check.get() ? "  ok" : "");
     } else {

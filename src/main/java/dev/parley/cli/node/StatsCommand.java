@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.BlockingClient;
 import dev.parley.cli.shell.Command;
@@ -25,6 +27,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley stats}: shows statistics of a data directory, or a node's network state. */
 public final class StatsCommand extends Command implements Callable<Integer> {
@@ -33,9 +36,9 @@ public final class StatsCommand extends Command implements Callable<Integer> {
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
-  private final Argument<URI> node =
+  private final Argument<@Nullable URI> node =
       option("--node", "URL", URI.class, "The URL of a running node.");
-  private final Argument<Integer> watch =
+  private final Argument<@Nullable Integer> watch =
       option(
               "--watch",
               "SECONDS",
@@ -80,7 +83,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
           show(link.await(link.client().signedStatus()));
         } catch (UnreachableException e) {
           // The node may be restarting.
-          err().println(Printable.of(e.getMessage()));
+          err().println(Printable.of(String.valueOf(e.getMessage())));
         }
         TimeUnit.SECONDS.sleep(watch.get());
       }
@@ -162,7 +165,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
           domain.kind(),
           new JsonObject()
               .put("records", stats.records().get(domain.ordinal()))
-              .put("root", inspection.roots().get(domain).toString()));
+              .put("root", requireNonNull(inspection.roots().get(domain)).toString()));
     }
     JsonObject tables = new JsonObject();
     inspection.tableBytes().forEach((table, bytes) -> tables.put(String.valueOf(table), bytes));

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley verify}: checks a data directory, or compares two running nodes. */
 public final class VerifyCommand extends Command implements Callable<Integer> {
@@ -28,9 +29,9 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
       flag(
           "--signatures",
           "Also verify every signature, which takes about 50 microseconds per record.");
-  private final Argument<URI> node =
+  private final Argument<@Nullable URI> node =
       option("--node", "URL", URI.class, "The URL of a running node.");
-  private final Argument<URI> against =
+  private final Argument<@Nullable URI> against =
       option("--against", "URL", URI.class, "The URL of the other node.");
   private final Argument<Boolean> json = jsonLinesFlag();
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code parley web}: the web client of this program, for a node that somebody else runs. */
 public final class WebCommand extends Command implements Callable<Integer> {
@@ -31,7 +32,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
 
   private final Argument<URI> node =
       option("--node", "URL", URI.class, "The node, such as https://chat.example.org.").required();
-  private final Argument<Integer> port =
+  private final Argument<@Nullable Integer> port =
       option(
           "--port",
           "PORT",
@@ -96,7 +97,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
       link.await(link.client().node());
     } catch (UnreachableException e) {
       // The page works offline, and sends when the node is reachable again.
-      err().println(Printable.of(e.getMessage()));
+      err().println(Printable.of(String.valueOf(e.getMessage())));
     }
     err().println("You receive messages while this runs. Ctrl-C ends it.");
     err().flush();

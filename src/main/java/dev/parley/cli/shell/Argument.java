@@ -1,29 +1,33 @@
 package dev.parley.cli.shell;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ScopeType;
 
 /** An option or a positional parameter of a {@link Command}, and its value after parsing. */
-public final class Argument<T> implements Supplier<T> {
+public final class Argument<T extends @Nullable Object> implements Supplier<T> {
 
   /** Exactly one of the two builders is null. */
-  private final OptionSpec.Builder option;
+  private final OptionSpec.@Nullable Builder option;
 
-  private final PositionalParamSpec.Builder parameter;
-  private final T absent;
-  private ArgSpec spec;
+  private final PositionalParamSpec.@Nullable Builder parameter;
+  private final @Nullable T absent;
+  @LateInit private ArgSpec spec;
 
-  Argument(OptionSpec.Builder option, T absent) {
+  Argument(OptionSpec.Builder option, @Nullable T absent) {
     this.option = option;
     this.parameter = null;
     this.absent = absent;
   }
 
-  Argument(PositionalParamSpec.Builder parameter, T absent) {
+  Argument(PositionalParamSpec.Builder parameter, @Nullable T absent) {
     this.option = null;
     this.parameter = parameter;
     this.absent = absent;
@@ -31,32 +35,32 @@ public final class Argument<T> implements Supplier<T> {
 
   /** Sets the default of an option, which its help shows in place of {@code ${DEFAULT-VALUE}}. */
   public Argument<T> byDefault(String value) {
-    option.defaultValue(value);
+    option().defaultValue(value);
     return this;
   }
 
   /** Lets an option be given without a value, which then means {@code value}. */
   public Argument<T> withoutValue(String value) {
-    option.arity("0..1").fallbackValue(value);
+    option().arity("0..1").fallbackValue(value);
     return this;
   }
 
   /** Makes an option required. */
   public Argument<T> required() {
-    option.required(true);
+    option().required(true);
     return this;
   }
 
   /** Lets all subcommands accept an option too. */
   public Argument<T> inherited() {
-    option.scopeType(ScopeType.INHERIT);
+    option().scopeType(ScopeType.INHERIT);
     return this;
   }
 
   /** Sets the parser of the value. */
   public Argument<T> parsedBy(Function<String, T> parse) {
     if (option == null) {
-      parameter.converters(new Converter<>(parse));
+      requireNonNull(parameter).converters(new Converter<>(parse));
     } else {
       option.converters(new Converter<>(parse));
     }
@@ -65,19 +69,24 @@ public final class Argument<T> implements Supplier<T> {
 
   /** Makes a positional parameter optional. */
   public Argument<T> optional() {
-    parameter.required(false).arity(parameter.arity().min(0));
+    requireNonNull(parameter).required(false).arity(parameter.arity().min(0));
     return this;
   }
 
   ArgSpec build() {
-    spec = option == null ? parameter.build() : option.build();
+    spec = option == null ? requireNonNull(parameter).build() : option.build();
     return spec;
   }
 
   /** The value. If it is not given and has no default: false, an empty list, or null. */
   @Override
+  @SuppressWarnings("NullAway") // T is nullable if the argument may be absent.
   public T get() {
     T value = spec.getValue();
     return value == null ? absent : value;
+  }
+
+  private OptionSpec.Builder option() {
+    return requireNonNull(option, "not an option");
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.cli.shell;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -22,23 +24,25 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A client for commands, which wait for each answer. */
 public final class BlockingClient implements AutoCloseable {
 
   /** Null if the client runs without an event loop. */
-  private final Vertx vertx;
+  private final @Nullable Vertx vertx;
 
   private final ParleyClientImpl client;
   private final EncryptedClient encrypted;
 
   /** Null for a command that does not chat. */
-  private final ChatClientImpl chat;
+  private final @Nullable ChatClientImpl chat;
 
   /** Null if nothing is reported. */
-  private PrintWriter err;
+  private @Nullable PrintWriter err;
 
-  private BlockingClient(Vertx vertx, ParleyClientImpl client, ChatStorage storage) {
+  private BlockingClient(
+      @Nullable Vertx vertx, ParleyClientImpl client, @Nullable ChatStorage storage) {
     this.vertx = vertx;
     this.chat = storage == null ? null : ChatClientImpl.of(client, storage);
     this.encrypted =
@@ -51,13 +55,13 @@ public final class BlockingClient implements AutoCloseable {
     return open(ClientOptions.of(node, SigningKey.random()), null);
   }
 
-  public static BlockingClient open(ClientOptions options, ChatStorage storage) {
+  public static BlockingClient open(ClientOptions options, @Nullable ChatStorage storage) {
     Vertx vertx = Await.vertx();
     return new BlockingClient(vertx, ParleyClientImpl.create(vertx, options), storage);
   }
 
   /** A client without an event loop, for a command that sends a few requests and exits. */
-  public static BlockingClient blocking(ClientOptions options, ChatStorage storage) {
+  public static BlockingClient blocking(ClientOptions options, @Nullable ChatStorage storage) {
     return new BlockingClient(null, ParleyClientImpl.blocking(options), storage);
   }
 
@@ -76,7 +80,7 @@ public final class BlockingClient implements AutoCloseable {
   }
 
   public Vertx vertx() {
-    return vertx;
+    return requireNonNull(vertx);
   }
 
   public ParleyClientImpl client() {
@@ -90,12 +94,12 @@ public final class BlockingClient implements AutoCloseable {
 
   /** The same client for chatting. */
   public ChatClientImpl chat() {
-    return chat;
+    return requireNonNull(chat);
   }
 
   /** Finds the users and groups that the arguments of a command name. */
   public NameResolver resolve() {
-    return new NameResolver(chat);
+    return new NameResolver(chat());
   }
 
   /** The same client with encryption. */
@@ -114,7 +118,7 @@ public final class BlockingClient implements AutoCloseable {
     Map<Address, String> nicknames = chat == null ? Map.of() : settings().nicknames();
     if (!nicknames.isEmpty()) {
       nicknames.keySet().retainAll(Set.copyOf(users));
-      nicknames.keySet().removeAll(await(chat.blocked()));
+      nicknames.keySet().removeAll(await(chat().blocked()));
       names.putAll(nicknames);
     }
     Set<Address> bots = await(encrypted.knownBots(names.keySet()));
@@ -124,22 +128,22 @@ public final class BlockingClient implements AutoCloseable {
 
   /** What the user's devices agree on, as far as this one knows. */
   public SharedSettings settings() {
-    return await(chat.devices().settings());
+    return await(chat().devices().settings());
   }
 
   /** Exchanges that with the other devices, if a node answers. */
   public void sync() {
-    await(chat.devices().sync().otherwiseEmpty());
+    await(chat().devices().sync().otherwiseEmpty());
   }
 
   /** The same if something is unsent, or the last check was hours ago. */
   public void syncIfDue() {
-    await(chat.devices().syncIfDue());
+    await(chat().devices().syncIfDue());
   }
 
   /** The events after a cursor, or from now on if it is null. */
-  public BlockingEvents events(String after) {
-    return new BlockingEvents(chat.events(after));
+  public BlockingEvents events(@Nullable String after) {
+    return new BlockingEvents(chat().events(after));
   }
 
   public <T> T await(Future<T> answer) {

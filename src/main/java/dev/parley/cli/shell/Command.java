@@ -1,5 +1,8 @@
 package dev.parley.cli.shell;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -32,7 +36,7 @@ public abstract class Command {
   private final List<Argument<?>> arguments = new ArrayList<>();
   private final Map<String, Supplier<Command>> subcommands = new LinkedHashMap<>();
   private int parameterCount;
-  private Terminal terminal;
+  @LateInit private Terminal terminal;
 
   /**
    * @param description lines of the help; the list of commands shows the first one
@@ -133,7 +137,7 @@ public abstract class Command {
       }
     }
     for (String name : named) {
-      Command command = subcommands.get(name).get();
+      Command command = requireNonNull(subcommands.get(name)).get();
       command.build(terminal, isNeeded);
       spec.addSubcommand(name, command.spec);
     }
@@ -180,7 +184,7 @@ public abstract class Command {
     return wrongUsage(message, null);
   }
 
-  public final RuntimeException wrongUsage(String message, Throwable cause) {
+  public final RuntimeException wrongUsage(@Nullable String message, @Nullable Throwable cause) {
     return new ParameterException(spec.commandLine(), message, cause);
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.cli.shell;
 
 import dev.parley.node.config.DataSettings;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** The option {@code --data}, and the settings of the node whose data a command works on. */
 public final class DataDirectory {
@@ -10,8 +11,8 @@ public final class DataDirectory {
   public static final String HELP = "The node's data directory (default: that of its settings).";
 
   private final Command command;
-  private final Argument<Path> option;
-  private DataSettings settings;
+  private final Argument<@Nullable Path> option;
+  private @Nullable DataSettings settings;
 
   /** Declares the option. */
   public DataDirectory(Command command) {
@@ -19,13 +20,13 @@ public final class DataDirectory {
   }
 
   /** For a command that declares the option itself. */
-  public DataDirectory(Command command, Argument<Path> option) {
+  public DataDirectory(Command command, Argument<@Nullable Path> option) {
     this.command = command;
     this.option = option;
   }
 
   /** The value of the option; null if it is not given. */
-  public Path named() {
+  public @Nullable Path named() {
     return option.get();
   }
 
@@ -38,7 +39,7 @@ public final class DataDirectory {
     if (settings == null) {
       settings = DataSettings.load(command.terminal().environment(), named());
       if (settings.mistake() != null) {
-        String mistake = Printable.of(settings.mistake().getMessage());
+        String mistake = Printable.of(String.valueOf(settings.mistake().getMessage()));
         command.err().println("warning: the settings have a mistake: " + mistake);
         command.err().flush();
       }

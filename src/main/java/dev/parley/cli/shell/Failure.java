@@ -1,5 +1,7 @@
 package dev.parley.cli.shell;
 
+import org.jspecify.annotations.Nullable;
+
 /** Ends a command with an error message for the user. */
 public final class Failure extends RuntimeException {
 
@@ -9,7 +11,7 @@ public final class Failure extends RuntimeException {
     super(message);
   }
 
-  public Failure(String message, Throwable cause) {
+  public Failure(@Nullable String message, Throwable cause) {
     super(message, cause);
   }
 }

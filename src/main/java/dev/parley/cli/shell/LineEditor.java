@@ -1,5 +1,7 @@
 package dev.parley.cli.shell;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,7 @@ import org.jline.reader.impl.completer.StringsCompleter;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.TerminalBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** A terminal with an input line below the messages. Its history isn't stored, for privacy. */
 final class LineEditor implements LineConsole {
@@ -27,7 +30,7 @@ final class LineEditor implements LineConsole {
   private final org.jline.terminal.Terminal terminal;
   private final LineReader reader;
   private final boolean splitsPaste;
-  private volatile Thread thread;
+  private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
   private LineEditor(
@@ -56,7 +59,7 @@ final class LineEditor implements LineConsole {
     attributes.setControlChar(Attributes.ControlChar.VINTR, 0);
     terminal.setAttributes(attributes);
     Widget interrupt = this::interrupted;
-    reader.getKeyMaps().get(LineReader.MAIN).bind(interrupt, KeyMap.ctrl('C'));
+    requireNonNull(reader.getKeyMaps().get(LineReader.MAIN)).bind(interrupt, KeyMap.ctrl('C'));
   }
 
   private boolean interrupted() {
@@ -102,7 +105,7 @@ final class LineEditor implements LineConsole {
 
   /** UTF-8, unless the locale has another encoding: most terminals use it even without a locale. */
   private static Charset charset() {
-    Charset console = System.console().charset();
+    Charset console = requireNonNull(System.console()).charset();
     return console.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : console;
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.conscrypt.Conscrypt;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
@@ -159,7 +160,7 @@ public final class NativeLibraries {
   }
 
   /** The library for this system in the jar; null if there is none. */
-  private static InputStream openSecp256k1() {
+  private static @Nullable InputStream openSecp256k1() {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     String processor = System.getProperty("os.arch").replace("amd64", "x86_64");
     return NativeLibraries.class.getResourceAsStream(

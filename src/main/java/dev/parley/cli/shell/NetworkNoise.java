@@ -8,6 +8,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import dev.parley.base.TokenBucket;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps strangers from filling the log. Netty and Vert.x log some mistakes of clients as errors,
@@ -42,7 +43,7 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
   /**
    * Vert.x 5.2 throws if an HTTP/2 connection breaks while it refuses a stream. No harm is done.
    */
-  private static boolean isRefusedStream(IThrowableProxy thrown) {
+  private static boolean isRefusedStream(@Nullable IThrowableProxy thrown) {
     if (thrown == null
         || !thrown.getClassName().equals(NullPointerException.class.getName())
         || thrown.getStackTraceElementProxyArray().length == 0) {

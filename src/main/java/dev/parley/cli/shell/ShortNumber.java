@@ -1,6 +1,7 @@
 package dev.parley.cli.shell;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Formats numbers in a few characters. */
 public final class ShortNumber {
@@ -26,7 +27,7 @@ public final class ShortNumber {
   }
 
   /** From milliseconds to days; a dash for none. */
-  public static String time(Long millis) {
+  public static String time(@Nullable Long millis) {
     if (millis == null) {
       return NONE;
     } else if (millis < 1_000) {
@@ -55,7 +56,7 @@ public final class ShortNumber {
         : time(micros / 1_000);
   }
 
-  public static String score(Double score) {
+  public static String score(@Nullable Double score) {
     return score == null ? NONE : String.format(Locale.ROOT, "%.1f", score);
   }
 }

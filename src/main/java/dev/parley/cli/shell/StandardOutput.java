@@ -1,5 +1,7 @@
 package dev.parley.cli.shell;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Standard output that throws when writing fails. {@code System.out} ignores failures, so a command
@@ -24,8 +27,8 @@ public final class StandardOutput extends OutputStream {
       super("cannot write to standard output: " + cause.getMessage(), cause);
     }
 
-    public String reason() {
-      return getCause().getMessage();
+    public @Nullable String reason() {
+      return requireNonNull(getCause()).getMessage();
     }
 
     /** Whether the reader has closed the pipe, as {@code head} does. */

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The input of a command: standard input, prompts for secrets, environment variables. */
 public final class Terminal {
@@ -17,14 +18,16 @@ public final class Terminal {
   private static final int MAX_LINE = 64 * 1024;
 
   private final BufferedReader in;
-  private final Function<String, char[]> secrets;
+  private final @Nullable Function<String, char[]> secrets;
   private final Map<String, String> environment;
 
   /**
    * @param secrets prompts for a secret; null without a terminal
    */
   public Terminal(
-      BufferedReader in, Function<String, char[]> secrets, Map<String, String> environment) {
+      BufferedReader in,
+      @Nullable Function<String, char[]> secrets,
+      Map<String, String> environment) {
     this.in = in;
     this.secrets = secrets;
     this.environment = environment;
@@ -58,7 +61,7 @@ public final class Terminal {
   }
 
   /** Reads a line of standard input, null at its end; throws if it is longer than 64 KiB. */
-  public String readLine() {
+  public @Nullable String readLine() {
     try {
       StringBuilder line = new StringBuilder();
       int c = in.read();

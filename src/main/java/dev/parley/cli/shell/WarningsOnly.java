@@ -1,5 +1,6 @@
 package dev.parley.cli.shell;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.Marker;
@@ -76,13 +77,13 @@ public final class WarningsOnly implements SLF4JServiceProvider {
     }
 
     @Override
-    protected String getFullyQualifiedCallerName() {
+    protected @Nullable String getFullyQualifiedCallerName() {
       return null;
     }
 
     @Override
     protected void handleNormalizedLoggingCall(
-        Level level, Marker marker, String pattern, Object[] arguments, Throwable cause) {
+        Level level, Marker marker, String pattern, Object[] arguments, @Nullable Throwable cause) {
       String text = MessageFormatter.basicArrayFormat(pattern, arguments);
       System.err.println(Printable.of(cause == null ? text : text + ": " + cause));
     }

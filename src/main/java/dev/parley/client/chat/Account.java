@@ -22,7 +22,6 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,6 @@ import org.slf4j.LoggerFactory;
  * changes, so a crash leaves the old file or the new one.
  */
 @Stable
-@NullMarked
 public final class Account {
 
   /** The environment variable with the passphrase. */

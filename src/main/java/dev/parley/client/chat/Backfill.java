@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run that catches up with many chats, the newest messages of all chats first. The next run
@@ -53,7 +54,7 @@ final class Backfill {
   private int done;
 
   /** Why the first chat failed. The others are still fetched. */
-  private RuntimeException failure;
+  private @Nullable RuntimeException failure;
 
   /**
    * @param isWanted the run ends after the present step when this is false
@@ -195,7 +196,7 @@ final class Backfill {
   }
 
   /** Whether a failure is not the fault of one chat. */
-  static boolean isGeneral(Throwable cause) {
+  static boolean isGeneral(@Nullable Throwable cause) {
     return Retries.isTemporary(cause)
         || cause instanceof UncheckedIOException
         || cause instanceof ClosedException;

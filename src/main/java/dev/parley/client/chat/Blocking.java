@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.Recipient;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
@@ -11,6 +13,7 @@ import dev.parley.protocol.records.Term;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What blocking hides: the dialog with a blocked user, the name of that user, what that user writes
@@ -60,7 +63,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
    *
    * @param state null if it is unknown
    */
-  boolean isInvitation(Recipient group, GroupState state) {
+  boolean isInvitation(Recipient group, @Nullable GroupState state) {
     return state != null
         && state.membership(self).isMember()
         && hidesInviter(state)
@@ -69,7 +72,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
   /** Who has made a link can also sign with it, and so add somebody who has never opened it. */
   private boolean hidesInviter(GroupState state) {
-    Address inviter = state.membership(self).inviter();
+    Address inviter = requireNonNull(state.membership(self).inviter());
     return hides(inviter)
         || state.limited().values().stream()
             .anyMatch(link -> link.key().equals(inviter) && hides(link.maker()));

@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +50,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 @Stable
-@NullMarked
 public interface ChatClient {
 
   /** Creates a client. It connects with the first request. */

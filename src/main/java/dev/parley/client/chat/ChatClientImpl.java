@@ -65,12 +65,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Implements {@link ChatClient}, and adds the methods that only Parley itself uses. */
-@NullMarked
 public final class ChatClientImpl implements ChatClient {
 
   /** How long {@link #close} waits for the exchange of keys. */

@@ -3,12 +3,10 @@ package dev.parley.client.chat;
 import dev.parley.base.Stable;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** An event of {@link ChatClient#events}. Content that blocking hides causes no event. */
 @Stable
-@NullMarked
 public sealed interface ChatEvent {
 
   /** Returns the cursor for resuming after this event; see {@link LiveEvent#cursor}. */

@@ -2,11 +2,9 @@ package dev.parley.client.chat;
 
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The records that implement {@link ChatEvent}. */
-@NullMarked
 final class ChatEventRecords {
 
   private ChatEventRecords() {}

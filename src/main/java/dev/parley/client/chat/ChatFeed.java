@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ApiException;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the events of one stream, and turns them into {@link ChatEvent}s. It takes one event after
@@ -127,7 +129,7 @@ final class ChatFeed {
    * An outage is waited out, however long it is. But a sender may find an event that always times
    * out or exceeds the rate limit, so failures count while the node answers other requests.
    */
-  private boolean mustRetry(Recipient chat, RuntimeException failure) {
+  private boolean mustRetry(@Nullable Recipient chat, RuntimeException failure) {
     if (!isPassedOn(failure)) {
       return false;
     }
@@ -144,11 +146,11 @@ final class ChatFeed {
   }
 
   /** Whether a failure says nothing about the event, so that the cursor must stay before it. */
-  private static boolean isPassedOn(Throwable failure) {
+  private static boolean isPassedOn(@Nullable Throwable failure) {
     return Retries.isTemporary(failure) || failure instanceof ClosedException;
   }
 
-  private static Recipient chatOf(LiveEvent event) {
+  private static @Nullable Recipient chatOf(LiveEvent event) {
     if (event instanceof NewMessageImpl it) {
       return it.chat();
     } else if (event instanceof LiveEvent.ReadPosition it) {
@@ -158,7 +160,7 @@ final class ChatFeed {
   }
 
   /** Hidden events must not let the cursor that the program has saved expire. */
-  private List<ChatEvent> orCheckpoint(List<ChatEvent> events, String cursor) {
+  private List<ChatEvent> orCheckpoint(List<ChatEvent> events, @Nullable String cursor) {
     long nowMs = reader.nowMs();
     if (events.isEmpty() && nowMs - lastEventMs < CHECKPOINT_MS) {
       return events;
@@ -253,7 +255,8 @@ final class ChatFeed {
           typing.chat() instanceof Recipient.Group group
               ? await(client.groupState(group.chat()))
               : null;
-      return state != null && !state.group().mayWrite(state.membership(typing.author()).role());
+      return state != null
+          && !state.requireGroup().mayWrite(state.membership(typing.author()).role());
     } catch (ApiException | UnreachableException | UntrustedResponseException e) {
       // A signal is not worth a retry.
       return true;
@@ -280,7 +283,9 @@ final class ChatFeed {
   private List<Recipient> openWaiting() {
     Map<Recipient, Long> arrivals = client.keyArrivals();
     List<Recipient> chats =
-        arrivals.keySet().stream().filter(chat -> arrivals.get(chat) > lastKeyArrival).toList();
+        arrivals.keySet().stream()
+            .filter(chat -> requireNonNull(arrivals.get(chat)) > lastKeyArrival)
+            .toList();
     for (Recipient chat : chats) {
       RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.openWaiting(chat));
       if (isPassedOn(failure)) {
@@ -291,7 +296,7 @@ final class ChatFeed {
     return chats;
   }
 
-  private void tellOpened(Recipient chat, String cursor, List<ChatEvent> events) {
+  private void tellOpened(Recipient chat, @Nullable String cursor, List<ChatEvent> events) {
     StoreView view = reader.view();
     Set<Hash> ids = waiting.getOrDefault(chat, new HashMap<>()).keySet();
     for (Hash id : List.copyOf(ids)) {
@@ -322,7 +327,7 @@ final class ChatFeed {
     }
   }
 
-  private void tell(ChatMessage message, String cursor, List<ChatEvent> events) {
+  private void tell(ChatMessage message, @Nullable String cursor, List<ChatEvent> events) {
     if (message.read().isForDevices() || told.put(message.id(), true) != null) {
       return;
     }
@@ -340,7 +345,9 @@ final class ChatFeed {
    * @param ifShown makes the event for a message that people see
    */
   private Optional<ChatEvent> eventOf(
-      ChatMessage message, String cursor, BiFunction<String, ChatMessage, ChatEvent> ifShown) {
+      ChatMessage message,
+      @Nullable String cursor,
+      BiFunction<String, ChatMessage, ChatEvent> ifShown) {
     if (message.content().type().isChange()) {
       return reader.view().mayCount(message.chat(), message.posted())
           ? Optional.of(new ChangedImpl(cursor, message))

@@ -4,7 +4,6 @@ import dev.parley.base.Stable;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * filtered out, so any page may be short or empty.
  */
 @Stable
-@NullMarked
 public interface ChatPage {
 
   /** Returns the messages, with the control messages between clients, but without the changes. */

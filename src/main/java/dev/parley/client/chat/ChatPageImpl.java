@@ -3,11 +3,9 @@ package dev.parley.client.chat;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.protocol.ReadPosition;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ChatPage}. */
-@NullMarked
 public record ChatPageImpl(
     List<ChatMessage> all,
     List<Rejected> rejected,

@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads messages: it catches up with the node as far as it has to, and then shows the store.
@@ -51,7 +53,7 @@ final class ChatReader {
   final ContinuedDialogs dialogs;
 
   private final Address self;
-  private Blocking lastRead;
+  private @Nullable Blocking lastRead;
 
   ChatReader(EncryptedClient client, ChatStorageImpl storage) {
     this.client = client;
@@ -110,7 +112,7 @@ final class ChatReader {
    *
    * @return why they have failed; null if they have not
    */
-  static RuntimeException tryToFetch(Runnable requests) {
+  static @Nullable RuntimeException tryToFetch(Runnable requests) {
     try {
       requests.run();
       return null;
@@ -195,7 +197,7 @@ final class ChatReader {
     return new ChatPageImpl(
         rows.all(),
         Stream.concat(rejected.stream(), rows.strangers().stream()).toList(),
-        rows.hasMore() ? rows.end().toString() : null,
+        rows.hasMore() ? requireNonNull(rows.end()).toString() : null,
         storage.chats().get(chat).peerRead,
         rows.readPosition(),
         hasAllChanges);

@@ -4,6 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
@@ -53,6 +54,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends texts and changes, and stores them when a node has confirmed them. Thread-safe; the methods
@@ -80,7 +82,7 @@ final class ChatWriter {
   static class Attempts {
 
     /** Null until the message was signed, and then the attempt that later ones must name. */
-    volatile Repeats.Attempt first;
+    volatile Repeats.@Nullable Attempt first;
 
     /**
      * Is called before each signed form is sent. If it throws, nothing is sent.
@@ -217,14 +219,14 @@ final class ChatWriter {
     }
   }
 
-  private boolean isReadOnly(GroupState state) {
+  private boolean isReadOnly(@Nullable GroupState state) {
     return state != null
         && state.membership(self).isMember()
-        && !state.group().mayWrite(state.membership(self).role());
+        && !state.requireGroup().mayWrite(state.membership(self).role());
   }
 
   /** Null if it is to be the timer of the group's ops that the text is encrypted for. */
-  private Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
+  private @Nullable Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
     if (!text.timer().isZero()) {
       return text.timer();
     }
@@ -234,7 +236,7 @@ final class ChatWriter {
   /**
    * @param first null unless the text is a repeat
    */
-  private Draft draft(Recipient to, Content.Text text, Repeats.Attempt first) {
+  private Draft draft(Recipient to, Content.Text text, Repeats.@Nullable Attempt first) {
     Content.Previous previous =
         history
             .lastLastingText(to.chat(self), self)
@@ -252,7 +254,8 @@ final class ChatWriter {
     AtomicReference<Message> signed = new AtomicReference<>();
     Sent sent = reader.sync.inGroup(to, () -> await(request.apply(signed::set)));
     // The message is sent, whatever happens here. The device finds it again when it compares.
-    ChatReader.tryToFetch(() -> reader.sync.sent(to, signed.get().stamped(sent.receipt().hlc())));
+    ChatReader.tryToFetch(
+        () -> reader.sync.sent(to, requireNonNull(signed.get()).stamped(sent.receipt().hlc())));
     return sent;
   }
 
@@ -281,7 +284,7 @@ final class ChatWriter {
    * @return null if an earlier attempt has arrived
    * @throws RefusedException if other clients would ignore it
    */
-  Sent change(Recipient chat, Content change, Attempts attempts) {
+  @Nullable Sent change(Recipient chat, Content change, Attempts attempts) {
     Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
     if (change instanceof Content.Delete) {
       return delete(
@@ -351,7 +354,8 @@ final class ChatWriter {
    * The user's own texts are erased by the nodes. Those of others are deleted by clients, on an
    * admin's word.
    */
-  private Sent delete(Recipient chat, List<ChatMessage> targets, Consumer<Message> check) {
+  private @Nullable Sent delete(
+      Recipient chat, List<ChatMessage> targets, Consumer<Message> check) {
     List<ChatMessage> own = targets.stream().filter(ChatMessage::own).toList();
     // The delete erases the ids of the files.
     await(files.withdraw(chat, own.stream().flatMap(text -> text.files().stream()).toList()));

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells chats of fellow members from those of strangers; see {@link ChatClientImpl#fromCoMembers}.
@@ -69,7 +70,7 @@ record CoMemberChats(EncryptedClient client) {
    */
   private boolean isListedBy(Address starter, Recipient chat) {
     return chat instanceof Recipient.Group group
-        && ownGroup(group.chat()).filter(state -> state.group().isListed()).isPresent()
+        && ownGroup(group.chat()).filter(state -> state.requireGroup().isListed()).isPresent()
         && await(client.keyChanges()).wasNode(starter);
   }
 
@@ -80,7 +81,7 @@ record CoMemberChats(EncryptedClient client) {
         .stream()
         .filter(line -> line.accepted() && line.kind() == ChatKind.GROUP)
         .flatMap(line -> ownGroup(line.chat()).stream())
-        .filter(state -> state.group().kind() == ChatKind.GROUP)
+        .filter(state -> state.requireGroup().kind() == ChatKind.GROUP)
         .toList();
   }
 
@@ -92,7 +93,7 @@ record CoMemberChats(EncryptedClient client) {
   }
 
   /** Of a user who came by a link, it is the maker of that link. */
-  private Address inviterIn(GroupState state) {
+  private @Nullable Address inviterIn(GroupState state) {
     Address signer = state.membership(self()).inviter();
     return state.limited().values().stream()
         .filter(link -> link.key().equals(signer))

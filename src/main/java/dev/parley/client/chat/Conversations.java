@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the user's conversations: it takes the node's list into the store, and shows the store. The
@@ -52,7 +55,7 @@ final class Conversations {
   }
 
   /** See {@link ChatClient#conversations}. */
-  ReadResult<ConversationPage> list(InboxFilter only, int limit, String after) {
+  ReadResult<ConversationPage> list(InboxFilter only, int limit, @Nullable String after) {
     Position before = after == null ? Position.END : Position.before(after);
     Listing listing = reader.sync.listing();
     RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
@@ -64,7 +67,7 @@ final class Conversations {
    * @param failure why the node's list could not be fetched, or null
    */
   private ReadResult<ConversationPage> page(
-      Listing listing, List<Placed> all, int limit, RuntimeException failure) {
+      Listing listing, List<Placed> all, int limit, @Nullable RuntimeException failure) {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
     }
@@ -84,7 +87,9 @@ final class Conversations {
     }
     rows.sort(Comparator.comparingLong(this::timeOf).reversed());
     return new ReadResultImpl<>(
-        new ConversationPageImpl(rows, left.hasNext() ? last.place.toString() : null), failure);
+        new ConversationPageImpl(
+            rows, left.hasNext() ? requireNonNull(last).place.toString() : null),
+        failure);
   }
 
   private void fetch(Listing listing, InboxFilter only, boolean isFirstPage) {
@@ -147,7 +152,7 @@ final class Conversations {
   }
 
   /** Returns a failure that concerns all chats. A chat that can't be read hides no other. */
-  private RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
+  private @Nullable RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
     RuntimeException failure =
         ChatReader.tryToFetch(
             () -> {

@@ -8,11 +8,9 @@ import dev.parley.protocol.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /** The state of a group or channel, computed from its verified ops. */
 @Stable
-@NullMarked
 public interface GroupDetails {
 
   ChatKind kind();

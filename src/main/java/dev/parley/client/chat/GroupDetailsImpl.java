@@ -11,10 +11,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link GroupDetails}. */
-@NullMarked
 record GroupDetailsImpl(
     ChatKind kind,
     String title,
@@ -40,8 +38,8 @@ record GroupDetailsImpl(
     long joined = state.membership(self).since();
     GroupInfo info = GroupInfo.of(state, ops);
     return new GroupDetailsImpl(
-        state.group().kind(),
-        state.group().title(),
+        state.requireGroup().kind(),
+        state.requireGroup().title(),
         members,
         joined,
         state.timer(ops),

@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.groups.GroupInfo;
 import dev.parley.protocol.Address;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change to the people, the title, the picture, the description, the pins or a setting of a group
@@ -65,7 +68,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       return Optional.empty();
     }
     boolean isJoin = state.limitedOps().contains(op.key());
-    boolean isByNode = state.group().isListed() && !state.users().containsKey(op.author());
+    boolean isByNode = state.requireGroup().isListed() && !state.users().containsKey(op.author());
     Membership target = state.membership(op.target());
     Role before = isNewReader ? null : target.roleAt(op.hlc() - 1);
     if (isByNode && op.type() == OpType.REMOVE) {
@@ -76,7 +79,9 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
           target.grants().stream()
               .anyMatch(add -> add.place().op().equals(op.key()) && !state.isIneffectiveJoin(add));
       Address actor =
-          state.group().isListed() ? op.target() : state.limited().get(op.prev().get(0)).maker();
+          state.requireGroup().isListed()
+              ? op.target()
+              : requireNonNull(state.limited().get(op.prev().get(0))).maker();
       return admits && before == null
           ? Optional.of(new GroupUpdate(Action.JOINED, op, actor))
           : Optional.empty();
@@ -94,7 +99,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
   }
 
   /** Null for a configure that only names other ops. */
-  private static Action configured(MemberOp op) {
+  private static @Nullable Action configured(MemberOp op) {
     if (GroupInfo.descriptionIn(op).isPresent()) {
       return Action.DESCRIBED;
     }
@@ -121,7 +126,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
         .orElse(Action.RENAMED);
   }
 
-  private static Action added(MemberOp op, Role before) {
+  private static Action added(MemberOp op, @Nullable Role before) {
     if (before == null) {
       return Action.ADDED;
     }

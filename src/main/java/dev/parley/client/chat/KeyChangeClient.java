@@ -3,6 +3,7 @@ package dev.parley.client.chat;
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
@@ -159,7 +160,7 @@ public final class KeyChangeClient {
    */
   private List<Change> plan(GroupState state, NewKey change, KeyChanges changes) {
     Grant power = state.membership(chat.address()).seniorGrant();
-    if (power == null || state.group().isListed()) {
+    if (power == null || state.requireGroup().isListed()) {
       return List.of();
     }
     Membership old = state.membership(change.old());
@@ -185,6 +186,7 @@ public final class KeyChangeClient {
 
   private static boolean mayRemove(Grant power, Membership target) {
     return target.isMember()
-        && (!target.isAdmin() || power.place().isOlderThan(target.seniorGrant().place()));
+        && (!target.isAdmin()
+            || power.place().isOlderThan(requireNonNull(target.seniorGrant()).place()));
   }
 }

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -80,7 +81,7 @@ final class KnownNodes {
         .otherwiseEmpty();
   }
 
-  private Void load() {
+  private @Nullable Void load() {
     JsonObject all = parse(store.read());
     JsonObject written = all.getJsonObject(WRITTEN);
     if (written != null && home.equals(written.getString("home"))) {

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the messages whose events a stream has missed. After a {@link LiveEvent.Resync} it compares
@@ -54,7 +55,7 @@ final class MissedMessages {
   private int taken;
 
   /** Where the next {@link #take} goes on; null if there is nothing to take. */
-  private Position next;
+  private @Nullable Position next;
 
   /** Whether a run in the background has stored messages since the last {@link #take}. */
   private final AtomicBoolean hasFetched = new AtomicBoolean();

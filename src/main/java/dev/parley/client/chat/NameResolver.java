@@ -152,7 +152,7 @@ public final class NameResolver {
     return state == null
         ? Stream.empty()
         : state.users().keySet().stream()
-            .filter(user -> state.group().mayWrite(state.membership(user).role()));
+            .filter(user -> state.requireGroup().mayWrite(state.membership(user).role()));
   }
 
   /**

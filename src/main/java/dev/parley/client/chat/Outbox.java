@@ -7,7 +7,6 @@ import dev.parley.client.content.Content;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 @Stable
-@NullMarked
 public interface Outbox {
 
   /** A queued text or change. */

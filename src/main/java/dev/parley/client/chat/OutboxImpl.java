@@ -22,10 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link Outbox}, and adds the methods that only Parley itself uses. */
-@NullMarked
 public final class OutboxImpl implements Outbox {
 
   /** Limits the threads, and the files that are in memory at the same time. */

@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
 import dev.parley.client.Recipient;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the attempts of an {@link Outbox}, and classifies their failures. The methods block. */
 final class OutboxSender {
@@ -118,7 +121,7 @@ final class OutboxSender {
   }
 
   /** Returns the id of a text, and null for a change. */
-  private Hash send(Item item) {
+  private @Nullable Hash send(Item item) {
     Outbox.Entry entry = item.entry();
     Journal journal = new Journal(item);
     boolean isSigned = item.attempt() != null;
@@ -145,7 +148,7 @@ final class OutboxSender {
       uploads.remove(entry.id());
       files.forEach(FileUpload::close);
     }
-    return journal.first.id(client.address());
+    return requireNonNull(journal.first).id(client.address());
   }
 
   private void handleFailure(Item item, RuntimeException failure) {

@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the entries of an {@link Outbox}, as one FIFO queue for each chat. The documents are:
@@ -67,7 +69,7 @@ final class OutboxStore {
     }
 
     /** Returns null until the entry is signed. */
-    Repeats.Attempt attempt() {
+    Repeats.@Nullable Attempt attempt() {
       return json.containsKey("digest")
           ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
           : null;
@@ -200,7 +202,7 @@ final class OutboxStore {
   }
 
   /** Returns null if the chat has no entry. */
-  Item first(Recipient chat) {
+  @Nullable Item first(Recipient chat) {
     return storage.write(() -> items(chat).findFirst().orElse(null));
   }
 
@@ -256,7 +258,7 @@ final class OutboxStore {
    * @return false if the entry is gone, or has another attempt than the expected one
    */
   boolean compareAndSetAttempt(
-      Item item, Repeats.Attempt expected, Repeats.Attempt attempt, Content content) {
+      Item item, Repeats.@Nullable Attempt expected, Repeats.Attempt attempt, Content content) {
     JsonObject json =
         item.json
             .copy()
@@ -265,7 +267,8 @@ final class OutboxStore {
             .put("ts", attempt.ts());
     return storage.write(
         () -> {
-          if (!isFirst(item) || !Objects.equals(first(item.chat).attempt(), expected)) {
+          if (!isFirst(item)
+              || !Objects.equals(requireNonNull(first(item.chat)).attempt(), expected)) {
             return false;
           }
           write(document(item.chat, item.sequence), json);

@@ -14,12 +14,10 @@ import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A text to send, with its options. */
 @Stable
-@NullMarked
 public final class Outgoing {
 
   private final String text;

@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -67,7 +68,7 @@ record Pins(ChatReader reader, Hash group) {
   }
 
   private List<Pin> known() {
-    GroupState state = reader.client.knownGroupState(group);
+    GroupState state = requireNonNull(reader.client.knownGroupState(group));
     return GroupInfo.of(state, reader.client.knownGroupOps(group)).pins();
   }
 

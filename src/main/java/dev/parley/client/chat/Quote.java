@@ -6,7 +6,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * the message itself, which this device has verified in the same chat.
  */
 @Stable
-@NullMarked
 public interface Quote {
 
   Hash id();

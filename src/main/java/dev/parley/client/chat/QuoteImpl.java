@@ -9,11 +9,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Quote}. */
-@NullMarked
 record QuoteImpl(
     Hash id,
     @Nullable Address author,

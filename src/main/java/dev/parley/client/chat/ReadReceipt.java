@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The peer of a dialog has read a message.
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param time null if the peer has read further: a position tells only when its own message was
  *     read
  */
-public record ReadReceipt(Instant time) {
+public record ReadReceipt(@Nullable Instant time) {
 
   /**
    * How long a node keeps messages, from its {@code GET /node}; the usual time if it does not say.
@@ -35,7 +36,7 @@ public record ReadReceipt(Instant time) {
    * @param peerRead null if unknown
    * @param kept see {@link #keptBy}
    */
-  public static Optional<ReadReceipt> of(ReadPosition peerRead, long hlc, Duration kept) {
+  public static Optional<ReadReceipt> of(@Nullable ReadPosition peerRead, long hlc, Duration kept) {
     if (peerRead == null || peerRead.position() < hlc) {
       return Optional.empty();
     }

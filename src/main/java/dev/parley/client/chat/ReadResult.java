@@ -1,12 +1,10 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A page from the local storage, read after an attempt to sync with the node. */
 @Stable
-@NullMarked
 public interface ReadResult<T> {
 
   T page();

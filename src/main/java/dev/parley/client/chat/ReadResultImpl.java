@@ -1,8 +1,6 @@
 package dev.parley.client.chat;
 
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ReadResult}. */
-@NullMarked
 public record ReadResultImpl<T>(T page, @Nullable Throwable failure) implements ReadResult<T> {}

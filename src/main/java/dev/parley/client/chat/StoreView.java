@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MessageFilter;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a device shows of its store at one moment. It is a function of the stored records, the
@@ -138,7 +141,7 @@ final class StoreView {
   }
 
   /** Only a text that the device would have got, if the node had it, is missing. */
-  private Hash missingBefore(Recipient chat, Posted message, MessageView view) {
+  private @Nullable Hash missingBefore(Recipient chat, Posted message, MessageView view) {
     Hash id = chat.chat(self);
     StoredChat known = stored(chat);
     return Gaps.before(
@@ -174,7 +177,7 @@ final class StoreView {
       List<ChatMessage> all,
       List<Rejected> strangers,
       long readPosition,
-      Position end,
+      @Nullable Position end,
       boolean hasMore) {
 
     Rows withMore() {
@@ -234,7 +237,8 @@ final class StoreView {
    * @param in null for all chats
    * @param author null for all authors
    */
-  ChatPage search(String words, Recipient in, Address author, MessageFilter filter) {
+  ChatPage search(
+      String words, @Nullable Recipient in, @Nullable Address author, MessageFilter filter) {
     SearchWords wanted =
         (in != null || author != null) && words.isBlank()
             ? new SearchWords(List.of())
@@ -304,7 +308,7 @@ final class StoreView {
   }
 
   /** The newest message of a chat that people see; null if there is none. */
-  FullMessage newest(Recipient chat) {
+  @Nullable FullMessage newest(Recipient chat) {
     return shown(
             chat,
             history.scan(chat.chat(self), History.Range.NEWEST_FIRST).limit(MAX_HIDDEN_FOR_PREVIEW))
@@ -314,7 +318,9 @@ final class StoreView {
 
   /** The stamp at which the user's present membership began; 0 in a dialog and if it is unknown. */
   long joined(Recipient chat) {
-    return facts(chat).group() == null ? 0 : facts(chat).group().membership(self).since();
+    return facts(chat).group() == null
+        ? 0
+        : requireNonNull(facts(chat).group()).membership(self).since();
   }
 
   /** Whether the user has accepted a chat, on any device. */
@@ -333,9 +339,9 @@ final class StoreView {
     int unread = unread(chat);
     return new ConversationImpl(
         with.chat(self),
-        group == null ? chat.kind : group.group().kind(),
+        group == null ? chat.kind : group.requireGroup().kind(),
         with instanceof Recipient.Peer peer ? peer.address() : null,
-        group == null ? "" : group.group().title(),
+        group == null ? "" : group.requireGroup().title(),
         isAccepted(chat),
         newest == null ? chat.listedHlc : newest.posted().hlc(),
         newest == null ? null : preview(newest, newest.view(facts(with), nowMs)),

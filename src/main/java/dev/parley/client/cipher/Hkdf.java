@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
+import org.jspecify.annotations.Nullable;
 
 /** Derives keys by HKDF with SHA-256 (RFC 5869). Keys for different purposes are unrelated. */
 public final class Hkdf {
@@ -21,7 +22,7 @@ public final class Hkdf {
    * @param parts what the key is bound to, besides its purpose
    */
   public static byte[] derive(
-      byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
+      byte @Nullable [] salt, byte[] secret, String purpose, int length, Bytes... parts) {
     ByteArrayOutputStream info = new ByteArrayOutputStream();
     info.writeBytes((PROFILE + purpose + '\0').getBytes(StandardCharsets.US_ASCII));
     for (Bytes part : parts) {

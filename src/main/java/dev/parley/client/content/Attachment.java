@@ -4,7 +4,6 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Pieces;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * untrusted.
  */
 @Stable
-@NullMarked
 public interface Attachment {
 
   /** The largest file that the format allows, in bytes. A network may allow less. */

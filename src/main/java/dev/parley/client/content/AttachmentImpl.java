@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Attachment}, and encodes it in the control of a message. */
-@NullMarked
 public record AttachmentImpl(
     Bytes key,
     Hash id,

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The parsed content of a message. Each kind has a nested class and a constant in {@link Type}. */
 @Stable
-@NullMarked
 public sealed interface Content {
 
   /**

@@ -7,12 +7,10 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import java.util.Arrays;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The type, text and control of a message. {@link Content} says what they mean. */
 @Stable
-@NullMarked
 public final class Draft {
 
   private final String text;

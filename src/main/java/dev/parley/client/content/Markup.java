@@ -6,12 +6,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The formatting and the mentions of a text. */
 @Stable
-@NullMarked
 public final class Markup {
 
   /** Further mentions in a message stay plain text. */

@@ -2,7 +2,6 @@ package dev.parley.client.content;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * A part of a text that names a user. Readers show their own name for the user in its place.
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * @param user {@link #ALL} for everybody in the group
  */
 @Stable
-@NullMarked
 public record Mention(int start, int end, Address user) {
 
   /** The address that encodes {@code @all}. Readers ignore it unless the author is an admin. */

@@ -4,7 +4,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Identity;
 import java.util.Map;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param identities these users, at most two, have no newer identities
  * @param record the chat has the message with this id
  */
-@NullMarked
 public record SendConditions(
     @Nullable String opsCursor,
     @Nullable String rosterCursor,

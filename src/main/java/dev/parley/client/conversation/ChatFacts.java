@@ -4,6 +4,7 @@ import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.membership.GroupState;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the rules need to know about a chat and its reader.
@@ -13,13 +14,14 @@ import java.util.function.Predicate;
  * @param group null in a dialog, and while the group's ops are unknown: then nobody is an admin
  * @param blocked whether the reader has blocked a user
  */
-public record ChatFacts(Address self, Address peer, GroupState group, Predicate<Address> blocked) {
+public record ChatFacts(
+    Address self, @Nullable Address peer, @Nullable GroupState group, Predicate<Address> blocked) {
 
   /**
    * @param group null in a dialog, and if it is unknown
    */
   public static ChatFacts of(
-      Address self, Recipient chat, GroupState group, Predicate<Address> blocked) {
+      Address self, Recipient chat, @Nullable GroupState group, Predicate<Address> blocked) {
     return chat instanceof Recipient.Peer peer
         ? ofDialog(self, peer.address(), blocked)
         : ofGroup(self, group, blocked);
@@ -29,7 +31,8 @@ public record ChatFacts(Address self, Address peer, GroupState group, Predicate<
     return new ChatFacts(self, peer, null, blocked);
   }
 
-  public static ChatFacts ofGroup(Address self, GroupState group, Predicate<Address> blocked) {
+  public static ChatFacts ofGroup(
+      Address self, @Nullable GroupState group, Predicate<Address> blocked) {
     return new ChatFacts(
         self, null, group == null || group.group() == null ? null : group, blocked);
   }
@@ -56,14 +59,14 @@ public record ChatFacts(Address self, Address peer, GroupState group, Predicate<
   public boolean mayWrite(Address user, long hlc) {
     return group == null
         ? peer == null || isInDialog(user)
-        : group.membership(user).hasOrHad(group.group()::mayWrite, hlc);
+        : group.membership(user).hasOrHad(group.requireGroup()::mayWrite, hlc);
   }
 
   /** The same for reactions, which the readers of a channel may send too. */
   public boolean mayRespond(Address user, long hlc) {
     return group == null
         ? mayWrite(user, hlc)
-        : group.membership(user).hasOrHad(group.group()::maySend, hlc);
+        : group.membership(user).hasOrHad(group.requireGroup()::maySend, hlc);
   }
 
   /** Blocking hides what a user writes in groups. A dialog keeps what it has. */

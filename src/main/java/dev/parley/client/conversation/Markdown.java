@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The small Markdown of messages. Its grammar is in {@code docs/protocol/conversation.md}.
@@ -46,7 +47,7 @@ public final class Markdown {
    *
    * @param mention the mention that covers exactly this text, or null
    */
-  public record Run(String text, Set<Style> styles, Mention mention) {}
+  public record Run(String text, Set<Style> styles, @Nullable Mention mention) {}
 
   private Markdown() {}
 

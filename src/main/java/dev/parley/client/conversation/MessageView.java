@@ -1,5 +1,7 @@
 package dev.parley.client.conversation;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.content.Mention;
@@ -9,6 +11,7 @@ import dev.parley.protocol.Hash;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is shown of one message, after its changes. Times are Unix milliseconds, 0 for none.
@@ -23,7 +26,7 @@ import java.util.List;
 public record MessageView(
     State state,
     Content content,
-    Address admin,
+    @Nullable Address admin,
     long editedAt,
     Reactions reactions,
     Votes votes,
@@ -75,7 +78,7 @@ public record MessageView(
         deletes.stream()
             .min(Posted.BY_SIGNED_TIME)
             .map(Posted::author)
-            .orElseGet(() -> erased.admin());
+            .orElseGet(() -> requireNonNull(erased).admin());
     long finalAt =
         deletes.stream().mapToLong(Posted::receivedAt).min().orElse(0) + ADMIN_DELAY.toMillis();
     if (erased != null || finalAt <= now) {
@@ -88,7 +91,7 @@ public record MessageView(
   /**
    * What to keep of the message once it must be erased, with its edits and reactions; else null.
    */
-  public Posted.Erased erased() {
+  public Posted.@Nullable Erased erased() {
     return state == State.DELETED || state == State.DISAPPEARED
         ? new Posted.Erased(state == State.DISAPPEARED, admin, disappearsAt)
         : null;
@@ -122,7 +125,8 @@ public record MessageView(
     return !deletes(text.id(), text, List.of(delete), facts).isEmpty();
   }
 
-  private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {
+  private static MessageView gone(
+      State state, @Nullable Address admin, long disappearsAt, long eraseAt) {
     return new MessageView(
         state, NOTHING, admin, 0, ReactionsImpl.NONE, VotesImpl.NONE, false, disappearsAt, eraseAt);
   }
@@ -169,7 +173,7 @@ public record MessageView(
   }
 
   /** A plain edit of an encrypted text is ignored: the result would look as if it were secret. */
-  private static Posted latestEdit(
+  private static @Nullable Posted latestEdit(
       Posted message, Content.Text text, Collection<Posted> changes, ChatFacts facts) {
     Posted latest = null;
     for (Posted change : changes) {

@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A verified message that a device has, as the rules see it. Times are Unix milliseconds.
@@ -27,7 +28,7 @@ public record Posted(
     boolean isEncrypted,
     Content content,
     long receivedAt,
-    Erased erased,
+    @Nullable Erased erased,
     boolean isShared,
     Directive directive) {
 
@@ -41,7 +42,7 @@ public record Posted(
       boolean isEncrypted,
       Content content,
       long receivedAt,
-      Erased erased) {
+      @Nullable Erased erased) {
     this(
         id,
         author,
@@ -67,7 +68,7 @@ public record Posted(
    * @param admin the admin who deleted it; null if its author did
    * @param disappearsAt when the line that says "deleted" goes too; 0 for never
    */
-  public record Erased(boolean hasDisappeared, Address admin, long disappearsAt) {}
+  public record Erased(boolean hasDisappeared, @Nullable Address admin, long disappearsAt) {}
 
   /**
    * @param message after decryption, if that was possible

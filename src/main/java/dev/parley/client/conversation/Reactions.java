@@ -3,11 +3,9 @@ package dev.parley.client.conversation;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** The reactions to one text. */
 @Stable
-@NullMarked
 public interface Reactions {
 
   /** How many different emoji are shown. */

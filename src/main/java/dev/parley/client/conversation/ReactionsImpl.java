@@ -11,10 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link Reactions}. */
-@NullMarked
 public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implements Reactions {
 
   static final Reactions NONE = new ReactionsImpl(List.of(), List.of());

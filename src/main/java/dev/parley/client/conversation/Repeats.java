@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text that had to be signed again is a repeat. It names its first attempt, which a node may have
@@ -57,7 +58,7 @@ public final class Repeats {
    *
    * @param message after decryption
    */
-  public static Hash firstAttemptOf(Message message) {
+  public static @Nullable Hash firstAttemptOf(Message message) {
     List<Item> items =
         message.type() == Content.Type.TEXT.number() ? Item.all(message.control()) : List.of();
     return items.stream()

@@ -3,11 +3,9 @@ package dev.parley.client.conversation;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 
 /** The votes in one poll. */
 @Stable
-@NullMarked
 public interface Votes {
 
   /** For each option, who has chosen it; the oldest vote comes first. */

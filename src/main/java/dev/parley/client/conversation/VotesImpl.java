@@ -10,10 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link Votes}. */
-@NullMarked
 record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {
 
   /** Of a message that is no poll. */

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the user has deleted of a chat.
@@ -58,7 +59,7 @@ record Deletion(long upTo, boolean isBack, NavigableSet<Bytes> singles) {
   }
 
   /** A null author stands for any. */
-  boolean covers(long hlc, Address author) {
+  boolean covers(long hlc, @Nullable Address author) {
     return hlc <= upTo
         || singles.stream()
             .anyMatch(

@@ -1,5 +1,8 @@
 package dev.parley.client.devices;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
@@ -11,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This device's copy of the map that a user's devices share. Thread-safe, and several processes may
@@ -19,8 +23,8 @@ import java.util.function.Consumer;
 public final class DeviceMap {
 
   private final DeviceStore store;
-  private Bytes lastRead;
-  private SharedSettings settings;
+  private @Nullable Bytes lastRead;
+  @LateInit private SharedSettings settings;
 
   public DeviceMap(DeviceStore store) {
     this.store = store;
@@ -79,7 +83,7 @@ public final class DeviceMap {
 
   /** Notes that a deleted chat has returned to the list. */
   public void addReturn(Recipient chat, SharedSettings seen, long nowMs) {
-    MapState.Row row = seen.state.row(EntryKind.DELETED, SharedSettings.key(chat));
+    MapState.Row row = requireNonNull(seen.state.row(EntryKind.DELETED, SharedSettings.key(chat)));
     Deletion deleted = Deletion.of(row.effect());
     Bytes value = new Deletion(deleted.upTo(), true, deleted.singles()).encode();
     addFound(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The content of a {@link DeviceMap}. Only {@link DeviceMap#change} hands out one to change. */
 final class MapState {
@@ -47,7 +48,7 @@ final class MapState {
 
   private int rowBytes;
 
-  Row row(EntryKind kind, Bytes key) {
+  @Nullable Row row(EntryKind kind, Bytes key) {
     return rows.get(MapEntry.id(kind.number(), key));
   }
 
@@ -117,7 +118,7 @@ final class MapState {
     put(next(old, new MapEntry(kind.number(), key, time, value), 0));
   }
 
-  private static Row next(Row old, MapEntry entry, long sent) {
+  private static Row next(@Nullable Row old, MapEntry entry, long sent) {
     return new Row(entry, sent, EntryKind.effect(old == null ? Bytes.EMPTY : old.effect, entry));
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** What a user's devices agree on, as this device knew it at one moment. Immutable. */
 public final class SharedSettings {
@@ -173,7 +174,7 @@ public final class SharedSettings {
   /**
    * Whether the user has deleted a message together with its chat. A null author stands for any.
    */
-  public boolean isDeleted(Recipient chat, long hlc, Address author) {
+  public boolean isDeleted(Recipient chat, long hlc, @Nullable Address author) {
     Bytes value = state.value(EntryKind.DELETED, key(chat));
     return !value.isEmpty() && Deletion.of(value).covers(hlc, author);
   }

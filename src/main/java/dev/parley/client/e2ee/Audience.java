@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.cipher.ByteWriter;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -17,6 +19,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may read a chat now, as signed ops and identities prove it.
@@ -39,8 +42,8 @@ record Audience(
     Set<Address> admins,
     List<Hash> removals,
     Set<Hash> knownOps,
-    Hash state,
-    Hash sharedState,
+    @Nullable Hash state,
+    @Nullable Hash sharedState,
     boolean hasHistory,
     Duration timer) {
 
@@ -55,7 +58,7 @@ record Audience(
     Hash state = null;
     if (publicKeys.keySet().containsAll(users)) {
       ByteWriter input = ByteWriter.inDomain(STATE).u8(0);
-      users.forEach(user -> input.bytes(user).bytes(publicKeys.get(user)));
+      users.forEach(user -> input.bytes(user).bytes(requireNonNull(publicKeys.get(user))));
       state = input.hash();
     }
     users.removeIf(roster.changes()::isOut);
@@ -76,13 +79,13 @@ record Audience(
     NavigableSet<Address> readers = new TreeSet<>(group.withoutNode().users().keySet());
     readers.removeIf(user -> !group.membership(user).isMember());
     List<Address> strangers =
-        group.group().isListed()
+        group.requireGroup().isListed()
             ? readers.stream().filter(roster.changes()::isStranger).toList()
             : List.of();
     strangers.forEach(readers::remove);
     readers.removeIf(roster.changes()::isOut);
     Set<Address> admins =
-        new HashSet<>(group.group().kind() == ChatKind.CHANNEL ? readers : Set.of());
+        new HashSet<>(group.requireGroup().kind() == ChatKind.CHANNEL ? readers : Set.of());
     admins.removeIf(user -> !group.membership(user).isAdmin());
     // No op says that the strangers are out, but no key that they may have must fit.
     List<Hash> removals =
@@ -111,7 +114,7 @@ record Audience(
         ByteBuffer.allocate(Hash.LENGTH).put(Hash.LENGTH - Address.LENGTH, user.view()).array());
   }
 
-  Hash state(boolean isShared) {
+  @Nullable Hash state(boolean isShared) {
     return isShared ? sharedState : state;
   }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the {@link Audience} of a chat, and follows it when a node says that it has moved on.
@@ -50,7 +51,7 @@ final class Audiences {
   record Destination(Recipient to, Audience audience, SendConditions conditions) {
 
     /** The conditions for a message whose key came with this grant. */
-    SendConditions needing(Hash grant) {
+    SendConditions needing(@Nullable Hash grant) {
       return new SendConditions(
           conditions.opsCursor(), conditions.rosterCursor(), conditions.identities(), grant);
     }

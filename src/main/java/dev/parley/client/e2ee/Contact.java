@@ -8,6 +8,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Identity;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cached identity of a user on this device.
@@ -23,11 +24,11 @@ import java.util.Optional;
  */
 record Contact(
     Bytes blob,
-    Hash digest,
+    @Nullable Hash digest,
     long ts,
     long checkedMs,
     boolean hasKey,
-    Hash keyDigest,
+    @Nullable Hash keyDigest,
     long newSecretMs,
     boolean isRecipient) {
 
@@ -46,11 +47,11 @@ record Contact(
   }
 
   /** Whether the identity has this public key. */
-  boolean announces(Bytes publicKey) {
+  boolean announces(@Nullable Bytes publicKey) {
     return hasKey && publicKey != null && digestOf(publicKey).equals(keyDigest);
   }
 
-  boolean announces(UserSecret secret) {
+  boolean announces(@Nullable UserSecret secret) {
     return hasKey && secret != null && secret.keyDigest().equals(keyDigest);
   }
 

@@ -1,13 +1,16 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a device in memory and in its store. Its methods may block. */
 final class Device {
 
   private final DeviceStore store;
-  private DeviceState state;
+  private @Nullable DeviceState state;
 
   Device(DeviceStore store) {
     this.store = store;
@@ -27,9 +30,11 @@ final class Device {
         stored -> {
           DeviceState before = DeviceStateJson.read(stored);
           changed.set(change.apply(before));
-          return changed.get().equals(before) ? stored : DeviceStateJson.write(changed.get());
+          return requireNonNull(changed.get()).equals(before)
+              ? stored
+              : DeviceStateJson.write(changed.get());
         });
     state = changed.get();
-    return state;
+    return requireNonNull(state);
   }
 }

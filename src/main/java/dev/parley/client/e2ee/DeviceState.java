@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user's secret and the identities that a device has seen. The keys of chats are in {@link
@@ -22,9 +23,9 @@ import java.util.function.Predicate;
  * @param contacts other users, the most recently updated last
  */
 record DeviceState(
-    UserSecret secret,
+    @Nullable UserSecret secret,
     boolean isRecovered,
-    UserSecret next,
+    @Nullable UserSecret next,
     Contact own,
     Map<Address, Contact> contacts) {
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a {@link DeviceState} from and to JSON. */
 final class DeviceStateJson {
@@ -60,13 +61,13 @@ final class DeviceStateJson {
     }
   }
 
-  private static JsonObject secret(UserSecret secret) {
+  private static @Nullable JsonObject secret(@Nullable UserSecret secret) {
     return secret == null
         ? null
         : JsonObject.of("secret", base64(secret.bytes()), "key", hex(secret.keyDigest()));
   }
 
-  private static UserSecret secret(JsonObject json) {
+  private static @Nullable UserSecret secret(@Nullable JsonObject json) {
     return json == null ? null : UserSecret.of(bytes(json, "secret"), hash(json, "key"));
   }
 
@@ -94,11 +95,11 @@ final class DeviceStateJson {
         json.getBoolean("recipient", false));
   }
 
-  private static String hex(Hash hash) {
+  private static @Nullable String hex(@Nullable Hash hash) {
     return hash == null ? null : hash.toHex();
   }
 
-  private static Hash hash(JsonObject json, String field) {
+  private static @Nullable Hash hash(JsonObject json, String field) {
     return json.getString(field) == null ? null : Hash.parse(json.getString(field));
   }
 

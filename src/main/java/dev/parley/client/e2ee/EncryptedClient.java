@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
@@ -48,6 +49,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
@@ -167,7 +169,7 @@ public final class EncryptedClient {
   }
 
   /** Reads the node's list of members, but no more pages than so many members need. */
-  private Map<Address, ReadPosition> readPositions(Hash chat, int members) {
+  private Map<Address, @Nullable ReadPosition> readPositions(Hash chat, int members) {
     Map<Address, ReadPosition> reads = new HashMap<>();
     String after = null;
     for (int left = members; ; left -= MEMBERS_PER_PAGE) {
@@ -236,7 +238,7 @@ public final class EncryptedClient {
     return procedures.call(
         () -> {
           Receipt made = await(client.groups().renew(chat, without));
-          Draft notice = new Content.Moved(made.chat()).toDraft();
+          Draft notice = new Content.Moved(requireNonNull(made.chat())).toDraft();
           await(send(new Recipient.Group(chat), notice, WriteConcern.COMMITTED));
           return made;
         });
@@ -387,7 +389,7 @@ public final class EncryptedClient {
   }
 
   /** The id of the roster of this device's network; null for none. It blocks on the disk. */
-  public Hash knownNetwork() {
+  public @Nullable Hash knownNetwork() {
     return roster.network();
   }
 
@@ -456,7 +458,7 @@ public final class EncryptedClient {
   }
 
   /** The state of a group as this device last saw it; null if it has not. It blocks on the disk. */
-  public GroupState knownGroupState(Hash chat) {
+  public @Nullable GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }
 

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the grants to the user, newest first, until it has the keys that are wanted. It opens each
@@ -126,7 +127,7 @@ final class GrantReader {
   }
 
   /** Null if the device has no secret. */
-  private Search search(Hash chat) {
+  private @Nullable Search search(Hash chat) {
     UserSecret secret = device.state().secret();
     if (secret == null) {
       return null;

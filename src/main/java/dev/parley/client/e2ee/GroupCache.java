@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verified ops of groups on a device. With them, a program that starts again downloads and
@@ -40,7 +41,7 @@ public final class GroupCache {
   }
 
   /** The state that follows from the kept ops of a group; null if there are none. */
-  public GroupState state(Hash chat) {
+  public @Nullable GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
     return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);
   }
@@ -123,7 +124,7 @@ public final class GroupCache {
   }
 
   /** The id of the private network that this device has used first; null if there is none. */
-  Hash network() {
+  @Nullable Hash network() {
     String id = read(NETWORK).cursor();
     return id.isEmpty() ? null : Hash.parse(id);
   }

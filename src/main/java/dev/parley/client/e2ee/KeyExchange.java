@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
@@ -118,9 +120,9 @@ final class KeyExchange {
       if (read.protection() instanceof Protection.None) {
         unencrypted.add(read.message());
       } else if (read.protection() instanceof Protection.Encrypted) {
-        uses.add(new Keyring.Use(keyId, record.author()));
+        uses.add(new Keyring.Use(requireNonNull(keyId), record.author()));
       } else if (read.awaitsKey()) {
-        missing.add(chat, record, keyId);
+        missing.add(chat, record, requireNonNull(keyId));
       }
     }
     requester.update(chat, keyrings.note(audience, uses));

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a new chat key, and grants it to every reader who has a public key. Run it in a chat's
@@ -44,7 +46,7 @@ final class KeyRotator {
 
     final ChatKey key;
     final Set<Address> granted = ConcurrentHashMap.newKeySet();
-    volatile Hash lastGrant;
+    volatile @Nullable Hash lastGrant;
 
     Making(ChatKey key) {
       this.key = key;
@@ -82,7 +84,8 @@ final class KeyRotator {
     if (earlier != null && Keyring.isCurrent(earlier.key, audience, isShared, nowMs, keptMs)) {
       return earlier;
     }
-    Making making = new Making(ChatKey.random(audience.state(isShared), nowMs, isShared));
+    Making making =
+        new Making(ChatKey.random(requireNonNull(audience.state(isShared)), nowMs, isShared));
     keyrings.update(audience.chat(), ring -> ring.add(making.key, client.address(), null, null));
     unfinished.put(audience.chat(), making);
     return making;
@@ -121,14 +124,15 @@ final class KeyRotator {
     if (to.to() instanceof Recipient.Peer peer && !making.granted.contains(peer.address())) {
       throw new NoEncryptionException(peer.address());
     }
-    return keyrings
-        .update(
-            chat,
-            ring -> {
-              ring.add(making.key, client.address(), null, null).grant = making.lastGrant;
-              ring.note(new Keyring.Use(id, client.address()), to.audience());
-            })
-        .keys
-        .get(id);
+    return requireNonNull(
+        keyrings
+            .update(
+                chat,
+                ring -> {
+                  ring.add(making.key, client.address(), null, null).grant = making.lastGrant;
+                  ring.note(new Keyring.Use(id, client.address()), to.audience());
+                })
+            .keys
+            .get(id));
   }
 }

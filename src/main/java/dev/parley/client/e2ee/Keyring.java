@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one chat on a device, and the rules for writing with them and for giving them. Only
@@ -95,7 +98,7 @@ final class Keyring {
    * @param grant null if none has brought it
    * @param awaits see {@link StoredKey#awaits}; null for none
    */
-  StoredKey add(ChatKey key, Address source, Hash grant, List<Hash> awaits) {
+  StoredKey add(ChatKey key, Address source, @Nullable Hash grant, @Nullable List<Hash> awaits) {
     StoredKey stored =
         keys.computeIfAbsent(
             key.id(chat),
@@ -205,7 +208,7 @@ final class Keyring {
       keys.values().forEach(stored -> stored.given.clear(number));
       givenMs.put(user, nowMs);
     }
-    ids.stream().filter(this::has).forEach(id -> keys.get(id).given.set(number));
+    ids.stream().filter(this::has).forEach(id -> requireNonNull(keys.get(id)).given.set(number));
   }
 
   /** Above the limit, the source of the most keys loses some: first those that opened nothing. */

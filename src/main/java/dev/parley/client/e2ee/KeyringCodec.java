@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a {@link Keyring} from and to the bytes in a device's store. */
 final class KeyringCodec {
@@ -44,7 +45,7 @@ final class KeyringCodec {
   }
 
   /** The count is one more than the size, and 0 stands for null. */
-  private static void write(ByteWriter out, List<Hash> ids) {
+  private static void write(ByteWriter out, @Nullable List<Hash> ids) {
     out.u8(ids == null ? 0 : ids.size() + 1).all(ids == null ? List.<Hash>of() : ids);
   }
 
@@ -88,7 +89,7 @@ final class KeyringCodec {
     return stored;
   }
 
-  private static List<Hash> readIds(ByteReader in) {
+  private static @Nullable List<Hash> readIds(ByteReader in) {
     int count = in.u8();
     return count == 0 ? null : in.hashes(count - 1);
   }

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.RefusedException;
@@ -74,12 +76,12 @@ final class Keyrings {
             stored -> {
               changed.set(KeyringCodec.read(chat, stored));
               change.accept(changed.get());
-              changed.get().limit();
+              requireNonNull(changed.get()).limit();
               Bytes written = KeyringCodec.write(changed.get());
               return written.equals(stored) ? stored : written;
             });
     cache.put(chat, changed.get());
-    return changed.get();
+    return requireNonNull(changed.get());
   }
 
   /** Notes that messages were written or opened. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ops of one group in memory. Adding one takes constant time, since they are resolved on
@@ -19,7 +20,7 @@ final class KnownOps {
   private ResolvedOps lastResolved = ResolvedOps.NONE;
 
   /** Null if it is out of date. */
-  private VerifiedGroup group;
+  private @Nullable VerifiedGroup group;
 
   KnownOps(History history) {
     this.history = history;

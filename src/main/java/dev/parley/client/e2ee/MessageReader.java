@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies and decrypts messages, with the keys that the device has or finds in grants.
@@ -69,7 +71,7 @@ final class MessageReader {
     Audience audience = involvesKeys ? audiences.forReading(with) : null;
     Keyring ring =
         involvesKeys
-            ? exchange.keys(with, audience, keyIds(taken, group))
+            ? exchange.keys(with, requireNonNull(audience), keyIds(taken, group))
             : exchange.keyrings.get(with.chat(client.address()));
 
     long joined = group == null ? 0 : group.state().membership(client.address()).since();
@@ -80,7 +82,7 @@ final class MessageReader {
             .filter(read -> !read.lacksKey() || isMeantForUser(read, group, audience))
             .toList();
     if (involvesKeys) {
-      exchange.afterReading(with, audience, counting);
+      exchange.afterReading(with, requireNonNull(audience), counting);
     }
     List<Rejected> strangers =
         messages.stream().filter(one -> !takes(one, group)).map(MessageReader::reject).toList();
@@ -106,11 +108,11 @@ final class MessageReader {
   /**
    * @param group null in a dialog
    */
-  private static boolean takes(Message message, VerifiedGroup group) {
+  private static boolean takes(Message message, @Nullable VerifiedGroup group) {
     return group == null || group.takes(message);
   }
 
-  private static Set<Hash> keyIds(List<Message> messages, VerifiedGroup group) {
+  private static Set<Hash> keyIds(List<Message> messages, @Nullable VerifiedGroup group) {
     return messages.stream()
         .filter(message -> mayCount(message, group))
         .flatMap(message -> SealedControl.of(message).stream())
@@ -118,20 +120,21 @@ final class MessageReader {
         .collect(Collectors.toSet());
   }
 
-  private boolean isMeantForUser(ReadMessage read, VerifiedGroup group, Audience audience) {
+  private boolean isMeantForUser(
+      ReadMessage read, @Nullable VerifiedGroup group, @Nullable Audience audience) {
     return group == null
         || group.state().membership(client.address()).roleAt(read.record().hlc()) != null
-        || read.isShared() && audience.hasHistory();
+        || read.isShared() && requireNonNull(audience).hasHistory();
   }
 
   /**
    * Of somebody who only reads a channel, a text counts for nothing, also if it stays undecrypted.
    */
-  private static boolean mayCount(Message message, VerifiedGroup group) {
+  private static boolean mayCount(Message message, @Nullable VerifiedGroup group) {
     return message.type() != Content.Type.TEXT.number() || isByWriter(message, group);
   }
 
-  private static boolean counts(ReadMessage read, VerifiedGroup group) {
+  private static boolean counts(ReadMessage read, @Nullable VerifiedGroup group) {
     Message message = read.message();
     return isByWriter(message, group)
         || !message.directive().erases().isEmpty()
@@ -140,7 +143,7 @@ final class MessageReader {
         || read.lacksKey() && mayCount(message, group);
   }
 
-  private static boolean isByWriter(Message message, VerifiedGroup group) {
+  private static boolean isByWriter(Message message, @Nullable VerifiedGroup group) {
     return group == null || group.allows(message.kind(), message.author(), message.hlc());
   }
 

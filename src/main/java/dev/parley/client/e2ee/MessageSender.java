@@ -3,8 +3,10 @@ package dev.parley.client.e2ee;
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.GROUP_FULL;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Encrypts messages at the moment when they are sent, with a key that fits then. Thread-safe. */
 final class MessageSender {
@@ -93,11 +96,11 @@ final class MessageSender {
 
     private final Function<Duration, Draft> compose;
     private final Delivery delivery;
-    private ChatKey key;
-    private Draft sealed;
+    @LateInit private ChatKey key;
+    @LateInit private Draft sealed;
 
     /** Not null if a node may have stored {@link #sealed}. Then no other bytes must be sent. */
-    private UnconfirmedException lost;
+    private @Nullable UnconfirmedException lost;
 
     Sending(Function<Duration, Draft> compose, Delivery delivery) {
       this.compose = compose;
@@ -162,7 +165,9 @@ final class MessageSender {
       if (!exchange.isOwnDialog(to.to()) && !to.audience().fits(key)) {
         throw new RefusedException(CONFLICT, "the readers have changed");
       }
-      return await(client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions()));
+      return await(
+          client.sendAgain(
+              requireNonNull(lost), to.to(), sealed, delivery.concern(), to.conditions()));
     }
 
     /** The node has lost the key's grants, so others could not get it. */
@@ -178,7 +183,11 @@ final class MessageSender {
   private StoredKey keyFor(Audiences.Destination to, boolean isShared, WriteConcern concern) {
     Hash chat = to.audience().chat();
     if (exchange.isOwnDialog(to.to())) {
-      return exchange.known(to.to()).keys.get(device.state().secret().ownChatKey().id(chat));
+      return requireNonNull(
+          exchange
+              .known(to.to())
+              .keys
+              .get(requireNonNull(device.state().secret()).ownChatKey().id(chat)));
     }
     long keptMs = exchange.retention.find();
     Optional<StoredKey> known = usable(exchange.known(to.to()), to.audience(), isShared, keptMs);

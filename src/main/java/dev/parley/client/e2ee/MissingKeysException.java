@@ -1,11 +1,9 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** This device cannot encrypt, because it does not have the user's keys. */
 @Stable
-@NullMarked
 public final class MissingKeysException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -2,11 +2,9 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
-import org.jspecify.annotations.NullMarked;
 
 /** A message to a dialog was not sent, because the other user has no key for encrypted messages. */
 @Stable
-@NullMarked
 public final class NoEncryptionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

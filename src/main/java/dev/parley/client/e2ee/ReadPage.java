@@ -4,6 +4,7 @@ import dev.parley.client.MessagePage;
 import dev.parley.client.MessagePage.Rejected;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of decrypted messages.
@@ -24,7 +25,7 @@ public record ReadPage(MessagePage page, List<ReadMessage> messages, List<Reject
   }
 
   /** The cursor of the next page, null at the end. */
-  public String next() {
+  public @Nullable String next() {
     return page.next();
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -135,7 +137,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
         ops.stream()
             .anyMatch(old -> old.author().equals(op.author()) && GroupOp.of(old).isSteppingDown());
     // Any op of a senior can end the power of a junior who has resigned.
-    Seniority rank = author.seniorGrant().place();
+    Seniority rank = requireNonNull(author.seniorGrant()).place();
     return !hasResigned
         && state.users().values().stream()
             .flatMap(user -> user.grants().stream())
@@ -185,7 +187,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
   }
 
   private Map<Hash, LimitedAdd> linksAfter(GroupOp op, Seniority place, boolean isLimited) {
-    LimitedAdd added = LimitedAdd.of(op, state.group().kind(), place, op.hlc());
+    LimitedAdd added = LimitedAdd.of(op, state.requireGroup().kind(), place, op.hlc());
     Map<Hash, LimitedAdd> links = new LinkedHashMap<>();
     Stream.concat(state.limited().values().stream(), Stream.ofNullable(added))
         .sorted(Comparator.comparing(LimitedAdd::place))

@@ -5,6 +5,7 @@ import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a device knows of its private network.
@@ -13,7 +14,8 @@ import java.util.List;
  *     a key without such an add
  * @param cursor up to which the node's ops were read; null if the device does not follow them there
  */
-record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, String cursor) {
+record Roster(
+    List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, @Nullable String cursor) {
 
   static final Roster NONE = of(List.of(), GroupState.of(List.of()));
 
@@ -28,7 +30,7 @@ record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, S
     return new Roster(ops, changes, removals, null);
   }
 
-  Roster at(String nodeCursor) {
+  Roster at(@Nullable String nodeCursor) {
     return new Roster(ops, changes, removals, nodeCursor);
   }
 }

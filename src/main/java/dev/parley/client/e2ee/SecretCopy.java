@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.cipher.Hkdf;
@@ -13,6 +15,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of the user's secret in a key file, encrypted with the signing key in that file. A device
@@ -30,7 +33,7 @@ public final class SecretCopy implements DeviceStore {
   private final Consumer<JsonObject> save;
 
   /** The secret in the key file; null for none. */
-  private volatile UserSecret copied;
+  private volatile @Nullable UserSecret copied;
 
   private SecretCopy(DeviceStore store, SigningKey key, Consumer<JsonObject> save) {
     this.store = store;
@@ -46,7 +49,7 @@ public final class SecretCopy implements DeviceStore {
    * @throws Malformed if the copy is damaged, and the device has no secret to repair it with
    */
   public static DeviceStore keep(
-      DeviceStore store, SigningKey key, JsonObject copy, Consumer<JsonObject> save) {
+      DeviceStore store, SigningKey key, @Nullable JsonObject copy, Consumer<JsonObject> save) {
     SecretCopy keeping = new SecretCopy(store, key, save);
     Device device = new Device(store);
     if (copy != null) {
@@ -70,8 +73,8 @@ public final class SecretCopy implements DeviceStore {
       device.update(
           state ->
               state.secret() == null
-                  ? state.withSecret(copied, false)
-                  : state.withNext(copied).withOwn(state.own().checked(0)));
+                  ? state.withSecret(requireNonNull(copied), false)
+                  : state.withNext(requireNonNull(copied)).withOwn(state.own().checked(0)));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A chat key with what a device knows about it. The sets name users by their number in a {@link
@@ -28,10 +29,10 @@ final class StoredKey {
   /**
    * The grant that a node must have, or nobody else may get the key there. Null if there is none.
    */
-  Hash grant;
+  @Nullable Hash grant;
 
   /** The ops that its grant named and the device lacked then. Null if there were too many. */
-  List<Hash> awaits;
+  @Nullable List<Hash> awaits;
 
   StoredKey(ChatKey key, Address source) {
     this.key = key;

@@ -8,6 +8,7 @@ import dev.parley.protocol.Hash;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
+import org.jspecify.annotations.Nullable;
 
 /** The one secret that all devices of a user hold. It opens the grants to the user. */
 final class UserSecret {
@@ -17,11 +18,11 @@ final class UserSecret {
   private final byte[] secret;
 
   /** Computed when they are needed: most commands need neither, and would start more slowly. */
-  private AsymmetricCipherKeyPair keyPair;
+  private @Nullable AsymmetricCipherKeyPair keyPair;
 
-  private Hash keyDigest;
+  private @Nullable Hash keyDigest;
 
-  private UserSecret(byte[] secret, Hash keyDigest) {
+  private UserSecret(byte[] secret, @Nullable Hash keyDigest) {
     if (secret.length != BYTES) {
       throw new Malformed("secret", "must be " + BYTES + " bytes");
     }
@@ -34,7 +35,7 @@ final class UserSecret {
   }
 
   /** A secret whose {@link #keyDigest} was stored with it. */
-  static UserSecret of(byte[] secret, Hash keyDigest) {
+  static UserSecret of(byte[] secret, @Nullable Hash keyDigest) {
     return new UserSecret(secret, keyDigest);
   }
 
@@ -78,7 +79,7 @@ final class UserSecret {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof UserSecret that && Arrays.equals(secret, that.secret);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.History;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a group, computed from its signed ops without trusting the node.
@@ -73,11 +76,11 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   ChatKind kind() {
-    return state.group().kind();
+    return state.requireGroup().kind();
   }
 
   String title() {
-    return state.group().title();
+    return state.requireGroup().title();
   }
 
   List<Hash> heads() {
@@ -99,7 +102,9 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     List<Address> admins =
         members().stream()
             .filter(user -> state.membership(user).isAdmin())
-            .sorted(Comparator.comparing(user -> state.membership(user).seniorGrant().place()))
+            .sorted(
+                Comparator.comparing(
+                    user -> requireNonNull(state.membership(user).seniorGrant()).place()))
             .toList();
     Map<Address, Integer> ranks = new HashMap<>();
     admins.forEach(admin -> ranks.put(admin, ranks.size() + 1));
@@ -110,16 +115,18 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
         .toList();
   }
 
-  private Member member(Address user, Map<Address, Address> makers, int rank, ReadPosition read) {
+  private Member member(
+      Address user, Map<Address, Address> makers, int rank, @Nullable ReadPosition read) {
     Membership its = state.membership(user);
-    Grant origin = its.origin();
+    Grant origin = requireNonNull(its.origin());
     boolean isJoin = state.limitedOps().contains(origin.place().op());
-    if (state.group().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
+    if (state.requireGroup().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
       // Neither the open link nor the node is somebody who has invited the user.
-      return new MemberImpl(user, its.role(), its.since(), user, null, rank, read);
+      return new MemberImpl(user, requireNonNull(its.role()), its.since(), user, null, rank, read);
     }
     Address inviter = isJoin ? makers.get(origin.by()) : null;
-    return new MemberImpl(user, its.role(), its.since(), origin.by(), inviter, rank, read);
+    return new MemberImpl(
+        user, requireNonNull(its.role()), its.since(), origin.by(), inviter, rank, read);
   }
 
   private static void addIf(boolean condition, Address user, SortedSet<Address> members) {
@@ -131,11 +138,13 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   /** Whether readers take a message at all: its author may write, or respond in a channel. */
   boolean takes(Message message) {
     return message.kind() == kind()
-        && state.membership(message.author()).hasOrHad(state.group()::maySend, message.hlc());
+        && state
+            .membership(message.author())
+            .hasOrHad(state.requireGroup()::maySend, message.hlc());
   }
 
   /** Whether an author is a member (in a channel: an admin) now, or was one at a stamp. */
   boolean allows(ChatKind kind, Address author, long hlc) {
-    return kind == kind() && state.membership(author).hasOrHad(state.group()::mayWrite, hlc);
+    return kind == kind() && state.membership(author).hasOrHad(state.requireGroup()::mayWrite, hlc);
   }
 }

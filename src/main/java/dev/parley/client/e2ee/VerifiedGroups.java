@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
 final class VerifiedGroups {
@@ -159,7 +160,7 @@ final class VerifiedGroups {
   }
 
   /** Null if the device has no ops of the group. It asks no node. */
-  GroupState knownState(Hash chat) {
+  @Nullable GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.state(chat) : entry.ops.group().state();
   }

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the signed ops of the roster, to know which keys are out. A device believes only the
@@ -30,15 +32,16 @@ final class VerifiedRoster {
   private final GroupCache disk;
 
   /** At a node of another network the roster has no cursor, but its removals still apply. */
-  private record Known(Hash network, VerifiedGroup group, Roster roster, Roster elsewhere) {
+  private record Known(
+      @Nullable Hash network, @Nullable VerifiedGroup group, Roster roster, Roster elsewhere) {
 
-    Known(Hash network, VerifiedGroup group, Roster roster) {
+    Known(@Nullable Hash network, @Nullable VerifiedGroup group, Roster roster) {
       this(network, group, roster, roster.at(null));
     }
   }
 
   /** Null until the disk has been read. */
-  private Known known;
+  private @Nullable Known known;
 
   /** When the node was last asked; 0 if the roster has changed since. */
   private volatile long askedMs;
@@ -66,7 +69,7 @@ final class VerifiedRoster {
   }
 
   /** The id of this device's network; null if it has used none. */
-  Hash network() {
+  @Nullable Hash network() {
     return load().network();
   }
 
@@ -93,7 +96,8 @@ final class VerifiedRoster {
    */
   private synchronized void applyStoredOps() {
     Hash network = network();
-    if (network != null && groups.known(network).ops().size() > known.roster().ops().size()) {
+    if (network != null
+        && groups.known(network).ops().size() > requireNonNull(known).roster().ops().size()) {
       VerifiedGroup stored = groups.knownGroup(network);
       Roster roster = Roster.of(stored.history().ops(), stored.state());
       known = new Known(network, null, roster.at(known.roster().cursor()));
@@ -103,7 +107,7 @@ final class VerifiedRoster {
   /** A roster that cannot be read must not end all chats, so messages no longer name its cursor. */
   private synchronized void unfollow() {
     if (load().roster().cursor() != null) {
-      known = new Known(known.network(), null, known.roster().at(null));
+      known = new Known(requireNonNull(known).network(), null, known.roster().at(null));
     }
   }
 
@@ -173,7 +177,7 @@ final class VerifiedRoster {
     if (roster.kind() != ChatKind.NETWORK || !isOwn(id)) {
       throw new UntrustedResponseException("its network id is not that of the roster");
     }
-    if (known.network() == null) {
+    if (requireNonNull(known).network() == null) {
       disk.setNetwork(id);
     }
     if (known.group() != roster) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** An open stream of events from one node. It reads one chunk at a time, on demand. */
 final class EventConnection {
@@ -27,8 +28,8 @@ final class EventConnection {
   private final LiveEventReader reader;
   private final SseParser parser = new SseParser();
   private Promise<Buffer> chunk = context.promise();
-  private Throwable lost;
-  private volatile String cursor;
+  private @Nullable Throwable lost;
+  private volatile @Nullable String cursor;
 
   private EventConnection(HttpClientResponse response, SignedRequests requests, boolean isResumed) {
     this.response = response;
@@ -45,7 +46,7 @@ final class EventConnection {
    *
    * @param after the cursor to resume from, null to start now
    */
-  static Future<EventConnection> open(SignedRequests requests, URI node, String after) {
+  static Future<EventConnection> open(SignedRequests requests, URI node, @Nullable String after) {
     return requests
         .open(node, after == null ? "/events" : "/events?after=" + after)
         .map(response -> new EventConnection(response, requests, after != null));
@@ -65,7 +66,7 @@ final class EventConnection {
   }
 
   /** The node's latest cursor, which can advance without an event; null until it has sent one. */
-  String cursor() {
+  @Nullable String cursor() {
     return cursor;
   }
 

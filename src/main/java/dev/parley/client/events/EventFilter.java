@@ -11,6 +11,7 @@ import dev.parley.protocol.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Removes duplicate events, also across nodes, before they reach the program. */
 final class EventFilter {
@@ -30,11 +31,11 @@ final class EventFilter {
   private State state = State.CATCHING_UP;
 
   /** The last cursor that the program got, null for none. */
-  private String cursor;
+  private @Nullable String cursor;
 
   private long toldMs;
 
-  EventFilter(StreamCursors progress, String cursor) {
+  EventFilter(StreamCursors progress, @Nullable String cursor) {
     this.progress = progress;
     this.cursor = cursor;
   }
@@ -53,7 +54,7 @@ final class EventFilter {
    *
    * @param reached the node's cursor after them, null if it has none
    */
-  List<LiveEvent> pass(List<LiveEvent> events, String reached, long nowMs) {
+  List<LiveEvent> pass(List<LiveEvent> events, @Nullable String reached, long nowMs) {
     List<LiveEvent> news = new ArrayList<>();
     events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, news));
     boolean isQuiet = isReady() && news.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
@@ -92,6 +93,6 @@ final class EventFilter {
       return List.of();
     }
     state = State.INTERRUPTED;
-    return List.of(new InterruptedImpl(cursor, reason.getMessage()));
+    return List.of(new InterruptedImpl(cursor, String.valueOf(reason.getMessage())));
   }
 }

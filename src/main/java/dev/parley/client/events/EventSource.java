@@ -12,6 +12,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the events of one user without duplicates, from any node that answers. When a connection is
@@ -27,13 +28,13 @@ final class EventSource {
   private final RetryDelay backoff = new RetryDelay();
 
   /** The cursor that the program passed in, until a node accepts it; then null. */
-  private String given;
+  private @Nullable String given;
 
   /** The number of nodes that did not know that cursor. */
   private int asked;
 
   private URI node;
-  private EventConnection connection;
+  private @Nullable EventConnection connection;
 
   /** Whether this connection has delivered a cursor. */
   private boolean useful;
@@ -44,7 +45,10 @@ final class EventSource {
    * @param after the cursor of the last event that the program has handled, null to begin now
    * @param mayPass see {@link EventMapper#mayPass}
    */
-  EventSource(SignedRequests requests, String after, Function<Throwable, Future<Boolean>> mayPass) {
+  EventSource(
+      SignedRequests requests,
+      @Nullable String after,
+      Function<Throwable, Future<Boolean>> mayPass) {
     this.mayPass = mayPass;
     this.requests = requests;
     this.progress = new StreamCursors();
@@ -91,7 +95,7 @@ final class EventSource {
             });
   }
 
-  private List<LiveEvent> connected(EventConnection opened, String after) {
+  private List<LiveEvent> connected(EventConnection opened, @Nullable String after) {
     connection = opened;
     useful = false;
     backoff.connected();
@@ -142,7 +146,7 @@ final class EventSource {
     return requests.nodes().after(node);
   }
 
-  private List<LiveEvent> accept(List<LiveEvent> events, String reached) {
+  private List<LiveEvent> accept(List<LiveEvent> events, @Nullable String reached) {
     if (!events.isEmpty() && given != null) {
       if (isUnknown(events.get(0)) && ++asked < requests.nodes().all().size()) {
         disconnect();

@@ -1,5 +1,8 @@
 package dev.parley.client.events;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.netty.NettyContext;
 import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
@@ -19,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events of a source as a Vert.x stream with backpressure: it reads more only after all
@@ -37,9 +41,9 @@ public final class EventStream<T> implements ReadStream<T> {
   /** The results of at most one event. */
   private final Queue<T> results = new ArrayDeque<>();
 
-  private Handler<T> handler;
-  private Handler<Throwable> exceptionHandler;
-  private Handler<Void> endHandler;
+  private @Nullable Handler<T> handler;
+  private @Nullable Handler<Throwable> exceptionHandler;
+  private @Nullable Handler<Void> endHandler;
   private long demand = Long.MAX_VALUE;
   private boolean delivering;
   private boolean reading;
@@ -51,21 +55,21 @@ public final class EventStream<T> implements ReadStream<T> {
   private boolean started;
 
   /** The cursor of the last event that was mapped. */
-  private String cursor;
+  private @Nullable String cursor;
 
   /** The last event whose mapping has failed temporarily, or null. */
-  private LiveEvent retried;
+  private @Nullable LiveEvent retried;
 
-  private RetryDelay backoff;
+  @LateInit private RetryDelay backoff;
 
   /** Completes when the stream loses its handler or ends; null while it has no handler. */
-  private Promise<Void> released;
+  private @Nullable Promise<Void> released;
 
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
    */
   public EventStream(
-      Context context, SignedRequests requests, String after, EventMapper<T> mapper) {
+      Context context, SignedRequests requests, @Nullable String after, EventMapper<T> mapper) {
     this.context = NettyContext.of(context);
     this.requests = requests;
     this.source = new EventSource(requests, after, mapper::mayPass);
@@ -83,7 +87,7 @@ public final class EventStream<T> implements ReadStream<T> {
   }
 
   @Override
-  public EventStream<T> handler(Handler<T> handler) {
+  public EventStream<T> handler(@Nullable Handler<T> handler) {
     return onContext(
         () -> {
           this.handler = handler;
@@ -180,7 +184,7 @@ public final class EventStream<T> implements ReadStream<T> {
       } else {
         demand = demand == Long.MAX_VALUE ? demand : demand - 1;
         // dispatch() reports the handler's exceptions, so one bad event does not end the stream.
-        context.dispatch(results.poll(), handler);
+        context.dispatch(results.poll(), requireNonNull(handler));
       }
     }
     delivering = false;
@@ -220,7 +224,7 @@ public final class EventStream<T> implements ReadStream<T> {
       retried = event;
       backoff = new RetryDelay();
       source.interrupt(failure);
-      waiting.addFirst(new InterruptedImpl(cursor, failure.getMessage()));
+      waiting.addFirst(new InterruptedImpl(cursor, String.valueOf(failure.getMessage())));
     }
     backoff.failed();
   }
@@ -253,7 +257,7 @@ public final class EventStream<T> implements ReadStream<T> {
     callHandler(exceptionHandler == null ? context::reportException : exceptionHandler, failure);
   }
 
-  private <E> void callHandler(Handler<E> handler, E what) {
+  private <E> void callHandler(@Nullable Handler<E> handler, @Nullable E what) {
     if (handler != null) {
       context.dispatch(what, handler);
     }

@@ -1,5 +1,7 @@
 package dev.parley.client.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -31,6 +33,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Converts events of a node for one user, and verifies the records in them. */
 public final class LiveEventReader {
@@ -53,7 +56,7 @@ public final class LiveEventReader {
     return events.stream().map(this::read).filter(Objects::nonNull).toList();
   }
 
-  private LiveEvent read(SseParser.Event event) {
+  private @Nullable LiveEvent read(SseParser.Event event) {
     try {
       return switch (event.type()) {
         case "message" -> message(cursor(event), RecordJson.readMessage(data(event)));
@@ -89,13 +92,13 @@ public final class LiveEventReader {
   private NewMessage message(String cursor, Message message) {
     Recipient chat =
         message.kind() == ChatKind.DM
-            ? partner(message.author(), message.peer())
+            ? partner(message.author(), requireNonNull(message.peer()))
             : new Recipient.Group(message.chat());
     return new NewMessageImpl(cursor, chat, message.author().equals(self), message);
   }
 
   /** Null for the user's own signal. */
-  private Typing typing(String cursor, Signal signal) {
+  private @Nullable Typing typing(String cursor, Signal signal) {
     Address author = signal.author();
     Recipient chat =
         signal.peer() == null ? new Recipient.Group(signal.chat()) : partner(author, signal.peer());

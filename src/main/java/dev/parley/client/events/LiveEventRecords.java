@@ -9,11 +9,9 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The records that implement {@link LiveEvent}. Some also carry the verified record. */
-@NullMarked
 public final class LiveEventRecords {
 
   private LiveEventRecords() {}

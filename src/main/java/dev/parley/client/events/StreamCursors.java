@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stream's cursor for each node, since a cursor is valid only at the node that issued it.
@@ -48,7 +49,7 @@ final class StreamCursors {
   }
 
   /** The cursor for resuming at a node without gaps or duplicates; null if there is none. */
-  String cursor(URI node) {
+  @Nullable String cursor(URI node) {
     for (Place place : new Place[] {older.get(node), newer.get(node)}) {
       if (place != null && delivered - place.delivered() <= MAX_REMEMBERED / 2) {
         return place.cursor();

@@ -1,11 +1,14 @@
 package dev.parley.client.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.files.PieceReader.Chunk;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
+import org.jspecify.annotations.Nullable;
 
 /** A range of a file as a stream. It begins when it gets a handler, and ends when that is null. */
 final class ChunkStream implements ReadStream<Buffer> {
@@ -14,15 +17,15 @@ final class ChunkStream implements ReadStream<Buffer> {
   private final long from;
   private final long to;
 
-  private Handler<Buffer> handler;
-  private Handler<Void> endHandler;
-  private Handler<Throwable> exceptionHandler;
+  private @Nullable Handler<Buffer> handler;
+  private @Nullable Handler<Void> endHandler;
+  private @Nullable Handler<Throwable> exceptionHandler;
   private long demand = Long.MAX_VALUE;
   private boolean hasBegun;
   private boolean isClosed;
 
   /** Completes when a chunk that waits may be delivered; null if none waits. */
-  private Promise<Void> wanted;
+  private @Nullable Promise<Void> wanted;
 
   ChunkStream(PieceReader reader, long from, long to) {
     this.reader = reader;
@@ -31,7 +34,7 @@ final class ChunkStream implements ReadStream<Buffer> {
   }
 
   @Override
-  public ReadStream<Buffer> handler(Handler<Buffer> newHandler) {
+  public ReadStream<Buffer> handler(@Nullable Handler<Buffer> newHandler) {
     boolean begins;
     synchronized (this) {
       handler = newHandler;
@@ -62,7 +65,7 @@ final class ChunkStream implements ReadStream<Buffer> {
       demand -= demand == Long.MAX_VALUE ? 0 : 1;
       target = handler;
     }
-    target.handle(Buffer.buffer(chunk.bytes()));
+    requireNonNull(target).handle(Buffer.buffer(chunk.bytes()));
     reader.report(chunk.end() - from, to - from);
     return Future.succeededFuture();
   }
@@ -81,7 +84,7 @@ final class ChunkStream implements ReadStream<Buffer> {
   /**
    * @param failure null at the end of the range
    */
-  private void end(Throwable failure) {
+  private void end(@Nullable Throwable failure) {
     reader.stop();
     Handler<Void> ended;
     Handler<Throwable> failed;

@@ -6,12 +6,10 @@ import dev.parley.client.content.Attachment;
 import dev.parley.protocol.Address;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A file of a message, for {@link FileClient} to fetch. Creating it fetches nothing. */
 @Stable
-@NullMarked
 public final class FileDownload {
 
   final Recipient chat;

@@ -1,11 +1,9 @@
 package dev.parley.client.files;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** A file cannot be sent or fetched. The message is meant for the user. */
 @Stable
-@NullMarked
 public final class FileException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,11 +1,9 @@
 package dev.parley.client.files;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /** The progress of an upload or a download. */
 @Stable
-@NullMarked
 public interface FileProgress {
 
   /** The current phase of a transfer. */

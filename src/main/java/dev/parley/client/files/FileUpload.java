@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * by their first bytes.
  */
 @Stable
-@NullMarked
 public final class FileUpload {
 
   /** Pictures are limited because their metadata is stripped in memory. */

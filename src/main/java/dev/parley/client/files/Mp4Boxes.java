@@ -1,5 +1,6 @@
 package dev.parley.client.files;
 
+import dev.parley.base.LateInit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ final class Mp4Boxes {
   private final Slices content;
   private int boxes;
   private int sliceIndex = -1;
-  private byte[] slice;
+  @LateInit private byte[] slice;
 
   private int width;
   private int height;

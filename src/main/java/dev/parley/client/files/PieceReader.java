@@ -1,6 +1,7 @@
 package dev.parley.client.files;
 
 import static dev.parley.client.files.FileRequests.isRefusal;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ParleyClientImpl;
@@ -66,7 +67,7 @@ final class PieceReader {
     return new Pipeline<>(
         indexes,
         index ->
-            patiently(() -> node.piece(download.list, index))
+            patiently(() -> node.piece(requireNonNull(download.list), index))
                 .compose(piece -> node.client().compute(() -> chunk(index, piece, from, to))));
   }
 
@@ -89,7 +90,7 @@ final class PieceReader {
   boolean isSlice(int index, byte[] slice) {
     requireWanted();
     return slice.length == Slices.length(file.size(), index)
-        && download.list.has(index, cipher.seal(index, slice));
+        && requireNonNull(download.list).has(index, cipher.seal(index, slice));
   }
 
   void report(long done, long total) {

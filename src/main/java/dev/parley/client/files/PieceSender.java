@@ -10,6 +10,7 @@ import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings one encrypted file to a node. After each failure it asks what the node lacks, so only the
@@ -77,7 +78,7 @@ final class PieceSender {
         .map(this::requireComplete);
   }
 
-  private Void requireComplete(State state) {
+  private @Nullable Void requireComplete(State state) {
     if (!state.hasList() || !state.missing().isEmpty()) {
       throw new FileException(
           Reason.INCOMPLETE,

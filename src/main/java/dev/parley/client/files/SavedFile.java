@@ -5,6 +5,7 @@ import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.LIMIT_EXCEEDED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.RefusedException;
 import dev.parley.client.content.Attachment;
@@ -22,6 +23,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A download on its way into a directory. It grows in a hidden file, which a later attempt checks
@@ -41,7 +43,7 @@ final class SavedFile {
   private Path partial;
 
   /** Null unless the partial file is open and locked. */
-  private FileChannel channel;
+  private @Nullable FileChannel channel;
 
   SavedFile(PieceReader reader, FileDownload download, Path directory) {
     this.reader = reader;
@@ -68,7 +70,7 @@ final class SavedFile {
   private Path complete() throws IOException {
     for (Pipeline<Chunk> rest = reader.range(open(), file.size()); rest.hasNext(); ) {
       Chunk chunk = await(rest.next());
-      Slices.write(channel, chunk.position(), chunk.bytes());
+      Slices.write(requireNonNull(channel), chunk.position(), chunk.bytes());
       reader.report(chunk.end(), file.size());
     }
     return publish();
@@ -145,7 +147,7 @@ final class SavedFile {
 
   /** Gives the file its name, with a number if that is taken. */
   private Path publish() throws IOException {
-    channel.force(true);
+    requireNonNull(channel).force(true);
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
       try {
         rename(name(copy));

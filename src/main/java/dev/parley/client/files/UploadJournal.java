@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The uploads that have begun and that no message names yet, so that a later process can resume or
@@ -49,13 +50,13 @@ final class UploadJournal {
     this.store = store;
   }
 
-  private static String source(Path path) {
+  private static String source(@Nullable Path path) {
     return path == null
         ? ""
         : Hash.of(Blake3.hash(path.toString().getBytes(StandardCharsets.UTF_8))).toHex();
   }
 
-  Optional<Entry> find(Recipient chat, Path path, long nowMs) {
+  Optional<Entry> find(Recipient chat, @Nullable Path path, long nowMs) {
     String source = source(path);
     return entries(it -> it.chat.equals(chat) && it.source.equals(source) && path != null).stream()
         .filter(it -> !it.isAbandoned(nowMs))
@@ -66,7 +67,7 @@ final class UploadJournal {
     return decode(store.read()).stream().filter(wanted).toList();
   }
 
-  void add(SealedFile file, Path path, long nowMs) {
+  void add(SealedFile file, @Nullable Path path, long nowMs) {
     Entry entry = new Entry(file.chat(), source(path), file.cipher().key(), file.id(), nowMs);
     try {
       change(

@@ -2,6 +2,7 @@ package dev.parley.client.files;
 
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ClosedException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Uploads the files of a message, and withdraws those whose message will never be sent. */
 final class Uploader {
@@ -66,7 +68,7 @@ final class Uploader {
   }
 
   /** Whether a message may be stored although sending it has failed. */
-  private static boolean mayBeStored(Throwable failure) {
+  private static boolean mayBeStored(@Nullable Throwable failure) {
     return failure instanceof UnconfirmedException
         || failure instanceof ClosedException
         || failure instanceof UncheckedIOException;
@@ -79,7 +81,9 @@ final class Uploader {
       files.forEach(file -> file.isInMessage = true);
     }
     List<Attachment> items =
-        files.stream().map(it -> it.file(it.sealed.cipher().key(), it.sealed.id())).toList();
+        files.stream()
+            .map(it -> it.file(requireNonNull(it.sealed).cipher().key(), it.sealed.id()))
+            .toList();
     try {
       journal.remove(items.stream().map(Attachment::id).toList());
       T sent = await(message.apply(items));
@@ -94,7 +98,7 @@ final class Uploader {
   /**
    * @param failure of the message; null if it was sent
    */
-  private void finish(List<FileUpload> files, Throwable failure) {
+  private void finish(List<FileUpload> files, @Nullable Throwable failure) {
     for (FileUpload file : files) {
       file.isSent = failure == null;
       file.mayBeSent |= file.isSent || mayBeStored(failure);
@@ -105,7 +109,7 @@ final class Uploader {
         if (file.isSent) {
           file.close();
         } else if (!file.mayBeSent) {
-          journal.add(file.sealed, file.path, client.nowMs());
+          journal.add(requireNonNull(file.sealed), file.path, client.nowMs());
         }
       }
     } catch (RuntimeException e) {

@@ -14,13 +14,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an op does, before it has a place among the ops of its group.
  *
  * @param target null for the op's author
  */
-public record Change(OpType type, Address target, Role role, String title, Terms terms) {
+public record Change(OpType type, @Nullable Address target, Role role, String title, Terms terms) {
 
   public static Change add(Address target, Role role) {
     return new Change(OpType.ADD, target, role, "", Terms.NONE);

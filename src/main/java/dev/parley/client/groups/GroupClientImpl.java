@@ -45,11 +45,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link GroupClient}, and adds the methods that only Parley itself uses. */
-@NullMarked
 public final class GroupClientImpl implements GroupClient {
 
   private static final int CACHED = 4_096;
@@ -218,7 +216,7 @@ public final class GroupClientImpl implements GroupClient {
         .compose(receipt -> added(chat, target).map(receipt));
   }
 
-  private static Void requireRoom(GroupState state, Address newcomer) {
+  private static @Nullable Void requireRoom(GroupState state, Address newcomer) {
     if (isFull(state) && !state.membership(newcomer).isMember()) {
       throw full();
     }
@@ -227,7 +225,7 @@ public final class GroupClientImpl implements GroupClient {
 
   /** Whether a group or channel has no room for another member. */
   public static boolean isFull(GroupState state) {
-    return state.group().kind() != ChatKind.NETWORK
+    return state.requireGroup().kind() != ChatKind.NETWORK
         && state.withoutNode().users().values().stream().filter(Membership::isMember).count()
             >= MAX_MEMBERS;
   }
@@ -251,7 +249,7 @@ public final class GroupClientImpl implements GroupClient {
         : Future.succeededFuture();
   }
 
-  private Void requireJoined(GroupState state) {
+  private @Nullable Void requireJoined(GroupState state) {
     if (!state.membership(requests.address()).isMember()) {
       throw new RefusedException(
           CONFLICT,
@@ -416,8 +414,8 @@ public final class GroupClientImpl implements GroupClient {
                       .filter(user -> !without.contains(user.getKey()))
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
               return create(
-                  state.group().kind(),
-                  state.forClients(ops).group().title(),
+                  state.requireGroup().kind(),
+                  state.forClients(ops).requireGroup().title(),
                   members,
                   settings(ops, state),
                   GroupInfo.of(state, ops).description());

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
@@ -52,10 +53,10 @@ public final class OpSender {
   private final Function<Hash, Future<MemberPage>> heads;
 
   /** Null if the device keeps no ops. */
-  private final OpStore store;
+  private final @Nullable OpStore store;
 
   /** Null if the user has agreed to any number of joins. */
-  private final JoinBudget budget;
+  private final @Nullable JoinBudget budget;
 
   /** The user's newest op in each group. The next op references it, so no node can roll it back. */
   private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
@@ -63,8 +64,8 @@ public final class OpSender {
   OpSender(
       SignedRequests requests,
       Function<Hash, Future<MemberPage>> heads,
-      OpStore store,
-      JoinBudget budget) {
+      @Nullable OpStore store,
+      @Nullable JoinBudget budget) {
     this.requests = requests;
     this.verifier = new OpVerifier(requests, store);
     this.heads = heads;

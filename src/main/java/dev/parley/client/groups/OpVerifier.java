@@ -17,14 +17,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies op ids from a node before the user signs them: an op with a missing ancestor never takes
  * effect. Only unknown ancestors are downloaded, so a flood of joins adds no cost. Thread-safe.
  */
-@NullMarked
 final class OpVerifier {
 
   private static final int CACHED = 16_384;

@@ -1,5 +1,7 @@
 package dev.parley.client.groups;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.Undo;
 import dev.parley.client.http.SignedRequests;
@@ -63,7 +65,7 @@ final class UndoPlan {
 
   private Future<Undo> sign(GroupState before) {
     Hash chat = ops.get(0).chat();
-    ChatKind kind = before.group().kind();
+    ChatKind kind = before.requireGroup().kind();
     List<Hash> prev = newestWithoutAdmin(before.counting());
     return requests
         .sign(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
@@ -115,8 +117,8 @@ final class UndoPlan {
     List<Hash> named = staying.stream().flatMap(op -> op.prev().stream()).toList();
     reachable(named, this::prev).forEach(heads::remove);
     return Stream.concat(
-            heads.stream().filter(id -> isJoin(byId.get(id))),
-            heads.stream().filter(id -> !isJoin(byId.get(id))))
+            heads.stream().filter(id -> isJoin(requireNonNull(byId.get(id)))),
+            heads.stream().filter(id -> !isJoin(requireNonNull(byId.get(id)))))
         .limit(Limits.PREV_OPS)
         .toList();
   }

@@ -1,2 +1,5 @@
 /** Builds, signs and sends the membership ops of groups and of the roster. */
+@NullMarked
 package dev.parley.client.groups;
+
+import org.jspecify.annotations.NullMarked;

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
 final class Attempts {
@@ -32,7 +33,7 @@ final class Attempts {
   private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
 
   /** The node that has refused the time in the last attempt, otherwise null. */
-  private volatile URI stale;
+  private volatile @Nullable URI stale;
 
   /** Whether the failure is specific to this node, so that another node may succeed. */
   static boolean isFaultOfNode(Throwable failure) {

@@ -1,5 +1,7 @@
 package dev.parley.client.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.client.ClientOptions;
@@ -21,6 +23,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests with the JDK's HTTP client, one at a time, on the caller's thread. */
 public final class BlockingHttp implements HttpTransport.Http {
@@ -35,14 +38,14 @@ public final class BlockingHttp implements HttpTransport.Http {
 
   @Override
   public Future<Answer> send(
-      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+      URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return compute(
         () -> exchange(node, method, path, headers, body, HttpTransport.MAX_ANSWER_BYTES));
   }
 
   @Override
   public Future<Answer> transfer(
-      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+      URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return compute(() -> exchange(node, method, path, headers, body, Pieces.PIECE_BYTES));
   }
 
@@ -52,7 +55,12 @@ public final class BlockingHttp implements HttpTransport.Http {
   }
 
   private Answer exchange(
-      URI node, String method, String path, Map<String, String> headers, byte[] body, int maxBytes)
+      URI node,
+      String method,
+      String path,
+      Map<String, String> headers,
+      byte @Nullable [] body,
+      int maxBytes)
       throws IOException {
     long deadline = System.nanoTime() + Timeouts.perNode(options).toNanos();
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
@@ -111,12 +119,13 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
 
     @Override
-    protected PasswordAuthentication getPasswordAuthentication() {
+    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
       if (wasAsked || proxy.user() == null || getRequestorType() != RequestorType.PROXY) {
         return null;
       }
       wasAsked = true;
-      return new PasswordAuthentication(proxy.user(), proxy.password().toCharArray());
+      return new PasswordAuthentication(
+          proxy.user(), requireNonNull(proxy.password()).toCharArray());
     }
   }
 

@@ -38,6 +38,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
 public final class HttpTransport {
@@ -67,11 +68,11 @@ public final class HttpTransport {
   /** Sends requests, and runs work that would block an event loop. */
   public interface Http {
     Future<Answer> send(
-        URI node, String method, String path, Map<String, String> headers, byte[] body);
+        URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
     /** The same for the bytes of a file. The response may be as long as a piece. */
     Future<Answer> transfer(
-        URI node, String method, String path, Map<String, String> headers, byte[] body);
+        URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
     /** Sends a GET for a streaming response, which is returned paused. */
     Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers);
@@ -90,7 +91,7 @@ public final class HttpTransport {
    * @param date the header, null if there was none
    * @param written the header {@code X-Written}, null if there was none
    */
-  public record Answer(int status, String date, String written, byte[] body) {}
+  public record Answer(int status, @Nullable String date, @Nullable String written, byte[] body) {}
 
   /** A token with which the node has named a write, and who has signed that request. */
   private record Write(Address user, String token) {}
@@ -143,7 +144,11 @@ public final class HttpTransport {
    * @param body null for none
    */
   Future<JsonObject> send(
-      URI node, String method, String pathAndQuery, Signed signed, byte[] body) {
+      URI node,
+      String method,
+      String pathAndQuery,
+      @Nullable Signed signed,
+      byte @Nullable [] body) {
     return ifOpen(
         () ->
             http.send(node, method, pathAndQuery, headers(signed, body), body)
@@ -159,7 +164,8 @@ public final class HttpTransport {
   }
 
   /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
-  Future<byte[]> transfer(URI node, String method, String path, Signed signed, byte[] body) {
+  Future<byte[]> transfer(
+      URI node, String method, String path, Signed signed, byte @Nullable [] body) {
     Map<String, String> headers = headers(signed, null);
     headers.put(body == null ? "Accept" : "Content-Type", BYTES);
     return ifOpen(
@@ -255,13 +261,13 @@ public final class HttpTransport {
     return http.close();
   }
 
-  private Map<String, String> headers(Signed signed, byte[] body) {
+  private Map<String, String> headers(@Nullable Signed signed, byte @Nullable [] body) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (signed != null) {
       headers.put("X-User", signed.author().toString());
       headers.put("X-Ts", Long.toString(signed.originTs()));
       headers.put("X-Node", signed.origin().toString());
-      headers.put("X-Sig", signed.signature().toHex());
+      headers.put("X-Sig", signed.requireSignature().toHex());
       headers.put("X-Sig-Version", Integer.toString(signed.version()));
       String written = written(signed.author());
       if (!written.isEmpty()) {
@@ -327,13 +333,13 @@ public final class HttpTransport {
     return node + " does not look like a Parley node; the URL may lack a prefix such as /chat";
   }
 
-  private Duration skew(String date) {
+  private @Nullable Duration skew(@Nullable String date) {
     return parseDate(date)
         .map(nodeTime -> Duration.between(options.clock().instant(), nodeTime))
         .orElse(null);
   }
 
-  private static Optional<Instant> parseDate(String header) {
+  private static Optional<Instant> parseDate(@Nullable String header) {
     try {
       return Optional.ofNullable(header)
           .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());

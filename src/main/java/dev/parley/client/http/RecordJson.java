@@ -109,7 +109,7 @@ public final class RecordJson {
     if (!op.terms().isEmpty()) {
       json.put("terms", base64(op.terms().bytes()));
     }
-    json.put("ts", op.signed().originTs()).put("sig", op.signed().signature().toHex());
+    json.put("ts", op.signed().originTs()).put("sig", op.signed().requireSignature().toHex());
     return json.put("sig_version", op.signed().version());
   }
 
@@ -219,7 +219,7 @@ public final class RecordJson {
 
   private static JsonObject putSigned(JsonObject json, Signed signed) {
     return json.put("origin", signed.origin().toString())
-        .put("sig", signed.signature().toHex())
+        .put("sig", signed.requireSignature().toHex())
         .put("sig_version", signed.version());
   }
 

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the node's responses. */
 public final class ResponseReader {
@@ -82,7 +83,9 @@ public final class ResponseReader {
       try {
         messages.add(message(item, chat, isDialog));
       } catch (Malformed | ClassCastException e) {
-        rejected.add(new RejectedImpl(String.valueOf(item.getValue("msg_id")), e.getMessage()));
+        rejected.add(
+            new RejectedImpl(
+                String.valueOf(item.getValue("msg_id")), String.valueOf(e.getMessage())));
       }
     }
     return new MessagePageImpl(messages, rejected, json.getString("next"), read(json, "peer_read"));
@@ -131,7 +134,7 @@ public final class ResponseReader {
   }
 
   /** A read position; null if the field is absent. */
-  public static ReadPosition read(JsonObject json, String field) {
+  public static @Nullable ReadPosition read(JsonObject json, String field) {
     JsonObject read = json.getJsonObject(field);
     return read == null
         ? null
@@ -190,7 +193,7 @@ public final class ResponseReader {
    *
    * @param id the field with the record's id, null if there is none
    */
-  public static Receipt receipt(JsonObject json, String id, SignedRecord sent) {
+  public static Receipt receipt(JsonObject json, @Nullable String id, SignedRecord sent) {
     if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {
       throw new Malformed(id, "is not what was sent");
     }
@@ -299,7 +302,7 @@ public final class ResponseReader {
     };
   }
 
-  private static Hash chat(SignedRecord record) {
+  private static @Nullable Hash chat(SignedRecord record) {
     if (record instanceof Message message) {
       return message.chat();
     } else if (record instanceof MemberOp op) {

@@ -21,18 +21,16 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedMessage;
 import dev.parley.protocol.records.Message;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The records that implement the stable result types of this package. */
-@NullMarked
 public final class Results {
 
   private Results() {}
 
   public record FieldErrorImpl(String field, String message) implements ApiException.FieldError {}
 
-  public record ReceiptImpl(Hash key, Hash chat, long ts, long hlc, String status)
+  public record ReceiptImpl(Hash key, @Nullable Hash chat, long ts, long hlc, String status)
       implements Receipt {}
 
   public record SentImpl(

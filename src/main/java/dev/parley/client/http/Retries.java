@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Repeats one request with backoff; see {@link ClientOptions#withRetry}. */
@@ -48,7 +49,7 @@ public final class Retries {
   }
 
   /** Whether the same request may succeed later, because the node is away or busy. */
-  public static boolean isTemporary(Throwable failure) {
+  public static boolean isTemporary(@Nullable Throwable failure) {
     if (failure instanceof ApiException refusal && !refusal.isDailyLimit()) {
       int status = refusal.status();
       // An application answers 404 while the node that it embeds is not mounted.

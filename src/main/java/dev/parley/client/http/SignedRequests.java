@@ -1,5 +1,7 @@
 package dev.parley.client.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
@@ -28,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
@@ -45,7 +48,7 @@ public final class SignedRequests {
   private static final int BALANCER_ATTEMPTS = 3;
 
   /** A signed request; the body is null for none. */
-  private record Outgoing(Signed signed, byte[] body) {}
+  private record Outgoing(Signed signed, byte @Nullable [] body) {}
 
   private final ClientOptions options;
   private final SigningKey key;
@@ -182,7 +185,7 @@ public final class SignedRequests {
     return transfer(nodes.current(), "PUT", path, body).mapEmpty();
   }
 
-  private Future<byte[]> transfer(URI node, String method, String path, byte[] body) {
+  private Future<byte[]> transfer(URI node, String method, String path, byte @Nullable [] body) {
     return signed(
         node,
         author ->
@@ -251,7 +254,7 @@ public final class SignedRequests {
       LongSupplier time,
       Function<Signed, R> content,
       Consumer<R> onSigned,
-      JsonObject body,
+      @Nullable JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
     byte[] bytes = body == null ? null : utf8(body);
     Attempts attempts = new Attempts();
@@ -259,8 +262,9 @@ public final class SignedRequests {
     Function<RequestSigner, Outgoing> signing =
         author -> {
           R before = last.get();
-          boolean isNew = before == null || attempts.renew();
-          R record = author.record(isNew ? time.getAsLong() : before.signed().originTs(), content);
+          long ts =
+              before == null || attempts.renew() ? time.getAsLong() : before.signed().originTs();
+          R record = author.record(ts, content);
           onSigned.accept(record);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
@@ -272,7 +276,9 @@ public final class SignedRequests {
         .recover(
             failure ->
                 attempts.fail(
-                    () -> last.get().key(), () -> last.get().signed().originTs(), failure));
+                    () -> requireNonNull(last.get()).key(),
+                    () -> requireNonNull(last.get()).signed().originTs(),
+                    failure));
   }
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
@@ -420,7 +426,7 @@ public final class SignedRequests {
   }
 
   /** The query that asks for a page. */
-  public static String page(int limit, String after) {
+  public static String page(int limit, @Nullable String after) {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests concurrently with the Vert.x HTTP client. */
 public final class VertxHttp implements HttpTransport.Http {
@@ -66,14 +67,14 @@ public final class VertxHttp implements HttpTransport.Http {
 
   @Override
   public Future<Answer> send(
-      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+      URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return exchange(
         http, node, target(node, method, path), headers, body, HttpTransport.MAX_ANSWER_BYTES);
   }
 
   @Override
   public Future<Answer> transfer(
-      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+      URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return exchange(streams, node, target(node, method, path), headers, body, Pieces.PIECE_BYTES);
   }
 
@@ -82,7 +83,7 @@ public final class VertxHttp implements HttpTransport.Http {
       URI node,
       RequestOptions target,
       Map<String, String> headers,
-      byte[] body,
+      byte @Nullable [] body,
       int maxBytes) {
     long timeout = Timeouts.perNode(options).toMillis();
     return request(client, node, target.setIdleTimeout(timeout))
@@ -139,7 +140,7 @@ public final class VertxHttp implements HttpTransport.Http {
   }
 
   private static Future<HttpClientResponse> send(
-      HttpClientRequest request, Map<String, String> headers, byte[] body) {
+      HttpClientRequest request, Map<String, String> headers, byte @Nullable [] body) {
     headers.forEach(request::putHeader);
     return body == null ? request.send() : request.send(Buffer.buffer(body));
   }

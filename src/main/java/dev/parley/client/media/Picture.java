@@ -4,12 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The format and size of a picture, read from its headers without decoding it. Clients show PNG,
  * JPEG, GIF and WebP.
  */
-public record Picture(Format format, int width, int height) {
+public record Picture(@Nullable Format format, int width, int height) {
 
   /** Larger pictures are not shown: a file of a few kilobytes can decode to a gigabyte. */
   private static final long MAX_PIXELS = 40_000_000;

@@ -1,5 +1,7 @@
 package dev.parley.client.media;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +56,7 @@ public final class ProfilePicture {
 
   /** Hundreds of frames fit into a few kilobytes, and a list shows many pictures at once. */
   private static boolean mayMove(Picture picture, byte[] file) {
-    return switch (picture.format()) {
+    return switch (requireNonNull(picture.format())) {
       case GIF -> true;
       case JPEG -> false;
       case PNG -> latin1(file).contains("acTL");

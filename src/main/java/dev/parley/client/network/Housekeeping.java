@@ -2,6 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClientImpl;
@@ -33,6 +34,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the authority of dead links and of departed admins in one group or roster. The group rules
@@ -92,7 +94,7 @@ public final class Housekeeping {
 
   /** Whether a user looks after a chat. A listed group is left to its node. */
   public static boolean isResponsible(Address user, GroupState state) {
-    return state.membership(user).isAdmin() && !state.group().isListed();
+    return state.membership(user).isAdmin() && !state.requireGroup().isListed();
   }
 
   /** Whether a former admin keeps power that no present admin can end. Only a new group helps. */
@@ -200,14 +202,14 @@ public final class Housekeeping {
 
   /** A poster admits nobody without approval, so it outlives its limits and its author. */
   private boolean isPoster(LimitedAdd link) {
-    return state.group().kind() == ChatKind.NETWORK
+    return state.requireGroup().kind() == ChatKind.NETWORK
         && !link.forNodes()
         && !state.limitedOps().contains(link.id())
         && graph.op(graph.indexOf(link.id())).terms().has(Term.APPROVAL);
   }
 
   private Stream<Task> adminTasks() {
-    Seniority own = state.membership(client.address()).seniorGrant().place();
+    Seniority own = requireNonNull(state.membership(client.address()).seniorGrant()).place();
     return state.users().keySet().stream()
         .flatMap(
             user ->
@@ -218,7 +220,7 @@ public final class Housekeeping {
         .distinct();
   }
 
-  private Stream<Task> endPower(Address admin, Hash leave) {
+  private Stream<Task> endPower(Address admin, @Nullable Hash leave) {
     if (graph.indexOf(leave) >= 0) {
       return Stream.of(new Task(Change.configure(Terms.NONE), List.of(leave)));
     }

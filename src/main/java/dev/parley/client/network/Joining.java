@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks at one link, and joins by it. */
 final class Joining {
@@ -91,7 +92,7 @@ final class Joining {
   }
 
   /** A person's link names its maker, so no node can put another user in the maker's place. */
-  private Inviter inviter(JsonObject json) {
+  private @Nullable Inviter inviter(JsonObject json) {
     Inviter reported = NetworkResponses.inviter(json);
     if (link.form() != Form.PERSON) {
       return reported;
@@ -129,7 +130,7 @@ final class Joining {
     return await(asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
   }
 
-  private long post(Destination network, Destination group, Role role) {
+  private long post(@Nullable Destination network, @Nullable Destination group, Role role) {
     try {
       List<MemberOp> ops =
           Stream.of(network, group).filter(Objects::nonNull).map(to -> add(to, role)).toList();

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which keys are out of a network, and who has a new one, computed from the roster's signed ops.
@@ -230,7 +231,7 @@ public final class KeyChanges {
         : Optional.empty();
   }
 
-  private NewKey next(Address old) {
+  private @Nullable NewKey next(Address old) {
     if (replacements.containsKey(old)) {
       return replacements.get(old).stream()
           .filter(one -> !one.joined().isEmpty())
@@ -282,7 +283,7 @@ public final class KeyChanges {
    * The role that an old key has in a group, or had when it left for the lock-out; null if there is
    * none for its new key to take.
    */
-  public Role roleToTake(Address old, Membership inGroup) {
+  public @Nullable Role roleToTake(Address old, Membership inGroup) {
     if (inGroup.isMember()) {
       return inGroup.role();
     }

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A link in the list of a group or of the network, as the node reports it. Times are in Unix
@@ -34,8 +35,8 @@ public record Link(
     boolean forNodes,
     boolean forAdmin,
     boolean needsApproval,
-    Address replaces,
-    Hash group,
+    @Nullable Address replaces,
+    @Nullable Hash group,
     State state,
     long ended,
     List<Address> joined) {

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Joins groups and private networks by links, and makes, lists and revokes links. It needs none of
@@ -172,7 +173,7 @@ public final class LinkClient {
     return procedures.call(() -> recover(lists.network().orElse(null), links));
   }
 
-  private Map<Address, JoinLink> recover(Network network, List<Link> links) {
+  private Map<Address, JoinLink> recover(@Nullable Network network, List<Link> links) {
     Map<Address, JoinLink> own = new HashMap<>();
     for (Link link : links) {
       maker.recover(network, link).ifPresent(secret -> own.put(link.address(), secret));

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes links. Their secrets derive from the user's key, so the user can see them again. */
 final class LinkCreator {
@@ -163,14 +164,15 @@ final class LinkCreator {
   }
 
   /** No two links of a client expire in the same millisecond, since they would be one link. */
-  private NewLink derive(Network network, Form form, Bytes to, LinkOptions options, Terms more) {
+  private NewLink derive(
+      @Nullable Network network, Form form, Bytes to, LinkOptions options, Terms more) {
     long expires = client.requests().nextTs() + options.lifetime().toMillis();
     JoinLink link = derive(network, form, to, expires);
     boolean membersOnly = network != null && !network.isAdmin();
     return new NewLink(link, expires, options.uses(), membersOnly, more.has(Term.ADMIN), false);
   }
 
-  private JoinLink derive(Network network, Form form, Bytes to, long expires) {
+  private JoinLink derive(@Nullable Network network, Form form, Bytes to, long expires) {
     return JoinLinks.derive(publicUrl(network), form, to, client.requests().key(), expires);
   }
 
@@ -179,7 +181,7 @@ final class LinkCreator {
    *
    * @param network null at a node that is not private
    */
-  Optional<JoinLink> recover(Network network, Link link) {
+  Optional<JoinLink> recover(@Nullable Network network, Link link) {
     if (link.needsApproval()) {
       return Optional.of(JoinLinks.withApproval(publicUrl(network), link.chat(), link.expires()))
           .filter(candidate -> candidate.key().address().equals(link.address()));
@@ -199,7 +201,7 @@ final class LinkCreator {
    * The URL for a link. The client's own comes first, since the page at that URL can read the
    * secret. Only if it works on this machine alone, the node is asked for a public one.
    */
-  private URI publicUrl(Network network) {
+  private URI publicUrl(@Nullable Network network) {
     Stream<URI> published =
         Stream.ofNullable(network)
             .flatMap(known -> known.nodes().stream())

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a link leads. The client has checked the group, the network or the inviter that the link
@@ -17,10 +18,10 @@ import java.util.List;
  * @param nodes the network's nodes; empty unless the link is for nodes
  */
 public record LinkPreview(
-    Destination network,
-    Destination group,
-    Inviter inviter,
-    Address replaces,
+    @Nullable Destination network,
+    @Nullable Destination group,
+    @Nullable Inviter inviter,
+    @Nullable Address replaces,
     boolean forNodes,
     List<NetworkNode> nodes) {
 

@@ -1,12 +1,10 @@
 package dev.parley.client.network;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** An invite link was rejected. The message tells the user why, and whom to ask. */
 @Stable
-@NullMarked
 public final class LinkRefusedException extends RuntimeException {
 
   /** Why the link was refused. */

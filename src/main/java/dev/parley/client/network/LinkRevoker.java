@@ -13,6 +13,7 @@ import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Revokes links, in their group and in the roster. */
 final class LinkRevoker {
@@ -36,7 +37,7 @@ final class LinkRevoker {
   }
 
   /** The link's group or its network, whichever does not list this entry; null for none. */
-  private static Hash otherChat(Network network, Link link) {
+  private static @Nullable Hash otherChat(@Nullable Network network, Link link) {
     if (network == null || !network.isAdmin()) {
       return null;
     }
@@ -44,7 +45,7 @@ final class LinkRevoker {
   }
 
   /** Revokes the entries of a link in a chat, if that is not null. */
-  void revokeIn(Hash chat, Link link, boolean removeInvitees) {
+  void revokeIn(@Nullable Hash chat, Link link, boolean removeInvitees) {
     if (chat != null) {
       twins(chat, link).forEach(twin -> asAdmin(twin, removeInvitees));
     }

@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the node's lists of links, members and groups. They need none of a group's ops. */
 final class ListReader {
@@ -45,7 +46,7 @@ final class ListReader {
   /** An op names 18 chats, and stays in the roster for good. */
   private static final int MAX_UNUSED_GROUPS = 9_000;
 
-  private record Page<T>(List<T> items, String next) {}
+  private record Page<T>(List<T> items, @Nullable String next) {}
 
   private final ParleyClientImpl client;
 
@@ -86,7 +87,8 @@ final class ListReader {
         json.getString("next"));
   }
 
-  private <T> T invitations(Hash chat, int limit, String after, Function<JsonObject, T> parser) {
+  private <T> T invitations(
+      Hash chat, int limit, @Nullable String after, Function<JsonObject, T> parser) {
     return get("/groups/" + chat + "/invitations" + SignedRequests.page(limit, after), parser);
   }
 
@@ -127,7 +129,7 @@ final class ListReader {
         .findAny();
   }
 
-  private static String cursorBefore(Address address) {
+  private static @Nullable String cursorBefore(Address address) {
     BigInteger number = new BigInteger(address.toString().substring(2), 16);
     return number.signum() == 0 ? null : "0x%040x".formatted(number.subtract(BigInteger.ONE));
   }

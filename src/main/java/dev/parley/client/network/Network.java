@@ -1,5 +1,7 @@
 package dev.parley.client.network;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -39,6 +41,6 @@ public record Network(
 
   /** Whether this is the address of one of its nodes. */
   public boolean hasNode(Address address) {
-    return nodes.stream().anyMatch(node -> node.address().equals(address));
+    return nodes.stream().anyMatch(node -> requireNonNull(node.address()).equals(address));
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
@@ -85,8 +86,12 @@ public final class NetworkClient {
     Map<URI, NodeId> usable = new LinkedHashMap<>();
     nodes.stream()
         .filter(node -> node.url() != null && node.peerId() != null)
-        .filter(node -> !node.isThis() || own.isAtLearnedNode() || isOtherName(node.url(), own))
-        .filter(node -> isHttps(node.url()) || !isHttps(own.given().get(0)))
+        .filter(
+            node ->
+                !node.isThis()
+                    || own.isAtLearnedNode()
+                    || isOtherName(requireNonNull(node.url()), own))
+        .filter(node -> isHttps(requireNonNull(node.url())) || !isHttps(own.given().get(0)))
         .limit(NodeList.MAX_NODES)
         .forEach(node -> usable.put(node.url(), node.peerId()));
     return usable;

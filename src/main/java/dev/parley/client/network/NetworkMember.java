@@ -2,6 +2,7 @@ package dev.parley.client.network;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A person in a private network.
@@ -11,4 +12,4 @@ import dev.parley.protocol.Role;
  * @param invitedBy who added the person, or made the link; null for the root key
  */
 public record NetworkMember(
-    Address address, String name, Role role, long since, Address invitedBy) {}
+    Address address, String name, Role role, long since, @Nullable Address invitedBy) {}

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a private network, as the node that was asked reports it.
@@ -17,10 +18,10 @@ import java.util.List;
  * @param lastSeen in Unix milliseconds, 0 if never
  */
 public record NetworkNode(
-    Address address,
-    NodeId peerId,
+    @Nullable Address address,
+    @Nullable NodeId peerId,
     String name,
-    URI url,
+    @Nullable URI url,
     List<String> addresses,
     boolean isThis,
     boolean connected,

@@ -22,6 +22,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the node's responses about links and the network. */
 final class NetworkResponses {
@@ -29,7 +30,7 @@ final class NetworkResponses {
   private NetworkResponses() {}
 
   /** Null for null. */
-  static Destination destination(JsonObject json) {
+  static @Nullable Destination destination(@Nullable JsonObject json) {
     return json == null
         ? null
         : new Destination(
@@ -42,7 +43,7 @@ final class NetworkResponses {
   }
 
   /** The field {@code inviter}, with a verified name; null if there is none. */
-  static Inviter inviter(JsonObject answer) {
+  static @Nullable Inviter inviter(JsonObject answer) {
     JsonObject json = answer.getJsonObject("inviter");
     if (json == null) {
       return null;
@@ -54,7 +55,7 @@ final class NetworkResponses {
   }
 
   /** The name in an identity; empty if it has none, or is null. */
-  static String name(Identity identity) {
+  static String name(@Nullable Identity identity) {
     return identity == null
         ? ""
         : IdentityBlob.parse(identity.blob()).flatMap(IdentityBlob::name).orElse("");
@@ -100,7 +101,7 @@ final class NetworkResponses {
   }
 
   /** Null if it is no URL of a node: one node's bad identity must not hide the whole network. */
-  private static URI url(String text) {
+  private static @Nullable URI url(@Nullable String text) {
     try {
       URI url = new URI(text == null ? "" : text);
       boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
@@ -212,7 +213,7 @@ final class NetworkResponses {
   }
 
   /** Returns the lost key that a link replaces, or null for an ordinary invitation. */
-  static Address replaces(JsonObject json) {
+  static @Nullable Address replaces(JsonObject json) {
     return json.containsKey("replaces") ? address(json, "replaces") : null;
   }
 }

@@ -4,6 +4,7 @@ import static dev.parley.client.Procedures.await;
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
 import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
@@ -232,11 +233,11 @@ final class Removal {
     ops.forEach(op -> byId.put(op.key(), op));
     Predicate<Grant> isByInviter =
         grant -> {
-          MemberOp add = byId.get(grant.place().op());
+          MemberOp add = requireNonNull(byId.get(grant.place().op()));
           return inviters.contains(add.author())
               || roster.limitedOps().contains(add.key())
                   && !Collections.disjoint(
-                      roster.limited().get(add.prev().get(0)).makers(), inviters);
+                      requireNonNull(roster.limited().get(add.prev().get(0))).makers(), inviters);
         };
     List<Address> guests =
         roster.users().keySet().stream()

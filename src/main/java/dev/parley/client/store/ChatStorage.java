@@ -1,7 +1,6 @@
 package dev.parley.client.store;
 
 import dev.parley.base.Stable;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * All that a device stores for a user, in one SQLite database: keys, settings, chats and messages.
@@ -12,7 +11,6 @@ import org.jspecify.annotations.NullMarked;
  * loses its oldest messages.
  */
 @Stable
-@NullMarked
 public interface ChatStorage {
 
   /** Creates a volatile storage. {@code Account.storage()} returns a persistent one. */

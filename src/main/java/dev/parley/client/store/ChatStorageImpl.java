@@ -8,10 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link ChatStorage}, and adds the methods that only Parley itself uses. */
-@NullMarked
 public final class ChatStorageImpl implements ChatStorage {
 
   private static final long MAX_FILE_BYTES = 1_024L * 1_024 * 1_024;

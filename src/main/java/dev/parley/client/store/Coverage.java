@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Notes how far a device is with fetching all chats, and of which periods it has all messages. */
 public final class Coverage {
@@ -60,7 +61,7 @@ public final class Coverage {
         state.done, state.chats, timeOrNull(state.reachedMs), timeOrNull(state.listedMs), missing);
   }
 
-  private static Instant timeOrNull(long unixMs) {
+  private static @Nullable Instant timeOrNull(long unixMs) {
     return unixMs == 0 ? null : Instant.ofEpochMilli(unixMs);
   }
 

@@ -1,5 +1,8 @@
 package dev.parley.client.store;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteErrorCode;
@@ -80,20 +84,20 @@ final class DeviceDatabase {
 
   /** Reads the current row of a result. */
   interface RowReader<T> {
-    T read(ResultSet row) throws SQLException;
+    @Nullable T read(ResultSet row) throws SQLException;
   }
 
   final RowCipher cipher;
 
   /** Null for a database in memory. */
-  private final Path file;
+  private final @Nullable Path file;
 
   private final Map<String, PreparedStatement> statements = new HashMap<>();
-  private Connection connection;
-  private Cleaner.Cleanable closer;
+  private @Nullable Connection connection;
+  @LateInit private Cleaner.Cleanable closer;
   private boolean isInTransaction;
 
-  DeviceDatabase(Path file, RowCipher cipher) {
+  DeviceDatabase(@Nullable Path file, RowCipher cipher) {
     this.file = file;
     this.cipher = cipher;
   }
@@ -146,7 +150,7 @@ final class DeviceDatabase {
   }
 
   /** Returns the number of changed rows. */
-  synchronized int update(String sql, Object... values) {
+  synchronized int update(String sql, @Nullable Object... values) {
     try {
       return prepare(sql, values).executeUpdate();
     } catch (SQLException e) {
@@ -155,7 +159,7 @@ final class DeviceDatabase {
   }
 
   /** The rows of a result, without those for which the reader returns null. */
-  synchronized <T> List<T> query(String sql, RowReader<T> reader, Object... values) {
+  synchronized <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... values) {
     try (ResultSet rows = prepare(sql, values).executeQuery()) {
       List<T> all = new ArrayList<>();
       while (rows.next()) {
@@ -168,7 +172,7 @@ final class DeviceDatabase {
   }
 
   /** The first column of the first row; 0 if there is none. */
-  long number(String sql, Object... values) {
+  long number(String sql, @Nullable Object... values) {
     return query(sql, row -> row.getLong(1), values).stream().findFirst().orElse(0L);
   }
 
@@ -178,13 +182,13 @@ final class DeviceDatabase {
         * number("PRAGMA page_size");
   }
 
-  private PreparedStatement prepare(String sql, Object[] values) throws SQLException {
+  private PreparedStatement prepare(String sql, @Nullable Object[] values) throws SQLException {
     if (connection == null) {
       open();
     }
     PreparedStatement statement = statements.get(sql);
     if (statement == null) {
-      statement = connection.prepareStatement(sql);
+      statement = requireNonNull(connection).prepareStatement(sql);
       statements.put(sql, statement);
     }
     for (int i = 0; i < values.length; i++) {
@@ -242,7 +246,7 @@ final class DeviceDatabase {
   }
 
   private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
+    try (Statement statement = requireNonNull(connection).createStatement()) {
       statement.execute(sql);
     }
   }

@@ -2,6 +2,7 @@ package dev.parley.client.store;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How far a device is with fetching all accepted chats into its history.
@@ -14,7 +15,11 @@ import java.util.List;
  *     them, the oldest first
  */
 public record FetchProgress(
-    int done, int chats, Instant reached, Instant listed, List<Period> missing) {
+    int done,
+    int chats,
+    @Nullable Instant reached,
+    @Nullable Instant listed,
+    List<Period> missing) {
 
   /** The time between two instants. */
   public record Period(Instant from, Instant to) {}

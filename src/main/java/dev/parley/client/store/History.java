@@ -1,5 +1,7 @@
 package dev.parley.client.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
@@ -29,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of all chats. What is stored does not depend on the order of arrival: it keeps every
@@ -256,7 +259,7 @@ public final class History {
   }
 
   /** The message with an id, which may be that of any of its attempts. Null if there is none. */
-  public FullMessage find(Hash chat, Hash id) {
+  public @Nullable FullMessage find(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));
   }
@@ -277,7 +280,7 @@ public final class History {
     return rows.had(chat, id, arrival);
   }
 
-  private StoredMessage anyAttempt(Hash chat, Hash id) {
+  private @Nullable StoredMessage anyAttempt(Hash chat, Hash id) {
     StoredMessage row = rows.get(chat, id);
     return row != null ? row : rows.repeatsOf(chat, id).stream().findFirst().orElse(null);
   }
@@ -364,24 +367,26 @@ public final class History {
    *
    * @param chat null for all chats
    */
-  public Stream<FullMessage> scan(Hash chat, Range range) {
+  public Stream<FullMessage> scan(@Nullable Hash chat, Range range) {
     return scan(chat, range, row -> true);
   }
 
   /**
    * The same for a search: it leaves out the unchanged messages that fail a test, which is faster.
    */
-  public Stream<FullMessage> scan(Hash chat, Range range, Predicate<StoredMessage> mayMatch) {
+  public Stream<FullMessage> scan(
+      @Nullable Hash chat, Range range, Predicate<StoredMessage> mayMatch) {
     Iterator<FullMessage> messages =
         new Iterator<>() {
           private final Queue<FullMessage> batch = new ArrayDeque<>();
-          private Range rest = range;
+          private @Nullable Range rest = range;
           private int size = 8;
 
           @Override
           public boolean hasNext() {
             while (batch.isEmpty() && rest != null) {
-              rest = database.read(() -> readBatch(chat, rest, size, mayMatch, batch));
+              rest =
+                  database.read(() -> readBatch(chat, requireNonNull(rest), size, mayMatch, batch));
               size = Math.min(BATCH, 4 * size);
             }
             return !batch.isEmpty();
@@ -397,8 +402,8 @@ public final class History {
   }
 
   /** Returns the rest of the range; null at its end. */
-  private Range readBatch(
-      Hash chat,
+  private @Nullable Range readBatch(
+      @Nullable Hash chat,
       Range range,
       int size,
       Predicate<StoredMessage> mayMatch,

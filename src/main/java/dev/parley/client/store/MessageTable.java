@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The rows of messages, and the queries that find them. {@link History} knows what they mean. */
@@ -36,7 +37,7 @@ final class MessageTable {
   }
 
   /** Null if there is none. */
-  StoredMessage get(Hash chat, Hash id) {
+  @Nullable StoredMessage get(Hash chat, Hash id) {
     return select("WHERE id = ?", cipher.tag(chat, id)).stream().findFirst().orElse(null);
   }
 
@@ -67,7 +68,7 @@ final class MessageTable {
   }
 
   /** The changes of a message by one author, or by all if that is null. */
-  List<StoredMessage> changes(Hash chat, Hash target, Address author) {
+  List<StoredMessage> changes(Hash chat, Hash target, @Nullable Address author) {
     return select(
         "WHERE id IN (SELECT id FROM changes WHERE target = ?) AND author = coalesce(?, author)",
         cipher.tag(chat, target),
@@ -112,7 +113,7 @@ final class MessageTable {
   }
 
   /** The newest messages of one kind, by one author or by all if that is null. */
-  List<StoredMessage> newest(Hash chat, Kind kind, Address author, int limit) {
+  List<StoredMessage> newest(Hash chat, Kind kind, @Nullable Address author, int limit) {
     return select(
         "WHERE chat = ? AND kind = ? AND author = coalesce(?, author) " + NEWEST_FIRST,
         cipher.tag(chat),
@@ -249,7 +250,7 @@ final class MessageTable {
     return cipher.tag(message.chat(), message.id());
   }
 
-  private List<StoredMessage> select(String condition, Object... values) {
+  private List<StoredMessage> select(String condition, @Nullable Object... values) {
     List<Runnable> repairs = new ArrayList<>();
     List<StoredMessage> found =
         database.query(SELECT + condition, row -> open(row, repairs), values);
@@ -262,7 +263,7 @@ final class MessageTable {
   }
 
   /** A damaged row must not keep the user from reading the others. */
-  private StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
+  private @Nullable StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
     long chat = row.getLong(1);
     long id = row.getLong(2);
     try {

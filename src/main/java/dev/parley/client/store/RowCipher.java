@@ -10,6 +10,7 @@ import dev.parley.protocol.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Encrypts the rows of a database, and hides the ids by which they are found. */
 final class RowCipher {
@@ -43,7 +44,7 @@ final class RowCipher {
   }
 
   /** Throws {@link Malformed} if anything differs from what was sealed. */
-  byte[] open(long row, byte[] sealed) {
+  byte[] open(long row, byte @Nullable [] sealed) {
     if (sealed == null || sealed.length < NONCE_BYTES) {
       throw new Malformed("row", "is too short");
     }

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The user's recent messages as they were signed, for a node that has lost them. */
 public final class SignedCopies {
@@ -40,7 +41,7 @@ public final class SignedCopies {
    * @param chat null for all chats
    * @param last the last one of the previous page; null for the first page
    */
-  public List<Message> after(Hash chat, Message last, int limit) {
+  public List<Message> after(@Nullable Hash chat, @Nullable Message last, int limit) {
     Long tag = chat == null ? null : database.cipher.tag(chat);
     return database.query(
         "SELECT id, content FROM signed WHERE (stamp, id) > (?, ?) AND chat = coalesce(?, chat) ORDER BY stamp, id LIMIT ?",
@@ -52,7 +53,7 @@ public final class SignedCopies {
   }
 
   /** A damaged copy is left out, since no node would take it. */
-  private Message open(ResultSet row) throws SQLException {
+  private @Nullable Message open(ResultSet row) throws SQLException {
     try {
       byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
       return (Message) RecordCodec.read(Domain.MESSAGES, new CborReader(content));

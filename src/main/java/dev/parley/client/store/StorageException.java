@@ -3,22 +3,21 @@ package dev.parley.client.store;
 import dev.parley.base.Stable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The device's database cannot be read or written. The message says why, and what to do. */
 @Stable
-@NullMarked
 public final class StorageException extends UncheckedIOException {
 
   private static final long serialVersionUID = 1;
 
   private final boolean isTemporary;
 
-  StorageException(String message, Throwable cause) {
+  StorageException(String message, @Nullable Throwable cause) {
     this(message, cause, false);
   }
 
-  StorageException(String message, Throwable cause, boolean isTemporary) {
+  StorageException(String message, @Nullable Throwable cause, boolean isTemporary) {
     super(message, new IOException(message, cause));
     this.isTemporary = isTemporary;
   }

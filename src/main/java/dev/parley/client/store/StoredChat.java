@@ -9,6 +9,7 @@ import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.codec.CborOutput;
 import dev.parley.protocol.codec.CborReader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a device knows about a chat, beside its messages. Change it only in {@link
@@ -29,7 +30,7 @@ public final class StoredChat {
   public long readPosition;
 
   /** How far the peer of a dialog has read; null if unknown. */
-  public ReadPosition peerRead;
+  public @Nullable ReadPosition peerRead;
 
   /** The newest stamp and the count of unread messages, as the node has last listed them. */
   public long listedHlc;
@@ -89,7 +90,7 @@ public final class StoredChat {
   }
 
   /** Read positions only grow, also if a node has lost some. */
-  public void addPeerRead(ReadPosition read) {
+  public void addPeerRead(@Nullable ReadPosition read) {
     if (read != null && (peerRead == null || read.position() >= peerRead.position())) {
       peerRead = read;
     }

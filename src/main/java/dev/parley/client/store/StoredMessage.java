@@ -1,5 +1,7 @@
 package dev.parley.client.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Repeats;
@@ -18,6 +20,7 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A verified message as a device keeps it: decrypted if its key is here, or with its content
@@ -46,12 +49,16 @@ public final class StoredMessage {
   private final Posted posted;
 
   /** Null unless it is a repeat; see {@link Repeats}. */
-  private final Hash firstAttempt;
+  private final @Nullable Hash firstAttempt;
 
   private final boolean isLate;
 
   private StoredMessage(
-      ReadMessage read, long receivedAt, Posted.Erased erased, Hash firstAttempt, boolean isLate) {
+      ReadMessage read,
+      long receivedAt,
+      Posted.@Nullable Erased erased,
+      @Nullable Hash firstAttempt,
+      boolean isLate) {
     boolean isEncrypted = !(read.protection() instanceof Protection.None);
     Posted whole =
         Posted.of(read.message(), read.content(), isEncrypted, read.isShared(), receivedAt);
@@ -91,7 +98,7 @@ public final class StoredMessage {
     return Position.of(read.message());
   }
 
-  Hash firstAttempt() {
+  @Nullable Hash firstAttempt() {
     return firstAttempt;
   }
 
@@ -169,7 +176,7 @@ public final class StoredMessage {
     out.uint(message.type()).text(message.textUtf8()).bytes(message.control());
     out.bytes(message.directive().encode());
     out.bytes(signed.author()).uint(signed.originTs()).bytes(signed.origin());
-    out.uint(signed.version()).bytes(signed.signature()).uint(signed.hlc());
+    out.uint(signed.version()).bytes(signed.requireSignature()).uint(signed.hlc());
     out.uint(numberOf(read.protection())).uint(posted.receivedAt());
     out.bytes(Objects.requireNonNullElse(firstAttempt, Bytes.EMPTY)).bool(isLate);
     Posted.Erased erased = posted.erased();
@@ -194,7 +201,7 @@ public final class StoredMessage {
             Bytes.of(in.bytes(Limits.CONTROL_BYTES)),
             Directive.decode(in.bytes(Limits.CONTROL_BYTES)),
             new Signed(
-                address(in),
+                requireNonNull(address(in)),
                 in.uint(),
                 NodeId.of(in.bytes(NodeId.LENGTH)),
                 in.uint(255),
@@ -209,7 +216,7 @@ public final class StoredMessage {
         read, receivedAt, erased, first.length == 0 ? null : Hash.of(first), isLate);
   }
 
-  private static Address address(CborReader in) {
+  private static @Nullable Address address(CborReader in) {
     byte[] bytes = in.bytes(Address.LENGTH);
     return bytes.length == 0 ? null : Address.of(bytes);
   }

@@ -23,6 +23,7 @@ import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Message;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one way in for messages. Whether they come from an event, from a page or from the user, they
@@ -81,8 +82,12 @@ final class Ingest {
   }
 
   private static boolean isKept(
-      Recipient chat, Message record, GroupState group, SharedSettings settings, long nowMs) {
-    return (group == null || group.group().kind() == record.kind())
+      Recipient chat,
+      Message record,
+      @Nullable GroupState group,
+      SharedSettings settings,
+      long nowMs) {
+    return (group == null || group.requireGroup().kind() == record.kind())
         && History.mayKeep(record.hlc(), nowMs)
         && !settings.isDeleted(chat, record.hlc(), record.author());
   }
@@ -110,7 +115,8 @@ final class Ingest {
             chat,
             stored -> {
               stored.addActivity(messages);
-              stored.kind = facts.group() == null ? stored.kind : facts.group().group().kind();
+              stored.kind =
+                  facts.group() == null ? stored.kind : facts.group().requireGroup().kind();
               along.accept(stored);
             });
     return hasChanged;

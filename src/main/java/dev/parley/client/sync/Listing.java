@@ -1,6 +1,7 @@
 package dev.parley.client.sync;
 
 import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ParleyClientImpl;
@@ -112,7 +113,7 @@ public final class Listing {
     GroupState state = sync.inGroup(group, () -> await(sync.client.groupState(group.chat())));
     if (!has(group)
         || !state.membership(plain.address()).isMember()
-        || !listed.get(group).title().equals(state.group().title())) {
+        || !requireNonNull(listed.get(group)).title().equals(state.requireGroup().title())) {
       sync.readGroup(group);
     }
   }

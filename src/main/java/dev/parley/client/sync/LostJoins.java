@@ -139,7 +139,7 @@ final class LostJoins {
   /** Returns whether the user is in again. */
   boolean tryLink(Hash chat) {
     GroupState known = client.knownGroupState(chat);
-    if (known != null && known.group().isListed()) {
+    if (known != null && known.requireGroup().isListed()) {
       return await(NetworkClient.of(client.plain()).tryToJoinListed(chat));
     }
     Optional<JoinLink> link = linkOf(chat);

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests by which a device lists, compares and hands back records. It verifies a message only
@@ -61,7 +62,7 @@ final class ReplicaApi {
   record Listed(JsonObject json) {
 
     /** The position that the node claims for it; null if it names none. */
-    Position position() {
+    @Nullable Position position() {
       try {
         return Position.of(
             Hlc.parse(RecordJson.text(json, "hlc"), "hlc"), RecordJson.hash(json, "msg_id"));
@@ -71,7 +72,7 @@ final class ReplicaApi {
     }
 
     /** Null, and a line in {@code rejected}, unless its author has signed it for this chat. */
-    Message verify(Recipient chat, Address self, List<Rejected> rejected) {
+    @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
         return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);
       } catch (Malformed | ClassCastException | IllegalArgumentException | NullPointerException e) {
@@ -84,7 +85,8 @@ final class ReplicaApi {
   }
 
   /** All that a node lists from one position on and before another. */
-  record Page(List<Listed> messages, Position from, Position before, ReadPosition peerRead) {}
+  record Page(
+      List<Listed> messages, Position from, Position before, @Nullable ReadPosition peerRead) {}
 
   /**
    * @param floor the page reaches back to it at most
@@ -106,7 +108,7 @@ final class ReplicaApi {
                         ResponseReader.read(json, "peer_read"))));
   }
 
-  private static String cursorOf(Position before) {
+  private static @Nullable String cursorOf(Position before) {
     return before.equals(Position.END) ? null : before.toString();
   }
 
@@ -130,7 +132,7 @@ final class ReplicaApi {
   /**
    * @param ops the cursor of the group's ops that the device has; null not to ask about them
    */
-  record Question(Recipient chat, Position floor, Position before, String ops) {}
+  record Question(Recipient chat, Position floor, Position before, @Nullable String ops) {}
 
   /** The messages from one position on that are before another, as the node has summed them up. */
   record Part(Position from, Position before, int count, String hash) {}
@@ -204,7 +206,7 @@ final class ReplicaApi {
    */
   record Inbox(ConversationPage rows, Map<Hash, Listed> newest) {}
 
-  Inbox inbox(InboxFilter only, int limit, String after) {
+  Inbox inbox(InboxFilter only, int limit, @Nullable String after) {
     String query =
         SignedRequests.page(limit, after) + (only == InboxFilter.ALL ? "" : "&only=" + only);
     return await(

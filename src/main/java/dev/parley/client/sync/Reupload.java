@@ -1,5 +1,7 @@
 package dev.parley.client.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnreachableException;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -84,7 +87,9 @@ final class Reupload {
               .toList();
       if (!lacking.isEmpty()) {
         List<List<JsonObject>> units =
-            OpsToReupload.of(client.knownGroupState(group), lacking, isAdminOf(group)).stream()
+            OpsToReupload.of(
+                    requireNonNull(client.knownGroupState(group)), lacking, isAdminOf(group))
+                .stream()
                 .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
                 .toList();
         tookAll &= FINAL.containsAll(sync.api.reupload("ops", units).values());
@@ -101,7 +106,7 @@ final class Reupload {
   /**
    * @param chat null for all chats
    */
-  private boolean offerMessages(Hash chat) {
+  private boolean offerMessages(@Nullable Hash chat) {
     SignedCopies signed = sync.storage.signed();
     boolean tookAll = true;
     for (List<Message> copies = signed.after(chat, null, BATCH);

@@ -3,4 +3,7 @@
  * and re-uploads records that the node has lost. All methods block, so they run in {@link
  * dev.parley.client.Procedures}.
  */
+@NullMarked
 package dev.parley.client.sync;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.compat.demos.mail.Mail;
 import dev.parley.compat.demos.mail.MailOptions;
 import dev.parley.node.config.Extension;
@@ -28,7 +30,7 @@ public final class DemosProvider implements ExtensionProvider {
     DemosServerOptions both = DemosSettings.read(settings);
     boolean signaling = roles.contains(SIGNALING);
     boolean l2ps = roles.contains(L2PS);
-    if (l2ps && both.l2ps().networks().isEmpty()) {
+    if (l2ps && requireNonNull(both.l2ps()).networks().isEmpty()) {
       throw settings.wrong("demos.l2ps.networks", "must name a network for the role " + L2PS);
     }
     if (!signaling) {

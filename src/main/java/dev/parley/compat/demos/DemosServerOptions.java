@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of the servers for Demos clients. Start from {@link #NONE}, add the servers that shall
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
  * @param keeping limits of the messages that both store
  */
 public record DemosServerOptions(
-    SignalingServerOptions signaling, L2psServerOptions l2ps, MailRetention keeping)
+    @Nullable SignalingServerOptions signaling,
+    @Nullable L2psServerOptions l2ps,
+    MailRetention keeping)
     implements Extension {
 
   /**
@@ -53,11 +56,11 @@ public record DemosServerOptions(
   public static final DemosServerOptions NONE =
       new DemosServerOptions(null, null, MailRetention.DEFAULT);
 
-  public DemosServerOptions withSignaling(SignalingServerOptions signaling) {
+  public DemosServerOptions withSignaling(@Nullable SignalingServerOptions signaling) {
     return new DemosServerOptions(signaling, l2ps, keeping);
   }
 
-  public DemosServerOptions withL2ps(L2psServerOptions l2ps) {
+  public DemosServerOptions withL2ps(@Nullable L2psServerOptions l2ps) {
     return new DemosServerOptions(signaling, l2ps, keeping);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.compat.demos.mail.Mail;
 import dev.parley.compat.demos.mail.MailOptions;
 import dev.parley.compat.demos.mail.SignedCheckpoint.Signer;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the servers for Demos clients of one node, and the mail they share. */
 final class DemosServers implements Extension.Servers {
@@ -38,7 +41,7 @@ final class DemosServers implements Extension.Servers {
   private final MeterRegistry meters;
   private final List<String> deployments = new ArrayList<>();
   private final Map<String, Listener> listeners = new LinkedHashMap<>();
-  private Mail mail;
+  private @Nullable Mail mail;
 
   DemosServers(
       Vertx vertx,
@@ -70,7 +73,7 @@ final class DemosServers implements Extension.Servers {
 
   @Override
   public List<Warning> warnings() {
-    return mail.warnings();
+    return requireNonNull(mail).warnings();
   }
 
   /** Disconnects the clients, then closes the mail. */
@@ -91,7 +94,11 @@ final class DemosServers implements Extension.Servers {
     SignalingVerticle signaling =
         new SignalingVerticle(
             new SignalingServices(
-                demos.signaling(), Addresses.of(node), node.toString(), options.clock(), meters));
+                requireNonNull(demos.signaling()),
+                Addresses.of(node),
+                node.toString(),
+                options.clock(),
+                meters));
     return serve(DemosProvider.SIGNALING, signaling, demos.signaling().sockets());
   }
 
@@ -99,7 +106,11 @@ final class DemosServers implements Extension.Servers {
     L2psVerticle l2ps =
         new L2psVerticle(
             new L2psServices(
-                demos.l2ps(), Addresses.of(node), node.toString(), options.clock(), meters));
+                requireNonNull(demos.l2ps()),
+                Addresses.of(node),
+                node.toString(),
+                options.clock(),
+                meters));
     return serve(DemosProvider.L2PS, l2ps, demos.l2ps().sockets());
   }
 
@@ -140,7 +151,7 @@ final class DemosServers implements Extension.Servers {
             () ->
                 vertx.executeBlocking(
                     () -> {
-                      mail.close();
+                      requireNonNull(mail).close();
                       return null;
                     }));
   }

@@ -2,6 +2,7 @@ package dev.parley.compat.direct;
 
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits received bytes into keys and frames. The buffer grows with the received bytes, not with a
@@ -39,7 +40,7 @@ final class DirectFrameReader {
   }
 
   /** The next bytes; null if there are too few. */
-  byte[] take(int count) {
+  byte @Nullable [] take(int count) {
     if (available() < count) {
       return null;
     }
@@ -49,7 +50,7 @@ final class DirectFrameReader {
   }
 
   /** The payload of the next frame; null if it is incomplete. */
-  byte[] nextPayload() {
+  byte @Nullable [] nextPayload() {
     if (available() < HEADER_LENGTH) {
       return null;
     }

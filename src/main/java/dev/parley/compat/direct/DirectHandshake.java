@@ -69,7 +69,7 @@ final class DirectHandshake {
       promise.complete(
           new DirectSession(vertx, socket, reader, box, own, theirs, listener, options));
     } catch (DirectException e) {
-      fail(e.getMessage());
+      fail(String.valueOf(e.getMessage()));
     } finally {
       Arrays.fill(secret, (byte) 0);
     }

@@ -1,5 +1,7 @@
 package dev.parley.compat.direct;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Channels;
 import dev.parley.compat.direct.ControlMessage.Goodbye;
@@ -19,6 +21,7 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An encrypted session with a p2p-chat or another Parley. Reading starts when a handler is set. Any
@@ -46,13 +49,13 @@ public final class DirectSession {
   private final IdleWatchdog watchdog;
   private final long watching;
 
-  private Handler<DirectEvent> handler;
+  private @Nullable Handler<DirectEvent> handler;
   private boolean paused;
   private boolean reading;
   private int damaged;
   private int unreported;
   private boolean farewell;
-  private Throwable failure;
+  private @Nullable Throwable failure;
 
   DirectSession(
       Vertx vertx,
@@ -137,11 +140,11 @@ public final class DirectSession {
   }
 
   /** Sends a last line and closes the session. */
-  public Future<Void> leave(String line) {
+  public Future<Void> leave(@Nullable String line) {
     return onContext(() -> part(line));
   }
 
-  private Future<Void> part(String line) {
+  private Future<Void> part(@Nullable String line) {
     if (writer.isEnded() || closed.future().isComplete()) {
       return closed.future().mapEmpty();
     }
@@ -256,7 +259,7 @@ public final class DirectSession {
       farewell = line.startsWith("!") && line.endsWith(" left the chat");
       emit(new DirectEvent.Line(line));
     } else if (finding.kind() == NonceSequence.CONTROL) {
-      handleControl(finding.text());
+      handleControl(requireNonNull(finding.text()));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.parley.compat.direct.NonceSequence.Mark;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Detects damaged, replayed and reflected frames. */
 final class FrameClassifier {
@@ -35,7 +36,7 @@ final class FrameClassifier {
    * @param kind one of {@link NonceSequence}
    * @param missing the number of frames missing before this one
    */
-  record Finding(Flaw flaw, int kind, byte[] text, long missing) {}
+  record Finding(@Nullable Flaw flaw, int kind, byte @Nullable [] text, long missing) {}
 
   private final NaclBox box;
   private final NonceSequence own;

@@ -11,6 +11,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.util.Pack;
+import org.jspecify.annotations.Nullable;
 
 /** NaCl's box over one shared key: X25519, HSalsa20, XSalsa20 and Poly1305, in easy layout. */
 final class NaclBox {
@@ -89,7 +90,7 @@ final class NaclBox {
   }
 
   /** Decrypts a payload; null if its tag is wrong. */
-  byte[] open(byte[] payload) {
+  byte @Nullable [] open(byte[] payload) {
     if (payload.length < OVERHEAD) {
       return null;
     }

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the nonces of one direction. A nonce contains the frame's number and kind, encrypted, so
@@ -49,7 +50,7 @@ final class NonceSequence {
   }
 
   /** Reads the nonce of a payload; null if it isn't one of this direction. */
-  Mark read(byte[] payload) {
+  @Nullable Mark read(byte[] payload) {
     byte[] tag = Arrays.copyOfRange(payload, MASK_LENGTH, NaclBox.NONCE_LENGTH);
     long value = ByteBuffer.wrap(payload).getLong() ^ mask(tag);
     if (!MessageDigest.isEqual(tag, tag(value))) {

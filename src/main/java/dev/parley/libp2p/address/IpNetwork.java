@@ -2,6 +2,7 @@ package dev.parley.libp2p.address;
 
 import dev.parley.base.Malformed;
 import io.netty.util.NetUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A block of IP addresses, such as {@code 10.0.0.0/8}; a single address is a block of one. IPv4
@@ -43,13 +44,13 @@ public record IpNetwork(long high, long low, int prefix) {
   }
 
   /** The IP address of a multiaddress; null if it has none. */
-  public static IpNetwork of(Multiaddr address) {
+  public static @Nullable IpNetwork of(Multiaddr address) {
     String host = address.host();
     return host == null ? null : ofIp(host);
   }
 
   /** Parses a single IP address; null if the text isn't one. */
-  public static IpNetwork ofIp(String text) {
+  public static @Nullable IpNetwork ofIp(String text) {
     byte[] ip = NetUtil.createByteArrayFromIpAddressString(text);
     if (ip == null) {
       return null;

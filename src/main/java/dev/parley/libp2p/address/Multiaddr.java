@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A multiaddress, such as {@code /ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…}. All common protocols are
@@ -31,7 +32,7 @@ public final class Multiaddr {
    * Null for a long address, which is decoded at each use: its parts would take several times its
    * length, and peers can make a host keep thousands of addresses.
    */
-  private final List<Part> shortParts;
+  private final @Nullable List<Part> shortParts;
 
   /** The canonical form, used for equality. */
   private final byte[] encoded;
@@ -176,7 +177,7 @@ public final class Multiaddr {
   }
 
   /** The value of the first part in a protocol; null if there is none. */
-  public String value(AddressProtocol protocol) {
+  public @Nullable String value(AddressProtocol protocol) {
     for (Part part : parts()) {
       if (part.protocol() == protocol) {
         return part.value();
@@ -186,7 +187,7 @@ public final class Multiaddr {
   }
 
   /** The peer at the end of the address; null if it names none. */
-  public PeerId peer() {
+  public @Nullable PeerId peer() {
     List<Part> parts = parts();
     Part last = parts.get(parts.size() - 1);
     return last.protocol() == AddressProtocol.P2P ? PeerId.parse(last.value()) : null;
@@ -221,7 +222,7 @@ public final class Multiaddr {
   }
 
   /** The IP address or DNS name at the beginning; null if there is none. */
-  public String host() {
+  public @Nullable String host() {
     Part first = parts().get(0);
     return first.protocol().isHost() ? first.value() : null;
   }

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.address;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.PercentEncoding;
 import dev.parley.libp2p.address.Multiaddr.Part;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a peer accepts WebSocket connections. It converts between URLs and multiaddresses.
@@ -26,7 +29,7 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
   /** Reads a multiaddress; null if it is not one of WebSocket. A peer id is ignored. */
-  public static WebSocketAddress of(Multiaddr address) {
+  public static @Nullable WebSocketAddress of(Multiaddr address) {
     List<Part> parts = address.withoutPeer().parts();
     if (parts.size() < 3
         || !parts.get(0).protocol().isHost()
@@ -40,7 +43,9 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
             .collect(Collectors.joining(" "));
     String sni = address.value(AddressProtocol.SNI);
     String name = sni == null ? address.host() : sni;
-    if (!LAYERS.matcher(layers).matches() || !isHost(name) || !isHost(address.host())) {
+    if (!LAYERS.matcher(layers).matches()
+        || !isHost(requireNonNull(name))
+        || !isHost(requireNonNull(address.host()))) {
       return null;
     }
     String path = address.value(AddressProtocol.HTTP_PATH);
@@ -70,7 +75,7 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
     int port = url.getPort() >= 0 ? url.getPort() : defaultPort(tls);
     Multiaddr socket = Multiaddr.tcp(url.getHost().toLowerCase(Locale.ROOT), port);
     String path = url.getRawPath().endsWith("/") ? url.getRawPath() : url.getRawPath() + "/";
-    return new WebSocketAddress(socket, tls, socket.host(), path);
+    return new WebSocketAddress(socket, tls, requireNonNull(socket.host()), path);
   }
 
   private static int defaultPort(boolean tls) {

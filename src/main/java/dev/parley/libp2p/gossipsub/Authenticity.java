@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.gossipsub.EncodedMessage.Parts;
@@ -79,11 +81,13 @@ final class Authenticity {
     }
     try {
       byte[] given = message.parts().key();
-      PublicKey publisher = given == null ? message.from().publicKey() : PublicKey.decode(given);
+      PublicKey publisher =
+          given == null ? requireNonNull(message.from()).publicKey() : PublicKey.decode(given);
       if (publisher == null || !publisher.peerId().equals(message.from())) {
         return Validation.REJECT;
       }
-      boolean right = publisher.verify(message.preimage(PREFIX), message.parts().signature());
+      boolean right =
+          publisher.verify(message.preimage(PREFIX), requireNonNull(message.parts().signature()));
       return right ? Validation.ACCEPT : Validation.REJECT;
     } catch (Malformed e) {
       return Validation.REJECT;

@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * P6: counts peers with the same IP address; for IPv6 with the same /64, since that is what one
@@ -23,7 +24,7 @@ final class Colocation {
   }
 
   /** The key of an IP address; null if the text isn't one. */
-  static String group(String host) {
+  static @Nullable String group(@Nullable String host) {
     if (host == null || !host.contains(":")) {
       return host;
     }
@@ -36,7 +37,7 @@ final class Colocation {
   }
 
   /** Counts a peer; returns null if its address isn't counted. */
-  String enter(String host) {
+  @Nullable String enter(@Nullable String host) {
     if (host == null || options.colocationWeight() == 0 || isAllowed(host)) {
       return null;
     }
@@ -51,13 +52,13 @@ final class Colocation {
         && options.colocationAllowed().stream().anyMatch(network -> network.contains(ip));
   }
 
-  void leave(String group) {
+  void leave(@Nullable String group) {
     if (group != null) {
       peers.computeIfPresent(group, (key, count) -> count == 1 ? null : count - 1);
     }
   }
 
-  double score(String group) {
+  double score(@Nullable String group) {
     if (group == null) {
       return 0;
     }

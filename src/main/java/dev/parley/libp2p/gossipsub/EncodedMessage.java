@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
@@ -8,6 +10,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message in its encoded form, as a field of an RPC. It is encoded once and shared by all peers
@@ -31,8 +34,8 @@ final class EncodedMessage implements PubSubMessage {
   private final int bodyFrom;
   private int dataFrom;
   private int signatureFrom;
-  private PeerId from;
-  private MessageId id;
+  private @Nullable PeerId from;
+  private @Nullable MessageId id;
   private Predicate<PeerId> alreadySent = peer -> false;
 
   /** How often it is queued; for {@link OutboxBudget}. */
@@ -45,13 +48,13 @@ final class EncodedMessage implements PubSubMessage {
    * @param dataLength the length of the data; -1 if absent
    */
   record Parts(
-      byte[] from,
-      byte[] source,
+      byte @Nullable [] from,
+      byte @Nullable [] source,
       int dataFrom,
       int dataLength,
-      byte[] sequence,
-      byte[] signature,
-      byte[] key) {
+      byte @Nullable [] sequence,
+      byte @Nullable [] signature,
+      byte @Nullable [] key) {
 
     static Parts unsigned(byte[] data) {
       return new Parts(null, data, 0, data.length, null, null, null);
@@ -75,7 +78,7 @@ final class EncodedMessage implements PubSubMessage {
           + partLength(key);
     }
 
-    private static int partLength(byte[] part) {
+    private static int partLength(byte @Nullable [] part) {
       return part == null ? 0 : 1 + Varint.length(part.length) + part.length;
     }
   }
@@ -107,7 +110,7 @@ final class EncodedMessage implements PubSubMessage {
     write(at, KEY, parts.key);
   }
 
-  private int write(int at, int number, byte[] part) {
+  private int write(int at, int number, byte @Nullable [] part) {
     if (part == null) {
       return at;
     }
@@ -149,7 +152,7 @@ final class EncodedMessage implements PubSubMessage {
   }
 
   MessageId messageId() {
-    return id;
+    return requireNonNull(id);
   }
 
   void identify(MessageId id) {
@@ -189,7 +192,7 @@ final class EncodedMessage implements PubSubMessage {
   }
 
   @Override
-  public PeerId from() {
+  public @Nullable PeerId from() {
     return from;
   }
 

@@ -14,6 +14,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The GossipSub router: handles RPCs of peers and queues RPCs for them. It knows nothing about
@@ -99,7 +100,7 @@ final class GossipRouter {
   }
 
   /** A peer with pubsub has connected; messages for it are queued until its stream is open. */
-  Peer connected(PeerId id, String host, boolean outbound, PeerLink link) {
+  Peer connected(PeerId id, @Nullable String host, boolean outbound, PeerLink link) {
     PeerStats stats = scores.connected(id, host);
     PeerOutbox outbox =
         new PeerOutbox(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A joined topic with its subscribers, mesh and fanout. */
 final class JoinedTopic implements Topic {
@@ -29,7 +30,7 @@ final class JoinedTopic implements Topic {
   private final Mesh mesh;
   private final Fanout fanout;
   private Handler<PubSubMessage> handler = message -> {};
-  private Function<PubSubMessage, Future<Validation>> validator;
+  private @Nullable Function<PubSubMessage, Future<Validation>> validator;
   private boolean left;
 
   JoinedTopic(
@@ -125,7 +126,7 @@ final class JoinedTopic implements Topic {
     return left;
   }
 
-  Function<PubSubMessage, Future<Validation>> validator() {
+  @Nullable Function<PubSubMessage, Future<Validation>> validator() {
     return validator;
   }
 

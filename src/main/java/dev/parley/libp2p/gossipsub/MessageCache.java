@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The cache of recent valid messages, for IHAVE and IWANT. */
 final class MessageCache {
@@ -55,7 +56,7 @@ final class MessageCache {
   }
 
   /** Returns a message for a peer; null if it isn't cached, or was sent to this peer too often. */
-  EncodedMessage take(MessageId id, Peer peer) {
+  @Nullable EncodedMessage take(MessageId id, Peer peer) {
     EncodedMessage cached = byId.get(id);
     if (cached == null) {
       return null;

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.pubsub.PubSubMessage;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,7 +14,7 @@ public final class MessageIds {
 
   /** The publisher's peer id and the sequence number: the specification's default. */
   public static byte[] publisherAndSequence(PubSubMessage message) {
-    byte[] from = message.from().bytes();
+    byte[] from = requireNonNull(message.from()).bytes();
     byte[] sequence = message.sequence();
     byte[] id = Arrays.copyOf(from, from.length + sequence.length);
     System.arraycopy(sequence, 0, id, from.length, sequence.length);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outgoing queue of a peer: control messages first, then this host's messages, then forwarded
@@ -38,7 +39,7 @@ final class PeerOutbox {
   private final long staleMillis;
   private final Runnable dropped;
   private final Map<String, Boolean> subscriptions = new LinkedHashMap<>(0);
-  private final Map<JoinedTopic, PruneOrder> meshChanges = new LinkedHashMap<>(0);
+  private final Map<JoinedTopic, @Nullable PruneOrder> meshChanges = new LinkedHashMap<>(0);
   private final List<Announcement> announcements = new ArrayList<>(0);
   private final ArrayList<MessageId> wanted = new ArrayList<>(0);
   private final ArrayList<MessageId> unwanted = new ArrayList<>(0);
@@ -273,7 +274,7 @@ final class PeerOutbox {
     announcements.clear();
   }
 
-  private EncodedMessage next(UnwantedIds unwantedByPeer, long now) {
+  private @Nullable EncodedMessage next(UnwantedIds unwantedByPeer, long now) {
     while (own.size() > 0) {
       EncodedMessage message = remove(own);
       if (takes(message)) {

@@ -2,6 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import dev.parley.libp2p.keys.PeerId;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The counters behind a peer's score; kept for some time after it has disconnected. */
 final class PeerStats {
@@ -11,7 +12,7 @@ final class PeerStats {
   private static final TopicCounters[] NONE = {};
 
   final PeerId peer;
-  String address;
+  @Nullable String address;
   boolean connected;
   long disconnectedAt;
   double behaviour;
@@ -27,7 +28,7 @@ final class PeerStats {
   long scoredIn = -1;
 
   /** By the index of the topic; null if nothing was counted. */
-  TopicCounters[] topics = NONE;
+  @Nullable TopicCounters[] topics = NONE;
 
   PeerStats(PeerId peer) {
     this.peer = peer;

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Buffers;
@@ -19,6 +21,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,11 +57,11 @@ final class PeerStreams implements PeerLink {
   private final PeerId id;
   private final Peer peer;
   private final Map<Connection, FramedStream> inbound = new LinkedHashMap<>();
-  private Stream outbound;
-  private Loop.Timer retry;
+  private @Nullable Stream outbound;
+  private Loop.@Nullable Timer retry;
 
   /** The connection on which the peer has accepted a stream before. */
-  private Connection spokenOn;
+  private @Nullable Connection spokenOn;
 
   private long openedAt;
   private int failures;
@@ -243,7 +246,7 @@ final class PeerStreams implements PeerLink {
   private void unreadable(FramedStream from, Throwable failure) {
     if (isRead(from)) {
       inbound.remove(from.stream().connection());
-      router.malformed(peer, new Malformed(failure.getMessage()));
+      router.malformed(peer, new Malformed(String.valueOf(failure.getMessage())));
     }
   }
 
@@ -254,7 +257,7 @@ final class PeerStreams implements PeerLink {
 
   @Override
   public void write(ByteBuf frames) {
-    outbound.write(Buffers.wrap(frames));
+    requireNonNull(outbound).write(Buffers.wrap(frames));
   }
 
   @Override

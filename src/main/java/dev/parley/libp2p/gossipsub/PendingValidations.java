@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.pubsub.Validation;
 import io.vertx.core.Future;
@@ -106,7 +108,8 @@ final class PendingValidations {
 
   private static Future<Validation> judge(EncodedMessage message) {
     try {
-      Future<Validation> judgement = message.joinedTopic().validator().apply(message);
+      Future<Validation> judgement =
+          requireNonNull(message.joinedTopic().validator()).apply(message);
       return judgement == null ? Future.succeededFuture(Validation.IGNORE) : judgement;
     } catch (RuntimeException e) {
       LOG.warn("the validator of {} failed", message.topic(), e);

@@ -2,6 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A decoded RPC, without unknown topics; {@link RpcReader} bounds every list. */
 final class Rpc {
@@ -26,7 +27,7 @@ final class Rpc {
    * @param topic null if this host hasn't joined it
    * @param hash the hash of its name
    */
-  record Subscription(JoinedTopic topic, long hash, boolean subscribe) {}
+  record Subscription(@Nullable JoinedTopic topic, long hash, boolean subscribe) {}
 
   /** An IHAVE. */
   record Announcement(JoinedTopic topic, List<MessageId> ids) {}

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.gossipsub;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.gossipsub.EncodedMessage.Parts;
@@ -11,6 +12,7 @@ import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.wire.ProtoReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes RPCs with limits: fields of unknown topics are skipped, and the memory of an RPC is
@@ -58,9 +60,9 @@ final class RpcReader {
 
   private final TopicTable topics;
   private final SipHash idHash;
-  private byte[] source;
-  private PeerId sender;
-  private Rpc rpc;
+  @LateInit private byte[] source;
+  @LateInit private PeerId sender;
+  @LateInit private Rpc rpc;
   private int subscriptions;
   private int hints;
   private int announced;
@@ -145,12 +147,12 @@ final class RpcReader {
   }
 
   /** Treats an empty field as absent: implementations differ. */
-  private static byte[] part(ProtoReader reader) {
+  private static byte @Nullable [] part(ProtoReader reader) {
     byte[] part = reader.bytes(MAX_PROOF);
     return part.length == 0 ? null : part;
   }
 
-  private JoinedTopic topic(ProtoReader reader) {
+  private @Nullable JoinedTopic topic(ProtoReader reader) {
     int length = reader.pass(MAX_TOPIC);
     return topics.find(source, reader.position() - length, length);
   }

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes fields into one or more RPCs in a buffer. Each RPC has a size that all implementations
@@ -94,7 +95,7 @@ final class RpcWriter {
     return target;
   }
 
-  private void ids(int number, int idField, JoinedTopic topic, List<MessageId> ids) {
+  private void ids(int number, int idField, @Nullable JoinedTopic topic, List<MessageId> ids) {
     ProtoWriter inner = start(topic);
     for (MessageId id : ids) {
       if (inner.length() > IDS_LENGTH) {
@@ -106,7 +107,7 @@ final class RpcWriter {
     control(number, inner);
   }
 
-  private static ProtoWriter start(JoinedTopic topic) {
+  private static ProtoWriter start(@Nullable JoinedTopic topic) {
     ProtoWriter inner = new ProtoWriter();
     return topic == null ? inner : inner.bytes(1, topic.nameBytes());
   }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,7 @@ final class Scores {
   }
 
   /** A peer has connected or reconnected. */
-  PeerStats connected(PeerId peer, String host) {
+  PeerStats connected(PeerId peer, @Nullable String host) {
     PeerStats stats = retained.remove(peer);
     if (stats == null) {
       stats = new PeerStats(peer);

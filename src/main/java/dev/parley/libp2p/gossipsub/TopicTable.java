@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The joined topics. They are found by the bytes of their names, so names in RPCs are never copied.
@@ -39,11 +40,11 @@ final class TopicTable {
   }
 
   /** The topic with a name; null if it isn't joined. */
-  JoinedTopic find(byte[] source, int from, int length) {
+  @Nullable JoinedTopic find(byte[] source, int from, int length) {
     return find(hash(source, from, length), source, from, length);
   }
 
-  JoinedTopic find(long nameHash, byte[] source, int from, int length) {
+  @Nullable JoinedTopic find(long nameHash, byte[] source, int from, int length) {
     JoinedTopic topic = byHash.get(nameHash);
     if (topic == null) {
       return null;

@@ -3,4 +3,7 @@
  * of peers; missing ones are announced and requested. Peers are scored by their behaviour, and
  * everything that a peer can fill has a limit.
  */
+@NullMarked
 package dev.parley.libp2p.gossipsub;
+
+import org.jspecify.annotations.NullMarked;

@@ -14,6 +14,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts or refuses inbound connections by rules, limits and bans, before any cryptography. */
 final class ConnectionGater {
@@ -55,7 +56,7 @@ final class ConnectionGater {
   }
 
   /** Returns why a link is refused; null if it is accepted: then {@link #leave} must follow. */
-  Refusal enter(Multiaddr remote, int links) {
+  @Nullable Refusal enter(Multiaddr remote, int links) {
     Refusal refusal = refusalOf(remote, links);
     if (refusal != null) {
       counters.refused(refusal);
@@ -65,7 +66,7 @@ final class ConnectionGater {
     return null;
   }
 
-  private Refusal refusalOf(Multiaddr remote, int links) {
+  private @Nullable Refusal refusalOf(Multiaddr remote, int links) {
     if (!rules.allows(remote)) {
       return Refusal.RULES;
     }
@@ -104,7 +105,7 @@ final class ConnectionGater {
   }
 
   /** Returns why a peer is refused; null if it is accepted. */
-  Libp2pException refusal(PeerId peer) {
+  @Nullable Libp2pException refusal(PeerId peer) {
     if (!rules.allows(peer)) {
       counters.refused(Refusal.RULES);
       return new Libp2pException(Reason.DENIED, "the rules deny the peer: " + peer);

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The open connections of a host by peer. When there are too many, the least used are closed. */
 final class Connections {
@@ -134,7 +137,7 @@ final class Connections {
    * sides choose the one dialled by the smaller peer id; otherwise it is the newest, since a peer
    * that dials again has lost the old one.
    */
-  PeerConnection primary(PeerId remote) {
+  @Nullable PeerConnection primary(PeerId remote) {
     List<PeerConnection> open = of(remote);
     if (open.isEmpty()) {
       return null;
@@ -184,7 +187,7 @@ final class Connections {
     PeerConnection primary = primary(connection.remotePeer());
     long settled = context.loop().now() - REDUNDANT_MILLIS;
     return connection != primary
-        && primary.openedAt() <= settled
+        && requireNonNull(primary).openedAt() <= settled
         && connection.lastUsedAt() <= settled
         && connection.streamsInUse() == 0;
   }

@@ -6,6 +6,7 @@ import dev.parley.libp2p.transport.ForwardingDuplex;
 import dev.parley.libp2p.transport.RawConnection;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the bytes of a link. */
 final class CountedLink implements RawConnection, ForwardingDuplex {
@@ -13,7 +14,7 @@ final class CountedLink implements RawConnection, ForwardingDuplex {
   private final RawConnection link;
   private final HostCounters counters;
   private long allowed;
-  private Runnable exceeded;
+  private @Nullable Runnable exceeded;
 
   CountedLink(RawConnection link, HostCounters counters) {
     this.link = link;
@@ -21,7 +22,7 @@ final class CountedLink implements RawConnection, ForwardingDuplex {
   }
 
   /** Runs a task once when more than so many further bytes have arrived; null for no limit. */
-  void limit(long bytes, Runnable exceeded) {
+  void limit(long bytes, @Nullable Runnable exceeded) {
     this.allowed = bytes;
     this.exceeded = exceeded;
   }

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dials one peer: tries its addresses with short delays between them ("happy eyeballs") until one
@@ -29,16 +30,16 @@ final class Dial {
 
     Future<RawConnection> link(Multiaddr address, long timeoutMillis);
 
-    Future<Upgraded> upgrade(RawConnection link, PeerId expected, long timeoutMillis);
+    Future<Upgraded> upgrade(RawConnection link, @Nullable PeerId expected, long timeoutMillis);
 
     void reached(Multiaddr address, Upgraded upgraded);
 
     void abandoned(Upgraded upgraded);
 
-    void failed(PeerId peer, Multiaddr address, Throwable failure);
+    void failed(@Nullable PeerId peer, Multiaddr address, Throwable failure);
   }
 
-  private final PeerId expected;
+  private final @Nullable PeerId expected;
   private final Attempts attempts;
   private final Loop loop;
   private final long staggerMillis;
@@ -46,13 +47,18 @@ final class Dial {
   private final Set<Multiaddr> tried = new LinkedHashSet<>();
   private final Set<RawConnection> upgrading = new LinkedHashSet<>();
   private final Promise<Upgraded> promise = Promise.promise();
-  private Loop.Timer timeout;
-  private Loop.Timer stagger;
+  private Loop.@Nullable Timer timeout;
+  private Loop.@Nullable Timer stagger;
   private long deadline;
   private int running;
   private Throwable lastFailure;
 
-  Dial(PeerId expected, List<Multiaddr> addresses, Attempts attempts, Loop loop, long stagger) {
+  Dial(
+      @Nullable PeerId expected,
+      List<Multiaddr> addresses,
+      Attempts attempts,
+      Loop loop,
+      long stagger) {
     this.expected = expected;
     this.attempts = attempts;
     this.loop = loop;

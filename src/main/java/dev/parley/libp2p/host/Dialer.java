@@ -1,5 +1,7 @@
 package dev.parley.libp2p.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.DialOptions;
 import dev.parley.libp2p.Libp2pException;
@@ -17,12 +19,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Dials peers: one dial for each peer at a time, a limited number in parallel, with backoff. */
 final class Dialer implements Dial.Attempts {
 
   /** A dial and the promise of its callers; {@code peer} is null if any peer is accepted. */
-  private record Wanted(PeerId peer, Dial dial, Promise<Connection> connected) {}
+  private record Wanted(@Nullable PeerId peer, Dial dial, Promise<Connection> connected) {}
 
   private final Transport transport;
   private final ConnectionGater gater;
@@ -111,14 +114,14 @@ final class Dialer implements Dial.Attempts {
     return Future.failedFuture(new Libp2pException(reason, message));
   }
 
-  private Wanted known(Object key) {
+  private @Nullable Wanted known(Object key) {
     Wanted known = running.get(key);
     known = known == null ? named.get(key) : known;
     return known == null ? waiting.get(key) : known;
   }
 
   private Future<Connection> enqueue(
-      Map<Object, Wanted> queue, Object key, PeerId peer, List<Multiaddr> usable) {
+      Map<Object, Wanted> queue, Object key, @Nullable PeerId peer, List<Multiaddr> usable) {
     if (closed) {
       return refused(Reason.CLOSED, "the host is closed");
     }
@@ -140,7 +143,7 @@ final class Dialer implements Dial.Attempts {
     while (!closed && running.size() < options.parallel() && waiting() > 0) {
       var queue = named.isEmpty() ? waiting : named;
       Object key = queue.keySet().iterator().next();
-      start(key, queue.remove(key));
+      start(key, requireNonNull(queue.remove(key)));
     }
   }
 
@@ -203,7 +206,8 @@ final class Dialer implements Dial.Attempts {
   }
 
   @Override
-  public Future<Upgraded> upgrade(RawConnection link, PeerId expected, long timeoutMillis) {
+  public Future<Upgraded> upgrade(
+      RawConnection link, @Nullable PeerId expected, long timeoutMillis) {
     Multiaddr remote = link.remoteAddress();
     if (!gater.allows(remote)) {
       link.close(null);
@@ -229,7 +233,7 @@ final class Dialer implements Dial.Attempts {
   }
 
   @Override
-  public void failed(PeerId peer, Multiaddr address, Throwable failure) {
+  public void failed(@Nullable PeerId peer, Multiaddr address, Throwable failure) {
     failures.failed(address);
     if (peer != null) {
       book.failed(peer, address);

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
 import dev.parley.libp2p.Libp2pException;
@@ -8,6 +10,7 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.address.IpNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import org.jspecify.annotations.Nullable;
 
 /** One guest with its limits. */
 final class GuestConnection implements Guest {
@@ -30,7 +33,7 @@ final class GuestConnection implements Guest {
   private final Loop loop;
   private final String protocol;
   private final Promise<Connection> admitted = Promise.promise();
-  private Loop.Timer timer;
+  private Loop.@Nullable Timer timer;
   private boolean heard;
   private boolean welcome;
   private int refusedStreams;
@@ -60,7 +63,7 @@ final class GuestConnection implements Guest {
   }
 
   /** The guest's machine; null if its address has no IP. */
-  IpNetwork machine() {
+  @Nullable IpNetwork machine() {
     IpNetwork ip = IpNetwork.of(connection.remoteAddress());
     return ip == null ? null : ip.ofOneCustomer();
   }
@@ -122,7 +125,7 @@ final class GuestConnection implements Guest {
     close(Reason.DENIED, reason);
   }
 
-  void close(Reason reason, String message) {
+  void close(Reason reason, @Nullable String message) {
     if (!admitted.future().isComplete()) {
       endLimits();
       Libp2pException cause = new Libp2pException(reason, message);
@@ -138,7 +141,7 @@ final class GuestConnection implements Guest {
   }
 
   private void endLimits() {
-    timer.cancel();
+    requireNonNull(timer).cancel();
     link.limit(0, null);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.AdmissionPolicy;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.HostStats.Refusal;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns upgraded links into connections: at once, or as guests if the host has a {@link
@@ -34,7 +37,7 @@ final class Guests {
   /** The oldest comes first. */
   private final Set<GuestConnection> guests = new LinkedHashSet<>();
 
-  private AdmissionPolicy reception;
+  private @Nullable AdmissionPolicy reception;
 
   Guests(HostContext context, Connections connections, ConnectionGater gater) {
     this.context = context;
@@ -47,7 +50,7 @@ final class Guests {
   }
 
   /** Returns why the host must not dial; null if it may. */
-  Libp2pException dialRefusal() {
+  @Nullable Libp2pException dialRefusal() {
     String reason = reception == null ? null : reception.whyNotDial();
     return reason == null ? null : new Libp2pException(Reason.DENIED, reason);
   }
@@ -73,7 +76,8 @@ final class Guests {
 
   private Future<Connection> receive(PeerConnection connection, CountedLink link) {
     GuestConnection guest =
-        new GuestConnection(this, connection, link, context.loop(), reception.protocol());
+        new GuestConnection(
+            this, connection, link, context.loop(), requireNonNull(reception).protocol());
     PeerId peer = connection.remotePeer();
     makeRoom(MAX_ALIKE, other -> other.connection().remotePeer().equals(peer));
     if (isStranger(guest)) {
@@ -96,7 +100,7 @@ final class Guests {
 
   private boolean isStranger(GuestConnection guest) {
     Connection connection = guest.connection();
-    return !connection.isInitiator() && !reception.expects(connection.remotePeer());
+    return !connection.isInitiator() && !requireNonNull(reception).expects(connection.remotePeer());
   }
 
   private void makeRoom(int limit, Predicate<GuestConnection> kind) {
@@ -108,9 +112,9 @@ final class Guests {
   }
 
   /** Returns why a guest cannot be admitted now; null if it can. */
-  Libp2pException refusal(GuestConnection guest) {
+  @Nullable Libp2pException refusal(GuestConnection guest) {
     PeerId peer = guest.connection().remotePeer();
-    if (guest.connection().isClosed() || !reception.expects(peer)) {
+    if (guest.connection().isClosed() || !requireNonNull(reception).expects(peer)) {
       return new Libp2pException(Reason.DENIED, "the peer is no longer expected: " + peer);
     }
     return connections.makeRoom() ? null : tooMany();

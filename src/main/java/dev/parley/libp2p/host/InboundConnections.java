@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +48,7 @@ final class InboundConnections {
   /** Links in their handshake, with the end of the time that they always have. */
   private final Map<RawConnection, Long> upgrading = new LinkedHashMap<>();
 
-  private Loop.Timer hurry;
+  private Loop.@Nullable Timer hurry;
   private boolean closed;
 
   InboundConnections(

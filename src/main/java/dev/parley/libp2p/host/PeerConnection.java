@@ -1,5 +1,8 @@
 package dev.parley.libp2p.host;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.HostStats.Refusal;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,15 +56,15 @@ final class PeerConnection implements Connection {
   private final Promise<Void> closed = Promise.promise();
   private final TokenBucket refusals;
   private StreamCounts counts = new StreamCounts();
-  private BiConsumer<PeerConnection, Throwable> closeHandler;
+  private @Nullable BiConsumer<PeerConnection, @Nullable Throwable> closeHandler;
 
   /** Null unless the peer is still a guest. */
-  private GuestConnection guest;
+  private @Nullable GuestConnection guest;
 
   private int inboundOpen;
   private int streamsInUse;
   private long lastUsedAt;
-  private PeerInfo info;
+  private @Nullable PeerInfo info;
   private boolean closing;
 
   PeerConnection(Upgraded upgraded, HostContext context) {
@@ -79,7 +83,7 @@ final class PeerConnection implements Connection {
   }
 
   /** Allows only the streams of a guest; null allows all again. */
-  void restrictTo(GuestConnection guest) {
+  void restrictTo(@Nullable GuestConnection guest) {
     this.guest = guest;
   }
 
@@ -87,7 +91,7 @@ final class PeerConnection implements Connection {
    * Begins to accept streams. The handler is called once when the connection has ended; a second
    * call replaces it.
    */
-  void start(BiConsumer<PeerConnection, Throwable> handler) {
+  void start(BiConsumer<PeerConnection, @Nullable Throwable> handler) {
     boolean started = closeHandler != null;
     closeHandler = handler;
     if (started) {
@@ -96,7 +100,7 @@ final class PeerConnection implements Connection {
     session.closeHandler(
         cause -> {
           closing = true;
-          closeHandler.accept(this, cause);
+          requireNonNull(closeHandler).accept(this, cause);
           closed.tryComplete();
         });
     session.streamHandler(this::accept);
@@ -143,7 +147,7 @@ final class PeerConnection implements Connection {
   }
 
   @Override
-  public PeerInfo info() {
+  public @Nullable PeerInfo info() {
     return info;
   }
 
@@ -295,9 +299,9 @@ final class PeerConnection implements Connection {
   private final class Slot {
 
     private final boolean initiator;
-    private StreamCounts counted;
-    private String protocol;
-    private Stream stream;
+    @LateInit private StreamCounts counted;
+    private @Nullable String protocol;
+    @LateInit private Stream stream;
     private boolean gone;
 
     private Slot(boolean initiator) {

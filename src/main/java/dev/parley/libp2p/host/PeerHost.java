@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,11 +144,11 @@ public final class PeerHost implements Host, Connections.Watcher {
     return List.copyOf(own);
   }
 
-  private Libp2pException refusal(PeerId peer) {
+  private @Nullable Libp2pException refusal(PeerId peer) {
     return peer.equals(peerId()) ? Libp2pException.itself(peer) : gater.refusal(peer);
   }
 
-  private Libp2pException inboundRefusal(PeerId peer) {
+  private @Nullable Libp2pException inboundRefusal(PeerId peer) {
     Libp2pException refusal = refusal(peer);
     if (refusal != null && refusal.reason() == Reason.DENIED) {
       notifyListeners(listener -> listener.refused(peer));
@@ -204,7 +205,7 @@ public final class PeerHost implements Host, Connections.Watcher {
    * Returns the existing connection, or a failure if dialling is useless; null if the peer must be
    * dialled.
    */
-  private Future<Connection> withoutDialling(PeerId peer) {
+  private @Nullable Future<Connection> withoutDialling(PeerId peer) {
     if (closing) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the host is closed"));
     }
@@ -217,7 +218,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   @Override
-  public Connection connection(PeerId peer) {
+  public @Nullable Connection connection(PeerId peer) {
     return connections.primary(peer);
   }
 
@@ -350,7 +351,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   @Override
-  public void closed(PeerConnection connection, boolean last, Throwable cause) {
+  public void closed(PeerConnection connection, boolean last, @Nullable Throwable cause) {
     LOG.debug("the connection {} is closed: {}", connection, cause == null ? "orderly" : cause);
     gater.leave(connection.remoteAddress());
     identify.closed(connection);

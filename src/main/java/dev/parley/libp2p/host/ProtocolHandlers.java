@@ -6,6 +6,7 @@ import io.vertx.core.Handler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The protocols of a host and their stream handlers. */
 final class ProtocolHandlers {
@@ -32,7 +33,7 @@ final class ProtocolHandlers {
   }
 
   /** Returns the handler of a protocol; null if it was removed. */
-  Handler<Stream> handler(String protocol) {
+  @Nullable Handler<Stream> handler(String protocol) {
     Answer answer = answers.get(protocol);
     return answer == null ? null : answer.handler;
   }

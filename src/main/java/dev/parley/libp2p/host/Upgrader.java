@@ -16,6 +16,7 @@ import dev.parley.libp2p.yamux.YamuxSession;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Upgrades a link to a connection: negotiates the security, does the handshake, negotiates the
@@ -28,7 +29,7 @@ final class Upgrader {
   interface Admission {
 
     /** Returns why a peer is refused; null if it is accepted. */
-    Libp2pException refusal(PeerId peer);
+    @Nullable Libp2pException refusal(PeerId peer);
   }
 
   /** A link with a proven peer and a muxer. */
@@ -51,7 +52,7 @@ final class Upgrader {
 
   /** Upgrades a link; closes it on failure or timeout. */
   Future<Upgraded> upgrade(
-      CountedLink link, boolean initiator, PeerId expected, long timeoutMillis) {
+      CountedLink link, boolean initiator, @Nullable PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();
     Loop.Timer timeout =
         loop.schedule(

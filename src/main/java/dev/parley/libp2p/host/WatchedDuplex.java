@@ -3,12 +3,13 @@ package dev.parley.libp2p.host;
 import dev.parley.libp2p.transport.Duplex;
 import dev.parley.libp2p.transport.ForwardingDuplex;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the connection when a duplex has closed, whatever handlers its user sets. */
 final class WatchedDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
-  private Consumer<Throwable> closeHandler = cause -> {};
+  private Consumer<@Nullable Throwable> closeHandler = cause -> {};
   private boolean gone;
 
   WatchedDuplex(Duplex duplex, Runnable onGone) {
@@ -22,7 +23,7 @@ final class WatchedDuplex implements ForwardingDuplex {
   }
 
   @Override
-  public void closeHandler(Consumer<Throwable> handler) {
+  public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (gone) {
       duplex.closeHandler(handler);

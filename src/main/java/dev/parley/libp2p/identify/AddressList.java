@@ -5,6 +5,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads address lists of peers; addresses of unknown kinds are skipped. */
 final class AddressList {
@@ -12,7 +13,7 @@ final class AddressList {
   private AddressList() {}
 
   /** Decodes an address; null if it is malformed or unknown. */
-  static Multiaddr read(byte[] encoded) {
+  static @Nullable Multiaddr read(byte[] encoded) {
     try {
       return Multiaddr.decode(encoded);
     } catch (Malformed unheardOf) {

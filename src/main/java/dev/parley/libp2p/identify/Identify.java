@@ -1,5 +1,7 @@
 package dev.parley.libp2p.identify;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +56,7 @@ public final class Identify {
   private final ObservedAddresses observed;
   private final Map<Connection, IdentifyExchange> exchanges = new LinkedHashMap<>();
   private final Loop.Timer renewal;
-  private Loop.Timer push;
+  private Loop.@Nullable Timer push;
   private boolean closed;
 
   /**
@@ -204,7 +207,7 @@ public final class Identify {
   }
 
   private void updateAddressBook(IdentifyExchange peer) {
-    PeerInfo info = peer.info;
+    PeerInfo info = requireNonNull(peer.info);
     host.addressBook()
         .addFromPeer(
             info.peer(),

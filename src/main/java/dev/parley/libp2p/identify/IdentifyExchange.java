@@ -2,6 +2,7 @@ package dev.parley.libp2p.identify;
 
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.PeerInfo;
+import org.jspecify.annotations.Nullable;
 
 /** The state of identify on one connection, in both directions. */
 final class IdentifyExchange {
@@ -17,7 +18,7 @@ final class IdentifyExchange {
   final Connection connection;
 
   /** What the peer said; null until it has. */
-  PeerInfo info;
+  @Nullable PeerInfo info;
 
   /** How often it was asked. */
   int asked;

@@ -10,6 +10,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An identify message. A peer may split it into frames: a later frame extends the lists and
@@ -44,13 +45,13 @@ final class IdentifyMessage {
   private static final int AGENT_VERSION = 6;
   private static final int SIGNED_PEER_RECORD = 8;
 
-  byte[] publicKey;
+  byte @Nullable [] publicKey;
   final List<Multiaddr> listenAddresses = new ArrayList<>();
   final List<String> protocols = new ArrayList<>();
-  Multiaddr observedAddress;
-  String protocolVersion;
-  String agentVersion;
-  byte[] signedPeerRecord;
+  @Nullable Multiaddr observedAddress;
+  @Nullable String protocolVersion;
+  @Nullable String agentVersion;
+  byte @Nullable [] signedPeerRecord;
   private int protocolsBytes;
 
   static IdentifyMessage decode(byte[] frame) {

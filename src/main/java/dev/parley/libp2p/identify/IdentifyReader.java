@@ -9,6 +9,7 @@ import dev.parley.libp2p.request.FramedStream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one identify message, which may have several frames, up to the end of its stream. */
 final class IdentifyReader {
@@ -68,7 +69,7 @@ final class IdentifyReader {
     }
   }
 
-  private void closed(Throwable cause) {
+  private void closed(@Nullable Throwable cause) {
     failed(cause != null ? cause : new Libp2pException(Reason.RESET, "nothing was said"));
   }
 

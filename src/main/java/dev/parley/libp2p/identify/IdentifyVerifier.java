@@ -1,6 +1,7 @@
 package dev.parley.libp2p.identify;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Contract;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.PeerInfo;
@@ -10,6 +11,7 @@ import dev.parley.libp2p.keys.PublicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Checks identify messages against the proven identity of their sender. */
 final class IdentifyVerifier {
@@ -38,11 +40,11 @@ final class IdentifyVerifier {
   }
 
   /** Applies a push: it changes only the fields that it contains. */
-  PeerInfo push(Connection connection, IdentifyMessage message, PeerInfo known) {
+  PeerInfo push(Connection connection, IdentifyMessage message, @Nullable PeerInfo known) {
     return info(connection.remotePeer(), message, known);
   }
 
-  private PeerInfo info(PeerId peer, IdentifyMessage message, PeerInfo known) {
+  private PeerInfo info(PeerId peer, IdentifyMessage message, @Nullable PeerInfo known) {
     if (message.publicKey != null && !PublicKey.decode(message.publicKey).peerId().equals(peer)) {
       throw new Malformed("the public key is another peer's");
     }
@@ -57,7 +59,8 @@ final class IdentifyVerifier {
         first(message.agentVersion, before.agentVersion()));
   }
 
-  private static <T> T first(T said, T before) {
+  @Contract("_, !null -> !null")
+  private static <T> @Nullable T first(@Nullable T said, @Nullable T before) {
     return said != null ? said : before;
   }
 
@@ -76,10 +79,9 @@ final class IdentifyVerifier {
 
   private PeerRecord newer(PeerRecord record) {
     PeerRecord last = newest.get(record.peer());
-    boolean older = last != null && Long.compareUnsigned(record.seq(), last.seq()) <= 0;
-    // Peers use their clocks as sequence numbers. After a clock was ahead, all later records would
-    // look older.
-    if (older && (!isAhead(last) || isAhead(record))) {
+    if (last != null
+        && Long.compareUnsigned(record.seq(), last.seq()) <= 0
+        && (!isAhead(last) || isAhead(record))) {
       return last;
     }
     newest.put(record.peer(), record);

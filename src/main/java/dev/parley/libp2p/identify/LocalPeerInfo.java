@@ -1,9 +1,13 @@
 package dev.parley.libp2p.identify;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The host's own identify message; it is signed again only after its addresses or protocols
@@ -19,9 +23,9 @@ final class LocalPeerInfo {
 
   private final Host host;
   private final IdentifyOptions options;
-  private List<Multiaddr> addresses;
-  private List<String> protocols;
-  private IdentifyMessage message;
+  private @Nullable List<Multiaddr> addresses;
+  private @Nullable List<String> protocols;
+  @LateInit private IdentifyMessage message;
   private long seq;
   private int version;
 
@@ -57,7 +61,8 @@ final class LocalPeerInfo {
   /** Takes as many addresses and then protocols as fit, the first ones first. */
   private IdentifyMessage fitting() {
     List<Multiaddr> told =
-        new ArrayList<>(addresses.subList(0, Math.min(MAX_ADDRESSES, addresses.size())));
+        new ArrayList<>(
+            requireNonNull(addresses).subList(0, Math.min(MAX_ADDRESSES, addresses.size())));
     List<String> spoken = new ArrayList<>(protocols);
     IdentifyMessage built = message(told, spoken);
     while (built.encoded().length > MAX_LENGTH) {

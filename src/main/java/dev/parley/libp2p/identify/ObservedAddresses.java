@@ -1,5 +1,7 @@
 package dev.parley.libp2p.identify;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Loop;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds this host's public addresses from what other peers report. Each {@link IpGroup} has one
@@ -44,7 +47,7 @@ public final class ObservedAddresses {
   }
 
   /** Stores the last report of each peer. */
-  void observed(Connection connection, Multiaddr seen) {
+  void observed(Connection connection, @Nullable Multiaddr seen) {
     // Over WebSocket a peer may see a proxy, and sees the port of HTTP.
     if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
       return;
@@ -56,7 +59,8 @@ public final class ObservedAddresses {
     int port = connection.isInitiator() ? 0 : seen.port();
     IpGroup by = IpGroup.of(connection.remoteAddress());
     observations.put(
-        connection.remotePeer(), new Observation(family, seen.host(), port, by, loop.now()));
+        connection.remotePeer(),
+        new Observation(family, requireNonNull(seen.host()), port, by, loop.now()));
   }
 
   /**
@@ -97,7 +101,7 @@ public final class ObservedAddresses {
   }
 
   /** The address that the majority of networks reports, if there are enough. */
-  private String mostSeenIp(AddressProtocol family) {
+  private @Nullable String mostSeenIp(AddressProtocol family) {
     Map<String, Set<IpGroup>> groups = new LinkedHashMap<>();
     for (Observation observation : observations.values()) {
       if (observation.family() == family) {

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.identify;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -13,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Pings one peer, one ping after the other, on one stream. */
 final class Pinger {
@@ -28,16 +30,16 @@ final class Pinger {
   private final PeerId peer;
   private final Consumer<Pinger> gone;
   private final Queue<Promise<Long>> waiting = new ArrayDeque<>();
-  private Question asked;
-  private Stream stream;
-  private Loop.Timer idle;
+  private @Nullable Question asked;
+  private @Nullable Stream stream;
+  private Loop.@Nullable Timer idle;
 
   /** A ping and the received part of its echo. */
   private static final class Question {
 
     final Promise<Long> answered;
     final byte[] bytes = new byte[Ping.LENGTH];
-    Loop.Timer timeout;
+    @LateInit Loop.Timer timeout;
     long askedAt;
     int echoed;
     boolean onKeptStream;
@@ -132,7 +134,7 @@ final class Pinger {
       return;
     }
     int end = question == null ? -1 : question.echoed + echo.length;
-    if (end < 0
+    if (question == null
         || end > Ping.LENGTH
         || !Arrays.equals(echo, 0, echo.length, question.bytes, question.echoed, end)) {
       drop();
@@ -148,7 +150,7 @@ final class Pinger {
   }
 
   /** The peer may close a kept stream at any time, so the ping is repeated once on a new one. */
-  private void closed(Stream closed, Throwable cause) {
+  private void closed(Stream closed, @Nullable Throwable cause) {
     if (closed != stream) {
       return;
     }
@@ -168,7 +170,7 @@ final class Pinger {
     failed(question, new Libp2pException(Reason.TIMEOUT, peer + " does not respond to a ping"));
   }
 
-  private void failed(Question question, Throwable cause) {
+  private void failed(@Nullable Question question, Throwable cause) {
     if (question != null && question == asked) {
       finish(question);
       question.answered.tryFail(cause);

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dials bootstrap peers and known peers, with exponential backoff, while the routing table is
@@ -31,7 +32,7 @@ final class BootstrapDialer {
   private final RoutingTable table;
   private final Consumer<Connection> connected;
   private final Set<Multiaddr> seeds = new LinkedHashSet<>();
-  private Loop.Timer next;
+  private Loop.@Nullable Timer next;
   private int rounds;
   private boolean closed;
 

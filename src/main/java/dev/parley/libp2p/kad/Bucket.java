@@ -1,9 +1,12 @@
 package dev.parley.libp2p.kad;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A k-bucket: the contacts at one distance from this node, and the replacement candidates. */
 final class Bucket {
@@ -73,7 +76,7 @@ final class Bucket {
   }
 
   /** The contact that has been failing for the longest time; null if none fails. */
-  TableEntry worstSuspect() {
+  @Nullable TableEntry worstSuspect() {
     TableEntry worst = null;
     for (TableEntry contact : contacts) {
       boolean worse = worst == null || contact.suspectSince() < worst.suspectSince();
@@ -93,7 +96,7 @@ final class Bucket {
   void addSpare(TableEntry spare) {
     spares.removeIf(known -> known.peer.equals(spare.peer));
     if (count(spares, spare.subnet) >= perNeighbourhood) {
-      removeFirstSpareOf(spare.subnet);
+      removeFirstSpareOf(requireNonNull(spare.subnet));
     }
     if (spares.size() >= MAX_SPARES) {
       spares.remove(0);
@@ -114,7 +117,7 @@ final class Bucket {
     }
   }
 
-  private static int count(List<TableEntry> contacts, IpNetwork subnet) {
+  private static int count(List<TableEntry> contacts, @Nullable IpNetwork subnet) {
     int count = 0;
     for (TableEntry contact : contacts) {
       if (subnet != null && subnet.equals(contact.subnet)) {

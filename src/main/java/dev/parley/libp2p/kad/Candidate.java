@@ -5,6 +5,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A peer in a lookup. */
 final class Candidate {
@@ -30,7 +31,7 @@ final class Candidate {
   private final boolean known;
 
   State state = State.HEARD_OF;
-  IpNetwork subnet;
+  @Nullable IpNetwork subnet;
   private final List<Candidate> sources = new ArrayList<>(1);
   private List<Multiaddr> addresses;
   private int attempts;
@@ -45,7 +46,8 @@ final class Candidate {
     FAILED
   }
 
-  Candidate(PeerAddresses reported, Candidate source, int path, IpNetwork subnet) {
+  Candidate(
+      PeerAddresses reported, @Nullable Candidate source, int path, @Nullable IpNetwork subnet) {
     this.peer = reported.peer();
     this.key = KademliaKey.of(peer);
     this.addresses = reported.addresses();
@@ -66,7 +68,7 @@ final class Candidate {
     attempts++;
   }
 
-  void answered(PeerQuery.Answer answer, IpNetwork proven) {
+  void answered(PeerQuery.Answer answer, @Nullable IpNetwork proven) {
     state = State.ANSWERED;
     subnet = proven;
     sources.forEach(source -> source.reportedAndAnswered++);

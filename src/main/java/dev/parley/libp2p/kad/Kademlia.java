@@ -144,9 +144,9 @@ public final class Kademlia {
   /** Sends a query to a peer, and updates the table by the result. */
   private Future<PeerQuery.Answer> ask(PeerAddresses peer, byte[] name) {
     TableEntry contact = table.get(peer.peer());
-    boolean answersUsually = contact != null && !contact.isSuspect();
+    Multiaddr reachedAt = contact == null || contact.isSuspect() ? null : contact.reachedAt();
     return client
-        .ask(peer, answersUsually ? contact.reachedAt() : null, name)
+        .ask(peer, reachedAt, name)
         .onSuccess(answer -> admission.answered(peer.peer()))
         .onFailure(cause -> failed(peer.peer(), cause));
   }

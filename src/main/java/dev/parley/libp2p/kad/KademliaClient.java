@@ -1,5 +1,7 @@
 package dev.parley.libp2p.kad;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to other peers, each on its own stream. */
 final class KademliaClient {
@@ -50,7 +53,7 @@ final class KademliaClient {
    *
    * @param reachedAt the address at which this node reached it before; null if never
    */
-  Future<Answer> ask(PeerAddresses peer, Multiaddr reachedAt, byte[] name) {
+  Future<Answer> ask(PeerAddresses peer, @Nullable Multiaddr reachedAt, byte[] name) {
     if (closed) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "Kademlia is closed"));
     }
@@ -71,7 +74,7 @@ final class KademliaClient {
    * Dials the address that worked before first, without backoff: otherwise an attacker could hide a
    * peer by making other dials to its address fail.
    */
-  private Future<Connection> connect(PeerId peer, Multiaddr reachedAt) {
+  private Future<Connection> connect(PeerId peer, @Nullable Multiaddr reachedAt) {
     return reachedAt == null
         ? host.connect(peer)
         : host.connect(reachedAt.withPeer(peer)).recover(failure -> host.connect(peer));
@@ -88,7 +91,7 @@ final class KademliaClient {
     private final Promise<Answer> answer = Promise.promise();
     private final byte[] name;
     private Loop.Timer timer;
-    private Stream stream;
+    private @Nullable Stream stream;
 
     Request(byte[] name) {
       this.name = name;
@@ -134,7 +137,7 @@ final class KademliaClient {
         if (message.type() != KademliaMessage.Type.FIND_NODE) {
           throw new Malformed("an answer to another question");
         }
-        Connection connection = stream.connection();
+        Connection connection = requireNonNull(stream).connection();
         Multiaddr from = connection.remoteAddress();
         List<PeerAddresses> closer = reported.usable(message.closer(), from);
         succeed(new Answer(from, connection.isInitiator(), closer));
@@ -146,11 +149,11 @@ final class KademliaClient {
     private void succeed(Answer found) {
       pending.remove(this);
       timer.cancel();
-      timer = host.loop().schedule(FAREWELL_MILLIS, stream::reset);
+      timer = host.loop().schedule(FAREWELL_MILLIS, requireNonNull(stream)::reset);
       answer.complete(found);
     }
 
-    private void streamClosed(Throwable cause) {
+    private void streamClosed(@Nullable Throwable cause) {
       fail(cause == null ? ended() : cause);
       timer.cancel();
     }

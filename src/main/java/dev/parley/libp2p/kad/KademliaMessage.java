@@ -7,6 +7,7 @@ import dev.parley.libp2p.wire.ProtoReader;
 import dev.parley.libp2p.wire.ProtoWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request or response (kad-dht, section "RPC messages"). Records and providers are ignored, since
@@ -113,7 +114,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
   }
 
   /** Decodes a peer; null if its id is of an unknown kind, which is allowed. */
-  private static Peer decodePeer(ProtoReader in) {
+  private static @Nullable Peer decodePeer(ProtoReader in) {
     byte[] id = NO_KEY;
     List<Multiaddr> addresses = new ArrayList<>(2);
     boolean connected = false;

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.kad.Candidate.State;
 import io.vertx.core.AsyncResult;
@@ -7,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An iterative lookup of the peers closest to a key (kad-dht, section "Peer routing"). It ends when
@@ -78,7 +80,7 @@ final class Lookup {
   }
 
   /** The candidate with a key; null if it is unknown. */
-  Candidate candidate(KademliaKey key) {
+  @Nullable Candidate candidate(KademliaKey key) {
     return shortlist.get(key);
   }
 
@@ -139,7 +141,7 @@ final class Lookup {
   private final class Query {
 
     private final Candidate candidate;
-    private Loop.Timer slowness;
+    @LateInit private Loop.Timer slowness;
     private boolean late;
 
     Query(Candidate candidate) {

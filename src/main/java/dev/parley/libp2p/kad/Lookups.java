@@ -1,5 +1,7 @@
 package dev.parley.libp2p.kad;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the lookups of a node; a limited number in parallel, the others wait in a queue. */
 final class Lookups {
@@ -75,7 +78,7 @@ final class Lookups {
     return run(lookup, name).compose(found -> found(peer, lookup.candidate(KademliaKey.of(name))));
   }
 
-  private Future<PeerAddresses> found(PeerId peer, Candidate candidate) {
+  private Future<PeerAddresses> found(PeerId peer, @Nullable Candidate candidate) {
     List<Multiaddr> said = candidate == null ? List.of() : candidate.peerAddresses().addresses();
     if (host.connection(peer) != null) {
       return Future.succeededFuture(connected(peer, said));
@@ -87,7 +90,7 @@ final class Lookups {
 
   /** The addresses of a connected peer, the dialled one first. */
   private PeerAddresses connected(PeerId peer, List<Multiaddr> said) {
-    Connection connection = host.connection(peer);
+    Connection connection = requireNonNull(host.connection(peer));
     Set<Multiaddr> addresses = new LinkedHashSet<>();
     if (connection.isInitiator()) {
       addresses.add(connection.remoteAddress().withoutPeer());

@@ -8,6 +8,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Answers requests from the routing table. */
 final class Responder {
@@ -67,7 +68,8 @@ final class Responder {
   }
 
   /** Adds the requested peer itself, if this node knows it. */
-  private void addWantedPeer(PeerId wanted, Connection asker, List<KademliaMessage.Peer> answer) {
+  private void addWantedPeer(
+      @Nullable PeerId wanted, Connection asker, List<KademliaMessage.Peer> answer) {
     if (wanted == null || wanted.equals(asker.remotePeer())) {
       return;
     }
@@ -80,7 +82,7 @@ final class Responder {
     PeerInfo info = connection == null ? null : connection.info();
     if (contact != null) {
       addPeer(wanted, contact.addresses(), asker, answer);
-    } else if (info != null) {
+    } else if (connection != null && info != null) {
       List<Multiaddr> said =
           reported.dialable(wanted, info.addresses(), connection.remoteAddress());
       addPeer(wanted, said, asker, answer);
@@ -103,7 +105,7 @@ final class Responder {
     }
   }
 
-  private static PeerId peer(byte[] name) {
+  private static @Nullable PeerId peer(byte[] name) {
     try {
       return PeerId.of(name);
     } catch (Malformed e) {

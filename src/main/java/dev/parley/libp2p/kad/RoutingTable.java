@@ -1,5 +1,7 @@
 package dev.parley.libp2p.kad;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Kademlia routing table: many contacts close to this node, few far away. Only peers that have
@@ -55,7 +58,7 @@ final class RoutingTable {
   }
 
   /** The contact of a peer; null if it has none. */
-  TableEntry get(PeerId peer) {
+  @Nullable TableEntry get(PeerId peer) {
     return contacts.get(peer);
   }
 
@@ -69,11 +72,11 @@ final class RoutingTable {
   }
 
   /** The bucket with a number of common leading bits; null if it was never used. */
-  Bucket bucketAt(int sharedPrefix) {
+  @Nullable Bucket bucketAt(int sharedPrefix) {
     return buckets[sharedPrefix];
   }
 
-  Place placeFor(PeerId peer, KademliaKey key, IpNetwork subnet, long now) {
+  Place placeFor(PeerId peer, KademliaKey key, @Nullable IpNetwork subnet, long now) {
     if (key.equals(self)) {
       return Place.NONE;
     }
@@ -87,7 +90,7 @@ final class RoutingTable {
     return bucket.isFull() && bucket.worstSuspect() == null ? Place.FULL : Place.FREE;
   }
 
-  private boolean isCrowded(Bucket bucket, IpNetwork subnet) {
+  private boolean isCrowded(Bucket bucket, @Nullable IpNetwork subnet) {
     return subnet != null
         && (bucket.isCrowded(subnet) || perSubnet.getOrDefault(subnet, 0) >= limits.perTable());
   }
@@ -99,7 +102,7 @@ final class RoutingTable {
     }
     Bucket bucket = bucket(contact.key, now);
     if (bucket.isFull()) {
-      remove(bucket.worstSuspect().peer);
+      remove(requireNonNull(bucket.worstSuspect()).peer);
     }
     bucket.add(contact);
     contacts.put(contact.peer, contact);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The candidates of a lookup, the closest first. Its front are the k closest eligible ones: not
@@ -34,7 +35,7 @@ final class Shortlist {
   }
 
   /** The candidate with a key; null if there is none. */
-  Candidate get(KademliaKey key) {
+  @Nullable Candidate get(KademliaKey key) {
     return candidates.get(key);
   }
 
@@ -67,7 +68,7 @@ final class Shortlist {
    * The next candidate to query: the closest one on the path with the fewest running queries; null
    * if there is none.
    */
-  Candidate next() {
+  @Nullable Candidate next() {
     List<Candidate> front = front();
     Candidate next = null;
     int fewest = Integer.MAX_VALUE;
@@ -132,7 +133,7 @@ final class Shortlist {
     return front;
   }
 
-  private boolean isCrowded(IpNetwork where, Map<IpNetwork, Integer> crowds) {
+  private boolean isCrowded(@Nullable IpNetwork where, Map<IpNetwork, Integer> crowds) {
     return where != null && crowds.merge(where, 1, Integer::sum) > perNeighbourhood;
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.libp2p.kad;
 import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.address.Multiaddr;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Maps addresses to the subnets that {@link IpLimits} counts. */
 final class SubnetCounts {
@@ -17,7 +18,7 @@ final class SubnetCounts {
   }
 
   /** The subnet of an address; null if it has no limit. */
-  IpNetwork of(Multiaddr address) {
+  @Nullable IpNetwork of(Multiaddr address) {
     IpNetwork ip = IpNetwork.of(address);
     if (ip == null || isExempt(ip)) {
       return null;
@@ -36,7 +37,7 @@ final class SubnetCounts {
   }
 
   /** The subnet of the first address that has one. */
-  IpNetwork of(List<Multiaddr> addresses) {
+  @Nullable IpNetwork of(List<Multiaddr> addresses) {
     for (Multiaddr address : addresses) {
       IpNetwork subnet = of(address);
       if (subnet != null) {

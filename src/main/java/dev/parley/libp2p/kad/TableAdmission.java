@@ -94,7 +94,7 @@ final class TableAdmission {
   void answered(PeerId peer) {
     Connection connection = host.connection(peer);
     PeerInfo info = connection == null ? null : connection.info();
-    if (info == null) {
+    if (connection == null || info == null) {
       awaitIdentification(peer);
       return;
     }

@@ -4,6 +4,7 @@ import dev.parley.libp2p.address.IpNetwork;
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.keys.PeerId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A peer in the routing table, or a candidate for it. */
 final class TableEntry {
@@ -12,18 +13,18 @@ final class TableEntry {
   final KademliaKey key;
 
   /** The subnet of its connection; null if that isn't limited. */
-  final IpNetwork subnet;
+  final @Nullable IpNetwork subnet;
 
   /** The addresses that the peer itself reported. */
   private List<Multiaddr> addresses;
 
   /** The address at which this node reached it; null if it has only had inbound connections. */
-  private Multiaddr reachedAt;
+  private @Nullable Multiaddr reachedAt;
 
   private long seenAt;
   private long suspectSince = -1;
 
-  TableEntry(PeerId peer, IpNetwork subnet, List<Multiaddr> addresses, long now) {
+  TableEntry(PeerId peer, @Nullable IpNetwork subnet, List<Multiaddr> addresses, long now) {
     this.peer = peer;
     this.key = KademliaKey.of(peer);
     this.subnet = subnet;
@@ -39,7 +40,7 @@ final class TableEntry {
     this.addresses = List.copyOf(addresses);
   }
 
-  Multiaddr reachedAt() {
+  @Nullable Multiaddr reachedAt() {
     return reachedAt;
   }
 

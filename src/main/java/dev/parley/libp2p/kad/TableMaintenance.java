@@ -1,5 +1,6 @@
 package dev.parley.libp2p.kad;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -9,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Fills the table and keeps it fresh: kad-dht, section "Bootstrap process". */
 final class TableMaintenance {
@@ -38,9 +40,9 @@ final class TableMaintenance {
   private final TableAdmission admission;
   private final KademliaKey self;
   private final List<Promise<Void>> entering = new ArrayList<>();
-  private Promise<Void> refreshing;
-  private Loop.Timer nextRefresh;
-  private Loop.Timer settling;
+  private @Nullable Promise<Void> refreshing;
+  @LateInit private Loop.Timer nextRefresh;
+  private Loop.@Nullable Timer settling;
   private boolean inside;
   private boolean closed;
 

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import org.bouncycastle.crypto.signers.PlainDSAEncoding;
 import org.bouncycastle.crypto.signers.StandardDSAEncoding;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts ECDSA signatures between DER and the compact form (r and s, 32 bytes each). Only the
@@ -27,7 +28,7 @@ final class DerSignature {
   private DerSignature() {}
 
   /** Returns the compact form; null if the signature isn't canonical. */
-  static byte[] read(byte[] der) {
+  static byte @Nullable [] read(byte[] der) {
     if (der.length > MAX_LENGTH) {
       return null;
     }

@@ -3,6 +3,7 @@ package dev.parley.libp2p.keys;
 import dev.parley.base.Base58;
 import dev.parley.base.Malformed;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The id of a peer: the multihash of its public key. Ids of Ed25519 and secp256k1 keys contain the
@@ -19,7 +20,7 @@ public final class PeerId implements Comparable<PeerId> {
 
   private final byte[] value;
   private final int hash;
-  private String text;
+  private @Nullable String text;
 
   private PeerId(byte[] value) {
     this.value = value;
@@ -67,7 +68,7 @@ public final class PeerId implements Comparable<PeerId> {
   }
 
   /** The key in the id; null if the id is a hash. */
-  public PublicKey publicKey() {
+  public @Nullable PublicKey publicKey() {
     return value[0] == IDENTITY
         ? PublicKey.decode(Arrays.copyOfRange(value, 2, value.length))
         : null;
@@ -83,7 +84,7 @@ public final class PeerId implements Comparable<PeerId> {
   }
 
   @Override
-  public boolean equals(Object other) {
+  public boolean equals(@Nullable Object other) {
     return other instanceof PeerId peer && Arrays.equals(value, peer.value);
   }
 

@@ -8,6 +8,7 @@ import dev.parley.libp2p.transport.ForwardingDuplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Optimistic negotiation: the duplex is usable while the answer to its single proposal is still on
@@ -17,8 +18,8 @@ final class LazyDuplex implements ForwardingDuplex {
 
   private final Duplex duplex;
   private final String protocol;
-  private Consumer<ByteBuf> reader;
-  private Runnable ended;
+  private @Nullable Consumer<ByteBuf> reader;
+  private @Nullable Runnable ended;
   private boolean endIsUntold;
   private boolean paused;
   private boolean greeted;

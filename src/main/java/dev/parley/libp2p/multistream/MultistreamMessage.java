@@ -5,6 +5,7 @@ import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes negotiation messages: a length and a line of text. */
 final class MultistreamMessage {
@@ -21,7 +22,7 @@ final class MultistreamMessage {
   private MultistreamMessage() {}
 
   /** Reads a message without its line break; null, with nothing consumed, if it is incomplete. */
-  static String tryRead(ByteBuf source) {
+  static @Nullable String tryRead(ByteBuf source) {
     int start = source.readerIndex();
     long length = Varint.tryRead(source, MAX_LENGTH_BYTES);
     if (length == Varint.INCOMPLETE) {

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.multistream;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -10,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges messages until both sides agree or one fails. Bytes after the last message stay on the
@@ -26,10 +28,10 @@ final class Negotiation {
   private final Duplex duplex;
   private final Side side;
   private final Promise<String> agreement = Promise.promise();
-  private Loop.Timer timeout;
-  private ByteBuf said;
-  private String agreed;
-  private Libp2pException failure;
+  @LateInit private Loop.Timer timeout;
+  private @Nullable ByteBuf said;
+  private @Nullable String agreed;
+  private @Nullable Libp2pException failure;
   private boolean over;
 
   Negotiation(Duplex duplex, Side side) {
@@ -114,7 +116,7 @@ final class Negotiation {
     fail(new Libp2pException(reason, why), true);
   }
 
-  private void closed(Throwable cause) {
+  private void closed(@Nullable Throwable cause) {
     fail(
         cause != null ? cause : new Libp2pException(Reason.CLOSED, "closed while negotiating"),
         false);

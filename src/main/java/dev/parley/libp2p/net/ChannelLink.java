@@ -1,5 +1,7 @@
 package dev.parley.libp2p.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -19,6 +21,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,10 +50,10 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   private final int maxUnsent;
   private final Multiaddr localAddress;
   private final Multiaddr remoteAddress;
-  private Consumer<ByteBuf> reader;
-  private Runnable endHandler;
+  private @Nullable Consumer<ByteBuf> reader;
+  private @Nullable Runnable endHandler;
   private Runnable drainHandler = () -> {};
-  private Consumer<Throwable> closeHandler = cause -> {};
+  private Consumer<@Nullable Throwable> closeHandler = cause -> {};
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
   private boolean paused;
   private boolean offering;
@@ -62,7 +65,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   private boolean outputEnded;
   private boolean closing;
   private boolean closed;
-  private Throwable cause;
+  private @Nullable Throwable cause;
 
   ChannelLink(
       Channel channel,
@@ -120,7 +123,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   }
 
   @Override
-  public void closeHandler(Consumer<Throwable> handler) {
+  public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (closed) {
       later(this::notifyClosed);
@@ -175,7 +178,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   }
 
   @Override
-  public void close(Throwable cause) {
+  public void close(@Nullable Throwable cause) {
     if (closing) {
       return;
     }
@@ -301,7 +304,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
       return;
     }
     endTold = true;
-    endHandler.run();
+    requireNonNull(endHandler).run();
     closeIfBothEnded();
   }
 
@@ -334,7 +337,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   }
 
   private void notifyClosed() {
-    Consumer<Throwable> told = closeHandler;
+    Consumer<@Nullable Throwable> told = closeHandler;
     closeHandler = again -> {};
     told.accept(cause);
   }

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.NettyContext;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -20,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between multiaddresses and socket addresses; DNS names are resolved by Vert.x. */
 final class SocketNames {
@@ -42,7 +45,7 @@ final class SocketNames {
           default -> any -> true;
         };
     return context
-        .resolveAll(address.host())
+        .resolveAll(requireNonNull(address.host()))
         .map(found -> pick(found, wanted, address))
         .recover(failure -> Future.failedFuture(unknown(address, failure)));
   }
@@ -62,7 +65,7 @@ final class SocketNames {
     return picked;
   }
 
-  private static Libp2pException unknown(Multiaddr address, Throwable cause) {
+  private static Libp2pException unknown(Multiaddr address, @Nullable Throwable cause) {
     return new Libp2pException(
         Reason.UNREACHABLE, "DNS gave no address for the name " + address.host(), cause);
   }

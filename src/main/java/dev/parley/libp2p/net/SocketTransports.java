@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** The transports of a host on real sockets: it dials TCP and WebSocket, and listens on TCP. */
 public final class SocketTransports implements Transport {
@@ -75,7 +76,10 @@ public final class SocketTransports implements Transport {
   }
 
   private Future<RawConnection> dial(
-      WebSocketAddress server, HttpsProxy proxy, SSLContext loaded, long deadline) {
+      WebSocketAddress server,
+      @Nullable HttpsProxy proxy,
+      @Nullable SSLContext loaded,
+      long deadline) {
     return new WebSocketDial(loop, limits, server, proxy, loaded)
         .start(tcp, Math.max(1, deadline - loop.now()));
   }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -17,7 +18,7 @@ final class TcpDial {
   private final long deadline;
   private final Loop.Timer timeout;
   private final Promise<Channel> promise = Promise.promise();
-  private List<InetSocketAddress> sockets;
+  @LateInit private List<InetSocketAddress> sockets;
   private int next;
 
   TcpDial(Loop loop, TcpTransport.Connect connect, long timeoutMillis) {

@@ -1,6 +1,9 @@
 package dev.parley.libp2p.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.HttpsProxy;
+import dev.parley.base.LateInit;
 import dev.parley.base.TlsFailure;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
@@ -40,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dials one WebSocket address within one timeout: TCP, the tunnel of a proxy, TLS, the upgrade. A
@@ -52,12 +56,12 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
   private final VertxLoop loop;
   private final ConnectionLimits limits;
   private final WebSocketAddress address;
-  private final HttpsProxy proxy;
-  private final SSLContext tls;
+  private final @Nullable HttpsProxy proxy;
+  private final @Nullable SSLContext tls;
   private final Promise<RawConnection> promise = Promise.promise();
-  private Loop.Timer timeout;
-  private Channel channel;
-  private String step;
+  @LateInit private Loop.Timer timeout;
+  private @Nullable Channel channel;
+  @LateInit private String step;
 
   /**
    * Creates a dial.
@@ -69,8 +73,8 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
       VertxLoop loop,
       ConnectionLimits limits,
       WebSocketAddress address,
-      HttpsProxy proxy,
-      SSLContext tls) {
+      @Nullable HttpsProxy proxy,
+      @Nullable SSLContext tls) {
     this.loop = loop;
     this.limits = limits;
     this.address = address;
@@ -109,7 +113,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     HttpRequest request =
         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.CONNECT, target());
     request.headers().set(HttpHeaderNames.HOST, target());
-    if (proxy.user() != null) {
+    if (requireNonNull(proxy).user() != null) {
       byte[] login = (proxy.user() + ":" + proxy.password()).getBytes(StandardCharsets.UTF_8);
       request
           .headers()
@@ -132,7 +136,9 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     String refusal = "opened no tunnel to " + target();
     if (answer.status().equals(HttpResponseStatus.PROXY_AUTHENTICATION_REQUIRED)) {
       refusal =
-          proxy.user() == null ? "wants a user and a password" : "refused the user or the password";
+          requireNonNull(proxy).user() == null
+              ? "wants a user and a password"
+              : "refused the user or the password";
     }
     throw new Libp2pException(
         Reason.UNREACHABLE, "it " + refusal + " (HTTP status " + answer.status().code() + ")");
@@ -146,7 +152,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     step = "TLS failed";
     SslHandler handler;
     try {
-      handler = ClientTls.handler(tls, address);
+      handler = ClientTls.handler(requireNonNull(tls), address);
     } catch (IllegalArgumentException invalidName) {
       fail(invalidName);
       return;
@@ -193,7 +199,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
             }
           }
         });
-    channel.writeAndFlush(request, channel.voidPromise());
+    requireNonNull(channel).writeAndFlush(request, channel.voidPromise());
   }
 
   private static void requireDecoded(HttpObject part) {
@@ -205,7 +211,9 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
   }
 
   private void add(ChannelHandler handler) {
-    channel.pipeline().addBefore(channel.pipeline().context(this).name(), null, handler);
+    requireNonNull(channel)
+        .pipeline()
+        .addBefore(channel.pipeline().context(this).name(), null, handler);
   }
 
   /** Behind a proxy the server's IP address is not known, and the link has the dialled address. */
@@ -214,7 +222,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
       return;
     }
     timeout.cancel();
-    channel.pipeline().remove(this);
+    requireNonNull(channel).pipeline().remove(this);
     Multiaddr local = SocketNames.address((InetSocketAddress) channel.localAddress());
     WebSocketAddress remote =
         proxy == null

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes links of the connections on which an HTTP server has read a WebSocket upgrade. Each channel
@@ -33,7 +34,7 @@ public final class WebSocketListener implements Transport.Listener {
   private final NettyContext context;
   private final VertxLoop loop;
   private final ConnectionLimits limits;
-  private final Multiaddr address;
+  private final @Nullable Multiaddr address;
   private final Consumer<RawConnection> accepted;
   private final Queue<Upgrade> waiting = new ArrayDeque<>();
 
@@ -51,7 +52,7 @@ public final class WebSocketListener implements Transport.Listener {
   public WebSocketListener(
       VertxLoop loop,
       ConnectionLimits limits,
-      Multiaddr address,
+      @Nullable Multiaddr address,
       Consumer<RawConnection> accepted) {
     this.context = loop.context();
     this.loop = loop;
@@ -124,7 +125,7 @@ public final class WebSocketListener implements Transport.Listener {
   }
 
   @Override
-  public Multiaddr address() {
+  public @Nullable Multiaddr address() {
     return address;
   }
 

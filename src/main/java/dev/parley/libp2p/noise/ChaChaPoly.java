@@ -1,5 +1,7 @@
 package dev.parley.libp2p.noise;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -39,7 +41,7 @@ final class ChaChaPoly {
 
   /** The fastest that runs on this machine. */
   static ChaChaPoly fastest() {
-    return NATIVE ? ofBoringSsl(NativeProvider.INSTANCE) : ofJava();
+    return NATIVE ? ofBoringSsl(requireNonNull(NativeProvider.INSTANCE)) : ofJava();
   }
 
   /** 64 KiB take 30 µs. */
@@ -67,7 +69,7 @@ final class ChaChaPoly {
     try {
       byte[] sealed = new byte[1 + TAG_LENGTH];
       SecretKey key = key(new byte[KEY_LENGTH], 0);
-      ofBoringSsl(NativeProvider.INSTANCE).seal(key, 1, new byte[1], sealed, 0, 1);
+      ofBoringSsl(requireNonNull(NativeProvider.INSTANCE)).seal(key, 1, new byte[1], sealed, 0, 1);
       return HexFormat.of().formatHex(sealed).equals(CHECK);
     } catch (RuntimeException | LinkageError e) {
       return false;

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.noise;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -7,6 +9,7 @@ import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decrypts incoming messages and offers them to the reader. While the reader is paused, encrypted
@@ -22,8 +25,8 @@ final class DecryptingReader {
   private final CipherState cipher;
   private final Consumer<RuntimeException> failed;
   private final NoiseFrameBuffer frames = new NoiseFrameBuffer();
-  private Consumer<ByteBuf> reader;
-  private Runnable endHandler;
+  private @Nullable Consumer<ByteBuf> reader;
+  private @Nullable Runnable endHandler;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
   private boolean held;
   private boolean paused;
@@ -169,7 +172,7 @@ final class DecryptingReader {
   private void offer() {
     do {
       offerAgain = false;
-      reader.accept(unread);
+      requireNonNull(reader).accept(unread);
     } while (offerAgain && reads() && unread.isReadable());
     if (!unread.isReadable()) {
       unread = Unpooled.EMPTY_BUFFER;

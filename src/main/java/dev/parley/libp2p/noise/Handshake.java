@@ -1,5 +1,6 @@
 package dev.parley.libp2p.noise;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -12,6 +13,7 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A Noise handshake on a link. Incomplete messages stay in the link's buffer. */
 final class Handshake {
@@ -22,13 +24,13 @@ final class Handshake {
   private final Noise noise;
   private final Duplex link;
   private final boolean initiator;
-  private final PeerId expected;
+  private final @Nullable PeerId expected;
   private final Promise<Secured> promise = Promise.promise();
-  private XxPattern pattern;
+  @LateInit private XxPattern pattern;
   private boolean answered;
   private boolean done;
 
-  Handshake(Noise noise, Duplex link, boolean initiator, PeerId expected) {
+  Handshake(Noise noise, Duplex link, boolean initiator, @Nullable PeerId expected) {
     this.noise = noise;
     this.link = link;
     this.initiator = initiator;
@@ -115,7 +117,7 @@ final class Handshake {
   }
 
   /** If the peer leaves after this host has proved its identity, it expected another peer. */
-  private Libp2pException left(String how, Throwable cause) {
+  private Libp2pException left(String how, @Nullable Throwable cause) {
     return new Libp2pException(answered ? Reason.IDENTITY : Reason.UNREACHABLE, how, cause);
   }
 

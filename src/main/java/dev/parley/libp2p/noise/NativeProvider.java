@@ -2,6 +2,7 @@ package dev.parley.libp2p.noise;
 
 import java.security.Provider;
 import org.conscrypt.Conscrypt;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -11,11 +12,11 @@ import org.slf4j.LoggerFactory;
 final class NativeProvider {
 
   /** Null without a native library. Static, since a process loads the library once. */
-  static final Provider INSTANCE = load();
+  static final @Nullable Provider INSTANCE = load();
 
   private NativeProvider() {}
 
-  private static Provider load() {
+  private static @Nullable Provider load() {
     try {
       return Conscrypt.newProvider();
     } catch (RuntimeException | LinkageError e) {

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.noise;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -47,7 +49,7 @@ final class NativeX25519 implements X25519 {
   /** Checks that the native library computes correct results. */
   private static boolean isRight() {
     try {
-      Pair ones = new NativeX25519(NativeProvider.INSTANCE).pair(filled(1));
+      Pair ones = new NativeX25519(requireNonNull(NativeProvider.INSTANCE)).pair(filled(1));
       return HexFormat.of().formatHex(ones.agree(filled(2))).equals(CHECK);
     } catch (RuntimeException | LinkageError e) {
       return false;

@@ -9,6 +9,7 @@ import dev.parley.libp2p.transport.Security;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Noise protocol of libp2p (Noise_XX_25519_ChaChaPoly_SHA256): both sides prove their identity
@@ -63,7 +64,7 @@ public final class Noise implements Security {
 
   /** Does the handshake. The caller handles the timeout, by closing the link. */
   @Override
-  public Future<Secured> secure(Duplex link, boolean initiator, PeerId expected) {
+  public Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected) {
     return new Handshake(this, link, initiator, expected).run();
   }
 

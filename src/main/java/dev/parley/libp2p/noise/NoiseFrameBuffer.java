@@ -3,6 +3,7 @@ package dev.parley.libp2p.noise;
 import dev.parley.base.Malformed;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reassembles encrypted messages from network packets. The buffer grows with the received bytes, so
@@ -13,13 +14,13 @@ final class NoiseFrameBuffer {
   private static final int SMALLEST_ROOM = 1 << 10;
   private static final int NONE = -1;
 
-  private byte[] frame;
+  private byte @Nullable [] frame;
   private int have;
   private int length = NONE;
   private int firstByte = NONE;
 
   /** Reads bytes up to the end of a message; returns it, or null if it is incomplete. */
-  byte[] next(ByteBuf bytes) {
+  byte @Nullable [] next(ByteBuf bytes) {
     if (length == NONE && !readLength(bytes)) {
       return null;
     }

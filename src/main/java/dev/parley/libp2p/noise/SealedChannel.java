@@ -7,6 +7,7 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,10 +20,10 @@ final class SealedChannel implements Duplex {
   private final Loop loop;
   private final DecryptingReader input;
   private final EncryptingWriter output;
-  private Consumer<Throwable> closeHandler;
+  private @Nullable Consumer<@Nullable Throwable> closeHandler;
   private boolean closing;
   private boolean closed;
-  private Throwable cause;
+  private @Nullable Throwable cause;
 
   SealedChannel(Duplex link, Loop loop, CipherState sealing, CipherState opening) {
     this.link = link;
@@ -92,7 +93,7 @@ final class SealedChannel implements Duplex {
   }
 
   @Override
-  public void closeHandler(Consumer<Throwable> handler) {
+  public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (closed) {
       loop.execute(this::notifyClosed);
@@ -107,7 +108,7 @@ final class SealedChannel implements Duplex {
   }
 
   @Override
-  public void close(Throwable cause) {
+  public void close(@Nullable Throwable cause) {
     flush();
     shut(cause);
   }
@@ -131,7 +132,7 @@ final class SealedChannel implements Duplex {
     }
   }
 
-  private void shut(Throwable cause) {
+  private void shut(@Nullable Throwable cause) {
     if (!closing) {
       closing = true;
       this.cause = cause;
@@ -149,7 +150,7 @@ final class SealedChannel implements Duplex {
     }
   }
 
-  private void linkClosed(Throwable linkCause) {
+  private void linkClosed(@Nullable Throwable linkCause) {
     closed = true;
     if (!closing) {
       closing = true;
@@ -167,7 +168,7 @@ final class SealedChannel implements Duplex {
   }
 
   private void notifyClosed() {
-    Consumer<Throwable> handler = closeHandler;
+    Consumer<@Nullable Throwable> handler = closeHandler;
     if (handler != null) {
       closeHandler = null;
       handler.accept(cause);

@@ -3,6 +3,7 @@ package dev.parley.libp2p.noise;
 import dev.parley.base.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The symmetric state of a handshake (section 5.2 of the Noise specification). Written here, since
@@ -14,7 +15,7 @@ final class SymmetricState {
   private final ChaChaPoly cipher;
   private byte[] hash;
   private byte[] chainingKey;
-  private CipherState state;
+  private @Nullable CipherState state;
 
   /** The protocol name has the length of a hash, so it is used directly. */
   SymmetricState(String protocolName, Sha256 sha256, ChaChaPoly cipher) {

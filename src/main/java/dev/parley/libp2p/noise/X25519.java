@@ -1,5 +1,7 @@
 package dev.parley.libp2p.noise;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 
 /** Diffie-Hellman over Curve25519 (RFC 7748). */
@@ -26,6 +28,8 @@ interface X25519 {
 
   /** The fastest implementation on this machine. */
   static X25519 fastest() {
-    return NativeX25519.WORKS ? new NativeX25519(NativeProvider.INSTANCE) : BouncyX25519::new;
+    return NativeX25519.WORKS
+        ? new NativeX25519(requireNonNull(NativeProvider.INSTANCE))
+        : BouncyX25519::new;
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.noise;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import java.util.Arrays;
 
@@ -21,8 +22,8 @@ final class XxPattern {
   private final SymmetricState state;
   private final X25519.Pair own;
   private final X25519.Pair ephemeral;
-  private byte[] remoteStatic;
-  private byte[] remoteEphemeral;
+  @LateInit private byte[] remoteStatic;
+  @LateInit private byte[] remoteEphemeral;
 
   XxPattern(SymmetricState state, X25519.Pair own, X25519.Pair ephemeral) {
     this.state = state;

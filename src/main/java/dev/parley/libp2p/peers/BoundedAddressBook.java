@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An address book with a limited size. When it is full, addresses that were only reported and
@@ -110,7 +111,7 @@ public final class BoundedAddressBook implements AddressBook {
     return addressCount;
   }
 
-  private KnownAddress remember(
+  private @Nullable KnownAddress remember(
       PeerId peer, Multiaddr address, long lifetimeMillis, boolean fromPeer) {
     if (lifetimeMillis <= 0 || Reach.of(address) == Reach.NOWHERE || !belongsTo(peer, address)) {
       return null;

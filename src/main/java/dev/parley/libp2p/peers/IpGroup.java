@@ -1,5 +1,7 @@
 package dev.parley.libp2p.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.address.AddressProtocol;
 import dev.parley.libp2p.address.Multiaddr;
 import java.net.InetAddress;
@@ -19,7 +21,7 @@ public record IpGroup(String key) {
     if (kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6) {
       return new IpGroup(host == null ? address.toString() : host);
     }
-    byte[] octets = literal(host).getAddress();
+    byte[] octets = literal(requireNonNull(host)).getAddress();
     int length = octets.length == 4 ? 2 : 4;
     StringBuilder key = new StringBuilder(octets.length == 4 ? "4" : "6");
     for (int i = 0; i < length; i++) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The addresses of one peer. */
 final class KnownPeer {
@@ -24,7 +25,7 @@ final class KnownPeer {
     return addresses.size();
   }
 
-  KnownAddress find(Multiaddr address) {
+  @Nullable KnownAddress find(Multiaddr address) {
     for (KnownAddress known : addresses) {
       if (known.address.equals(address)) {
         return known;
@@ -34,7 +35,7 @@ final class KnownPeer {
   }
 
   /** Returns the entry of an address, or adds it; null if the list is full of better ones. */
-  KnownAddress findOrAdd(Multiaddr address, int evictionRank) {
+  @Nullable KnownAddress findOrAdd(Multiaddr address, int evictionRank) {
     KnownAddress known = find(address);
     if (known != null) {
       return known;

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.address.Multiaddr;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +69,7 @@ public final class PeersFile {
     }
   }
 
-  static String words(IOException failure) {
+  static @Nullable String words(IOException failure) {
     return failure instanceof AccessDeniedException ? "permission denied" : failure.getMessage();
   }
 
@@ -120,7 +123,7 @@ public final class PeersFile {
     return unreadable;
   }
 
-  private static Entry parseLine(String line) {
+  private static @Nullable Entry parseLine(String line) {
     int blank = line.indexOf(' ');
     if (blank < 0) {
       return null;
@@ -131,7 +134,9 @@ public final class PeersFile {
       int end = line.length() - (proven ? 0 : UNPROVEN.length());
       Multiaddr address = Multiaddr.parse(line.substring(Math.min(blank + 1, end), end));
       boolean usable = address.peer() != null && Reach.of(address) != Reach.NOWHERE;
-      return usable ? new Entry(address.peer(), address.withoutPeer(), lastSeen, proven) : null;
+      return usable
+          ? new Entry(requireNonNull(address.peer()), address.withoutPeer(), lastSeen, proven)
+          : null;
     } catch (DateTimeParseException | ArithmeticException | Malformed e) {
       return null;
     }

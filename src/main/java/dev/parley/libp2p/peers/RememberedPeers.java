@@ -1,5 +1,8 @@
 package dev.parley.libp2p.peers;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +46,8 @@ public final class RememberedPeers implements PeerListener {
   private final Executor disk;
   private final RememberOptions options;
   private final Map<PeerId, Entry> entries = new LinkedHashMap<>();
-  private Loop.Timer tending;
-  private Loop.Timer dialling;
+  @LateInit private Loop.Timer tending;
+  private Loop.@Nullable Timer dialling;
   private boolean changed;
   private boolean writing;
   private boolean closed;
@@ -133,8 +137,8 @@ public final class RememberedPeers implements PeerListener {
     Collections.reverse(lastSeenFirst);
     Map<Boolean, List<Entry>> byProof =
         lastSeenFirst.stream().collect(Collectors.partitioningBy(Entry::proven));
-    List<PeerId> peers = new ArrayList<>(fromManyNetworks(byProof.get(true)));
-    peers.addAll(fromManyNetworks(byProof.get(false)));
+    List<PeerId> peers = new ArrayList<>(fromManyNetworks(requireNonNull(byProof.get(true))));
+    peers.addAll(fromManyNetworks(requireNonNull(byProof.get(false))));
     dialNext(peers.iterator());
   }
 
@@ -232,7 +236,7 @@ public final class RememberedPeers implements PeerListener {
     return done.future();
   }
 
-  private Throwable tryToSave(List<Entry> written) {
+  private @Nullable Throwable tryToSave(List<Entry> written) {
     try {
       file.save(written);
       return null;
@@ -241,7 +245,7 @@ public final class RememberedPeers implements PeerListener {
     }
   }
 
-  private void written(Throwable failure, Promise<Void> done) {
+  private void written(@Nullable Throwable failure, Promise<Void> done) {
     writing = false;
     if (failure != null) {
       changed = true;

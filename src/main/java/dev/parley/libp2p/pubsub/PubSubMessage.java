@@ -2,6 +2,7 @@ package dev.parley.libp2p.pubsub;
 
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable message of a topic. */
 public interface PubSubMessage {
@@ -14,7 +15,7 @@ public interface PubSubMessage {
   int dataLength();
 
   /** The publisher, proven by the signature; null if messages are not signed. */
-  PeerId from();
+  @Nullable PeerId from();
 
   /** The publisher's sequence number, 8 bytes; empty if messages are not signed. */
   byte[] sequence();

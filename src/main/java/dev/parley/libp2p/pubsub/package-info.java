@@ -1,2 +1,5 @@
 /** The publish-subscribe API, which the package {@code gossipsub} implements. */
+@NullMarked
 package dev.parley.libp2p.pubsub;
+
+import org.jspecify.annotations.NullMarked;

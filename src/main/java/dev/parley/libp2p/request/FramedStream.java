@@ -1,5 +1,7 @@
 package dev.parley.libp2p.request;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Buffers;
 import dev.parley.libp2p.Libp2pException;
@@ -12,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Length-prefixed messages on a stream. The length is checked before memory is allocated, and the
@@ -42,13 +45,13 @@ public final class FramedStream {
   private Handler<Throwable> failed = failure -> {};
   private Handler<Long> skipped = length -> {};
   private int maxSkipped;
-  private Handler<Void> endHandler;
-  private MessageBudget shared;
-  private Runnable dropped;
+  private @Nullable Handler<Void> endHandler;
+  private @Nullable MessageBudget shared;
+  private @Nullable Runnable dropped;
   private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
   /** The part of the current message that has arrived; the array doubles when it is full. */
-  private byte[] message;
+  private byte @Nullable [] message;
 
   private int length;
   private int filled;
@@ -234,7 +237,7 @@ public final class FramedStream {
     delivering = true;
     try {
       while (!paused && !stopped && fill()) {
-        Buffer whole = wrap(message);
+        Buffer whole = wrap(requireNonNull(message));
         message = null;
         handler.handle(whole);
       }
@@ -254,7 +257,7 @@ public final class FramedStream {
       throw new Malformed("a stream ended inside a message");
     }
     finished = true;
-    endHandler.handle(null);
+    requireNonNull(endHandler).handle(null);
   }
 
   private void stop() {
@@ -272,7 +275,7 @@ public final class FramedStream {
       return false;
     }
     int count = Math.min(length - filled, unread.readableBytes());
-    if (filled + count > message.length) {
+    if (filled + count > requireNonNull(message).length) {
       int room = Math.max(2 * message.length, filled + count);
       message = Arrays.copyOf(message, Math.min(length, room));
     }

@@ -1,5 +1,8 @@
 package dev.parley.libp2p.request;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -7,6 +10,7 @@ import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /** A single request on its own stream, with a timeout. */
 final class RequestCall {
@@ -15,8 +19,8 @@ final class RequestCall {
   private final Buffer question;
   private final RequestOptions options;
   private final Promise<Buffer> answer = Promise.promise();
-  private Loop.Timer timer;
-  private FramedStream framed;
+  @LateInit private Loop.Timer timer;
+  private @Nullable FramedStream framed;
 
   RequestCall(Loop loop, Buffer question, RequestOptions options) {
     this.loop = loop;
@@ -49,7 +53,7 @@ final class RequestCall {
   /** The timer keeps running, to reset a stream that the other side leaves open. */
   private void answered(Buffer message) {
     if (!answer.tryComplete(message)) {
-      framed.reset();
+      requireNonNull(framed).reset();
     }
   }
 
@@ -63,7 +67,7 @@ final class RequestCall {
     answer.tryFail(late);
   }
 
-  private void closed(Throwable cause) {
+  private void closed(@Nullable Throwable cause) {
     failed(
         cause != null
             ? cause

@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends pipelined requests over one stream, and closes the stream when it is idle. */
 public final class RequestChannel {
@@ -24,7 +25,7 @@ public final class RequestChannel {
   private final Loop loop;
   private final int maxAnswerBytes;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
-  private FramedStream frames;
+  private @Nullable FramedStream frames;
   private Loop.Timer timer;
   private long answeredAt;
   private boolean closed;

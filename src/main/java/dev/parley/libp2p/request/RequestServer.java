@@ -1,5 +1,6 @@
 package dev.parley.libp2p.request;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
@@ -7,6 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,7 @@ final class RequestServer {
   private final Function<Buffer, Future<Buffer>> answers;
   private final ArrayDeque<Future<Buffer>> pending = new ArrayDeque<>();
   private final Promise<Void> done = Promise.promise();
-  private Loop.Timer timer;
+  @LateInit private Loop.Timer timer;
   private long lastProgress;
 
   /** The bytes of requests that wait for their response, and of responses that are not sent. */
@@ -98,7 +100,7 @@ final class RequestServer {
     return onLoop.future();
   }
 
-  private void answered(int request, Buffer response) {
+  private void answered(int request, @Nullable Buffer response) {
     hold((response == null ? 0 : counted(response)) - request);
   }
 

@@ -2,6 +2,7 @@ package dev.parley.libp2p.transport;
 
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A byte channel with two directions: a network link, an encrypted link, or one of the streams on
@@ -33,7 +34,7 @@ public interface Duplex {
    * Called once when both directions have closed, never inside a call of the user; on the loop's
    * next turn if they already have. The cause is null after an orderly close.
    */
-  void closeHandler(Consumer<Throwable> handler);
+  void closeHandler(Consumer<@Nullable Throwable> handler);
 
   /** Sends bytes and takes ownership of the buffer. Writes of one loop turn are sent together. */
   void write(ByteBuf bytes);
@@ -48,5 +49,5 @@ public interface Duplex {
   void end();
 
   /** Ends both directions after what was written is sent; a null cause is an orderly end. */
-  void close(Throwable cause);
+  void close(@Nullable Throwable cause);
 }

@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,21 +34,21 @@ public final class DuplexStream implements Stream {
   private final String protocol;
   private final Connection connection;
   private final boolean initiator;
-  private Handler<Buffer> handler;
-  private Handler<Void> endHandler;
-  private Handler<Throwable> exceptionHandler;
-  private Handler<Throwable> closeHandler;
-  private Handler<Void> drainHandler;
+  private @Nullable Handler<Buffer> handler;
+  private @Nullable Handler<Void> endHandler;
+  private @Nullable Handler<Throwable> exceptionHandler;
+  private @Nullable Handler<@Nullable Throwable> closeHandler;
+  private @Nullable Handler<Void> drainHandler;
   private long demand = Long.MAX_VALUE;
 
   /** Completes when the duplex has room again; shared by all waiting writes. */
-  private Promise<Void> room;
+  private @Nullable Promise<Void> room;
 
   private boolean remoteEnded;
   private boolean ended;
   private boolean wasReset;
   private boolean closed;
-  private Throwable cause;
+  private @Nullable Throwable cause;
 
   public DuplexStream(Duplex duplex, String protocol, Connection connection, boolean initiator) {
     this.duplex = duplex;
@@ -165,7 +166,7 @@ public final class DuplexStream implements Stream {
   }
 
   @Override
-  public Stream closeHandler(Handler<Throwable> handler) {
+  public Stream closeHandler(Handler<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (closed) {
       callHandler(closeHandler, cause);
@@ -224,7 +225,7 @@ public final class DuplexStream implements Stream {
     }
   }
 
-  private void closed(Throwable why) {
+  private void closed(@Nullable Throwable why) {
     closed = true;
     cause = why;
     Promise<Void> waiting = room;
@@ -241,7 +242,7 @@ public final class DuplexStream implements Stream {
   }
 
   /** Resets the stream if its handler throws; other streams continue. */
-  private <T> void callHandler(Handler<T> handler, T what) {
+  private <T> void callHandler(@Nullable Handler<T> handler, @Nullable T what) {
     if (handler == null) {
       return;
     }

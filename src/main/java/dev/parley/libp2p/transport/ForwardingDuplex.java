@@ -2,6 +2,7 @@ package dev.parley.libp2p.transport;
 
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A decorator: forwards all calls to another duplex unless they are overridden. */
 public interface ForwardingDuplex extends Duplex {
@@ -30,7 +31,7 @@ public interface ForwardingDuplex extends Duplex {
   }
 
   @Override
-  default void closeHandler(Consumer<Throwable> handler) {
+  default void closeHandler(Consumer<@Nullable Throwable> handler) {
     duplex().closeHandler(handler);
   }
 
@@ -55,7 +56,7 @@ public interface ForwardingDuplex extends Duplex {
   }
 
   @Override
-  default void close(Throwable cause) {
+  default void close(@Nullable Throwable cause) {
     duplex().close(cause);
   }
 }

@@ -4,6 +4,7 @@ import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.keys.PublicKey;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A security protocol: its handshake proves the identity of both sides and encrypts the link. Only
@@ -19,7 +20,7 @@ public interface Security {
    *
    * @param expected the expected peer; null to accept any
    */
-  Future<Secured> secure(Duplex link, boolean initiator, PeerId expected);
+  Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected);
 
   /**
    * An encrypted link with a proven peer.

@@ -4,6 +4,7 @@ import dev.parley.libp2p.address.Multiaddr;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transport layer of a host: TCP, WebSocket, or a simulated network. Only for the loop's
@@ -24,7 +25,7 @@ public interface Transport {
   interface Listener {
 
     /** The address with the actual port. */
-    Multiaddr address();
+    @Nullable Multiaddr address();
 
     /** The addresses that others can dial; a wildcard is replaced by the machine's addresses. */
     default List<Multiaddr> reachable() {

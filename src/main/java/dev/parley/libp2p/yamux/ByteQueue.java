@@ -3,6 +3,7 @@ package dev.parley.libp2p.yamux;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A queue of bytes. Small buffers are merged, so many of them cost little more than their bytes;
@@ -19,7 +20,7 @@ final class ByteQueue {
   private final ArrayDeque<ByteBuf> chunks = new ArrayDeque<>(2);
 
   /** The last chunk, if it is a merged one with room for more. */
-  private ByteBuf open;
+  private @Nullable ByteBuf open;
 
   private long length;
 

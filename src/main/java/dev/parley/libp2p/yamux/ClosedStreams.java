@@ -3,6 +3,7 @@ package dev.parley.libp2p.yamux;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import org.jspecify.annotations.Nullable;
 
 /** Resets streams that this side has closed and the other side never ends. */
 final class ClosedStreams {
@@ -12,7 +13,7 @@ final class ClosedStreams {
 
   private final Loop loop;
   private final Streams streams;
-  private Loop.Timer timer;
+  private Loop.@Nullable Timer timer;
 
   ClosedStreams(Loop loop, Streams streams) {
     this.loop = loop;

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /** Applies received frames to a session and its streams. */
 final class FrameHandler implements FrameReader.Target {
@@ -14,7 +15,7 @@ final class FrameHandler implements FrameReader.Target {
   private final KeepAlive heartbeat;
 
   /** The stream of the current data frame; null if its body is skipped. */
-  private YamuxStream body;
+  private @Nullable YamuxStream body;
 
   private boolean endsBehindBody;
 
@@ -93,7 +94,7 @@ final class FrameHandler implements FrameReader.Target {
   }
 
   /** Applies the flags of a frame; returns its stream, or null if it doesn't exist any more. */
-  private YamuxStream addressed(int flags, int id) {
+  private @Nullable YamuxStream addressed(int flags, int id) {
     if ((flags & Frame.SYN) != 0) {
       acceptance.opened(id);
     }

@@ -1,10 +1,13 @@
 package dev.parley.libp2p.yamux;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.transport.Duplex;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts or refuses inbound streams, and limits how many may be opened without being used. */
 final class InboundStreamLimiter {
@@ -23,7 +26,7 @@ final class InboundStreamLimiter {
   private final int parity;
   private final Loop loop;
   private final TokenBucket wasted;
-  private Consumer<Duplex> handler;
+  private @Nullable Consumer<Duplex> handler;
   private boolean over;
 
   InboundStreamLimiter(
@@ -67,7 +70,7 @@ final class InboundStreamLimiter {
     }
     YamuxStream stream = new YamuxStream(session, id, false);
     streams.add(stream);
-    session.guard(() -> handler.accept(stream), stream);
+    session.guard(() -> requireNonNull(handler).accept(stream), stream);
   }
 
   /** Counts a removed stream as wasted if it was reset or never used. */

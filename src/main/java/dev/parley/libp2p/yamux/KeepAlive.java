@@ -1,8 +1,11 @@
 package dev.parley.libp2p.yamux;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.Loop;
+import org.jspecify.annotations.Nullable;
 
 /** Sends pings to measure the round trip and to detect a dead connection. */
 final class KeepAlive {
@@ -20,7 +23,7 @@ final class KeepAlive {
   private final FrameScheduler sender;
   private final Runnable dead;
   private final TokenBucket questions;
-  private Loop.Timer timer;
+  private Loop.@Nullable Timer timer;
   private int value;
   private boolean waiting;
   private long sentAt;
@@ -69,7 +72,7 @@ final class KeepAlive {
     waiting = false;
     roundTrip = loop.now() - sentAt;
     value++;
-    timer.cancel();
+    requireNonNull(timer).cancel();
     timer = loop.schedule(options.pingIntervalMillis(), this::ping);
   }
 

@@ -1,7 +1,10 @@
 package dev.parley.libp2p.yamux;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a stream: its window, its buffer and its reader. */
 final class StreamInput {
@@ -13,8 +16,8 @@ final class StreamInput {
   private final YamuxSession session;
   private final BufferBudget memory;
   private final ByteQueue kept = new ByteQueue();
-  private Consumer<ByteBuf> reader;
-  private Runnable endHandler;
+  private @Nullable Consumer<ByteBuf> reader;
+  private @Nullable Runnable endHandler;
   private boolean paused;
   private boolean offering;
   private boolean offerAgain;
@@ -189,7 +192,7 @@ final class StreamInput {
     offering = true;
     offerAgain = false;
     try {
-      reader.accept(bytes);
+      requireNonNull(reader).accept(bytes);
     } catch (RuntimeException e) {
       session.readerFailed(stream, e);
     } finally {

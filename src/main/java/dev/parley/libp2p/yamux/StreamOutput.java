@@ -1,6 +1,7 @@
 package dev.parley.libp2p.yamux;
 
 import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
 
 /** The sending side of a stream: its queue and the window of the other side. */
 final class StreamOutput {
@@ -29,7 +30,7 @@ final class StreamOutput {
   private boolean ended;
   private boolean endIsSent;
   private boolean full;
-  private Runnable drainHandler;
+  private @Nullable Runnable drainHandler;
 
   StreamOutput(YamuxStream stream, YamuxSession session, boolean started) {
     this.stream = stream;

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The streams of a session by id, and outbound ones that wait to be announced. */
 final class Streams {
@@ -33,7 +34,7 @@ final class Streams {
   }
 
   /** The announced stream with an id; null if there is none. */
-  YamuxStream known(int id) {
+  @Nullable YamuxStream known(int id) {
     YamuxStream stream = byId.get(id);
     return stream != null && stream.outgoing().isStarted() ? stream : null;
   }
@@ -74,7 +75,7 @@ final class Streams {
   }
 
   /** The stream with the most unread bytes; null if there are no streams. */
-  YamuxStream leastRead() {
+  @Nullable YamuxStream leastRead() {
     YamuxStream least = null;
     long most = 0;
     for (YamuxStream stream : all()) {

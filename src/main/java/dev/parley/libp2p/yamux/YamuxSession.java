@@ -9,6 +9,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,14 +35,14 @@ public final class YamuxSession {
   private final FrameReader frames;
   private final ClosedStreams closedStreams;
   private final InboundStreamLimiter inboundLimiter;
-  private Consumer<Throwable> closeHandler;
+  private @Nullable Consumer<@Nullable Throwable> closeHandler;
   private long nextId;
-  private Loop.Timer goodbye;
+  private Loop.@Nullable Timer goodbye;
   private boolean started;
   private boolean reading = true;
   private boolean closed;
   private boolean told;
-  private Throwable cause;
+  private @Nullable Throwable cause;
 
   /** A session that shares no budget with others. */
   public YamuxSession(Duplex channel, boolean initiator, Loop loop, YamuxOptions options) {
@@ -98,7 +99,7 @@ public final class YamuxSession {
    * Called once, in its own loop turn, when the session has ended; the cause is null after an
    * orderly end.
    */
-  public void closeHandler(Consumer<Throwable> handler) {
+  public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (closed) {
       loop.execute(this::notifyClosed);
@@ -106,7 +107,7 @@ public final class YamuxSession {
   }
 
   /** Sends GO_AWAY, ends every stream and closes the channel; a null cause is an orderly end. */
-  public void close(Throwable why) {
+  public void close(@Nullable Throwable why) {
     if (closed) {
       return;
     }
@@ -136,7 +137,7 @@ public final class YamuxSession {
     return closed;
   }
 
-  private static int goAwayCode(Throwable why) {
+  private static int goAwayCode(@Nullable Throwable why) {
     if (why == null) {
       return Frame.NORMAL;
     }
@@ -266,7 +267,7 @@ public final class YamuxSession {
     close(new Libp2pException(Reason.TIMEOUT, "the peer does not respond"));
   }
 
-  private void over(Throwable why) {
+  private void over(@Nullable Throwable why) {
     if (closed) {
       return;
     }

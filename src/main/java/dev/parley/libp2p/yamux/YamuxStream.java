@@ -5,6 +5,7 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.transport.Duplex;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A stream of a yamux session. */
 final class YamuxStream implements Duplex {
@@ -14,8 +15,8 @@ final class YamuxStream implements Duplex {
   private final boolean opened;
   private final StreamInput incoming;
   private final StreamOutput outgoing;
-  private Consumer<Throwable> closeHandler;
-  private Throwable cause;
+  private @Nullable Consumer<@Nullable Throwable> closeHandler;
+  private @Nullable Throwable cause;
   private boolean closing;
   private boolean closed;
   private boolean told;
@@ -124,7 +125,7 @@ final class YamuxStream implements Duplex {
   }
 
   /** Removes the stream without sending anything. */
-  void finish(Throwable why) {
+  void finish(@Nullable Throwable why) {
     if (closed) {
       return;
     }
@@ -172,7 +173,7 @@ final class YamuxStream implements Duplex {
   }
 
   private void callCloseHandler() {
-    Consumer<Throwable> handler = closeHandler;
+    Consumer<@Nullable Throwable> handler = closeHandler;
     if (handler != null) {
       closeHandler = null;
       session.guard(() -> handler.accept(cause), this);
@@ -200,7 +201,7 @@ final class YamuxStream implements Duplex {
   }
 
   @Override
-  public void closeHandler(Consumer<Throwable> handler) {
+  public void closeHandler(Consumer<@Nullable Throwable> handler) {
     closeHandler = handler;
     if (told) {
       session.execute(this::callCloseHandler);
@@ -230,7 +231,7 @@ final class YamuxStream implements Duplex {
   }
 
   @Override
-  public void close(Throwable why) {
+  public void close(@Nullable Throwable why) {
     if (why != null) {
       session.sender().flushBeforeReset(this);
       abort(why);

@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the files of users, which a node may be writing and deleting. It copies only pieces that
@@ -30,7 +33,7 @@ final class AttachmentsBackup {
   private final List<String> notes;
 
   /** Null if there is nothing to share. */
-  private FileDirectory previous;
+  private @Nullable FileDirectory previous;
 
   private long newBytes;
   private long damagedInNode;
@@ -42,7 +45,7 @@ final class AttachmentsBackup {
   AttachmentsBackup(
       Path source,
       Path folder,
-      Backup previous,
+      @Nullable Backup previous,
       UnfinishedBackup draft,
       Transfer transfer,
       List<String> notes) {
@@ -94,8 +97,8 @@ final class AttachmentsBackup {
   }
 
   /** Null if the file must be copied. */
-  private FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
-    Path earlier = previous.file(ref);
+  private @Nullable FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
+    Path earlier = requireNonNull(previous).file(ref);
     FileCheck found;
     try {
       if (!covers(FileCheck.claimed(earlier), claimed)) {
@@ -112,7 +115,7 @@ final class AttachmentsBackup {
       damagedInBackup++;
       return null;
     }
-    PrivateFiles.createDirectory(target.file(ref).getParent());
+    PrivateFiles.createDirectory(requireNonNull(target.file(ref).getParent()));
     try {
       Files.createLink(target.file(ref), earlier);
       return found;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the files of backups with their checksums. A file that they share is read once. */
 public final class BackupCheck {
@@ -71,7 +72,7 @@ public final class BackupCheck {
   }
 
   /** Null if the system has none. */
-  private static Object inodeOf(Path file) throws IOException {
+  private static @Nullable Object inodeOf(Path file) throws IOException {
     return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .fileKey();
   }

@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
@@ -20,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
@@ -48,7 +51,7 @@ public record BackupJob(
   public void createTarget() {
     Path parent = target.path().toAbsolutePath().getParent();
     try {
-      if (!Files.exists(target.path()) && Files.isDirectory(parent)) {
+      if (!Files.exists(target.path()) && Files.isDirectory(requireNonNull(parent))) {
         requireOutside(parent);
         peerId();
         PrivateFiles.createDirectory(target.path());
@@ -170,7 +173,7 @@ public record BackupJob(
   }
 
   /** Copies all but the files of users, and returns their directory; null if there is none. */
-  private Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
+  private @Nullable Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
     Path records = NodeOptions.database(data);
     Map<String, Path> databases = new DataFiles(data, keyFile, new ArrayList<>()).databases();

@@ -3,6 +3,7 @@ package dev.parley.node.backup;
 import dev.parley.node.config.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backups that a node makes by itself.
@@ -11,7 +12,7 @@ import java.time.Duration;
  * @param interval the time from one backup to the next
  * @param keep how many are kept
  */
-public record BackupOptions(Path directory, Duration interval, int keep) {
+public record BackupOptions(@Nullable Path directory, Duration interval, int keep) {
 
   public static final int MAX_KEPT_BACKUPS = 1_000;
 

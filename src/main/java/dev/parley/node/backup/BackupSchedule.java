@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Sizes;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.config.FailureText;
@@ -16,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,10 +58,10 @@ public final class BackupSchedule {
   private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 
   /** The newest regular backup. It is remembered, so that the disk may sleep between two. */
-  private RegularBackup newest;
+  private @Nullable RegularBackup newest;
 
-  private Instant failed;
-  private Instant ended;
+  private @Nullable Instant failed;
+  private @Nullable Instant ended;
   private Duration pause = Duration.ZERO;
 
   /**
@@ -73,7 +76,7 @@ public final class BackupSchedule {
         new BackupJob(
             node.data(),
             node.keyFile(),
-            new BackupDirectory(options.directory()),
+            new BackupDirectory(requireNonNull(options.directory())),
             node.store().minFreeDiskBytes(),
             node.clock());
   }
@@ -84,7 +87,7 @@ public final class BackupSchedule {
   }
 
   /** Ends a running backup, and waits a few seconds for that. */
-  public Void stop() throws InterruptedException {
+  public @Nullable Void stop() throws InterruptedException {
     thread.shutdownNow();
     if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
       LOG.warn("the backup to {} has not ended; the node stops anyway", options.directory());
@@ -142,7 +145,7 @@ public final class BackupSchedule {
 
   private void findNewest() {
     newest = null;
-    if (Files.isDirectory(options.directory())) {
+    if (Files.isDirectory(requireNonNull(options.directory()))) {
       String node = job.peerId();
       job.target()
           .newest(manifest -> !manifest.isInterim() && manifest.node().equals(node))
@@ -173,7 +176,7 @@ public final class BackupSchedule {
   }
 
   /** A time in the future does not count: the clock was wrong then, or is wrong now. */
-  private boolean isWithin(Instant time, Duration age) {
+  private boolean isWithin(@Nullable Instant time, Duration age) {
     Instant now = job.clock().instant();
     return time != null && !time.isAfter(now) && now.isBefore(time.plus(age));
   }

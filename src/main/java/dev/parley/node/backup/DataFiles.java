@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what of a data directory goes into a backup: everything that is not known to be needless,
@@ -42,7 +43,7 @@ final class DataFiles {
   private final Set<Path> visited = new HashSet<>();
   private final Owner owner;
   private final List<String> notes;
-  private Path attachments;
+  private @Nullable Path attachments;
 
   /**
    * @param notes receives a sentence for each link that is not followed
@@ -63,7 +64,7 @@ final class DataFiles {
   }
 
   /** The directory with the files of users; null if there is none. */
-  Path attachments() {
+  @Nullable Path attachments() {
     return attachments;
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists, syncs, locks and deletes directories. No method follows a link inside of one. */
 final class Directories {
@@ -51,7 +52,7 @@ final class Directories {
   }
 
   /** Takes a lock, which ends with the channel or the process. Null if somebody else has it. */
-  static FileChannel tryLock(Path file) throws IOException {
+  static @Nullable FileChannel tryLock(Path file) throws IOException {
     FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE);
     boolean isLocked = false;
     try {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code backup.json}, which lists the files of a backup. Its own checksum is in a file
@@ -103,7 +104,7 @@ public record Manifest(
         attachments(json.getJsonObject("attachments")));
   }
 
-  private static Attachments attachments(JsonObject json) {
+  private static Attachments attachments(@Nullable JsonObject json) {
     if (json == null) {
       return Attachments.NONE;
     }

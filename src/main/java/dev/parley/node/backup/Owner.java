@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -10,13 +12,14 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user and the group of a file.
  *
  * @param user null to leave the files to the user of this process
  */
-record Owner(UserPrincipal user, GroupPrincipal group) {
+record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
 
   private static final Owner THIS_PROCESS = new Owner(null, null);
 
@@ -44,7 +47,7 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
   }
 
   String name() {
-    return user == null ? "" : user.getName() + ":" + group.getName();
+    return user == null ? "" : user.getName() + ":" + requireNonNull(group).getName();
   }
 
   boolean owns(Path path, LinkOption... options) throws IOException {

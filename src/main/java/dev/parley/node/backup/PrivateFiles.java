@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -26,7 +28,7 @@ final class PrivateFiles {
   }
 
   static FileChannel create(Path file) throws IOException {
-    createDirectory(file.toAbsolutePath().getParent());
+    createDirectory(requireNonNull(file.toAbsolutePath().getParent()));
     return open(file, StandardOpenOption.CREATE_NEW);
   }
 
@@ -42,7 +44,7 @@ final class PrivateFiles {
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
     write(temporary, content);
-    Owner.of(file.toAbsolutePath().getParent()).give(temporary);
+    Owner.of(requireNonNull(file.toAbsolutePath().getParent())).give(temporary);
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 

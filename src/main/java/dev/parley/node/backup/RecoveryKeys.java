@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What no other node has, as a text to print and to type in again. With it, a new server takes the
@@ -32,7 +35,7 @@ import java.util.regex.Pattern;
  *
  * @param root null if the node does not have the root key
  */
-public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
+public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey root) {
 
   private static final String ROOT = "Root key";
   private static final String NODE = "Node key";
@@ -100,7 +103,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
     }
     SigningKey root = rootSecret == null ? null : SigningKey.of(rootSecret);
     return new RecoveryKeys(
-        id == null ? NetworkBootstrap.networkOf(root.address()) : Hash.of(id),
+        id == null ? NetworkBootstrap.networkOf(requireNonNull(root).address()) : Hash.of(id),
         PrivateKey.of(KeyType.SECP256K1, nodeSecret),
         root);
   }
@@ -120,7 +123,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, SigningKey root) {
   }
 
   /** Null without that heading. */
-  private static byte[] secret(Map<String, String> sections, String heading) {
+  private static byte @Nullable [] secret(Map<String, String> sections, String heading) {
     if (!sections.containsKey(heading)) {
       return null;
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
 import dev.parley.node.backup.Manifest.Entry;
@@ -12,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores a backup, saved keys or both into a new or empty data directory. The files are collected
@@ -28,17 +31,17 @@ public final class Restore {
   private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
 
   /** Both are null if only the keys are restored. */
-  private final Backup backup;
+  private final @Nullable Backup backup;
 
-  private final Manifest manifest;
+  private final @Nullable Manifest manifest;
 
   /** Null if only a backup is restored. */
-  private final RecoveryKeys keys;
+  private final @Nullable RecoveryKeys keys;
 
   private final Path data;
   private final Path unfinished;
 
-  private Restore(Backup backup, RecoveryKeys keys, Path data) {
+  private Restore(@Nullable Backup backup, @Nullable RecoveryKeys keys, Path data) {
     this.backup = backup;
     this.manifest = backup == null ? null : backup.manifest();
     this.keys = keys;
@@ -57,7 +60,8 @@ public final class Restore {
    * @param backup null for a node that gets its records from the other nodes
    * @param keys null if the backup is to do alone
    */
-  public static void run(Backup backup, RecoveryKeys keys, Path data, BackupProgress progress) {
+  public static void run(
+      @Nullable Backup backup, @Nullable RecoveryKeys keys, Path data, BackupProgress progress) {
     Restore restore = new Restore(backup, keys, data);
     restore.requireSameNode();
     try {
@@ -71,7 +75,7 @@ public final class Restore {
   private void requireSameNode() {
     if (backup != null
         && keys != null
-        && !manifest.node().equals(keys.node().peerId().toString())) {
+        && !requireNonNull(manifest).node().equals(keys.node().peerId().toString())) {
       throw new BackupException(
           ("backup %s is of another node than the keys. If that other node runs, leave out --from:"
                   + " it brings all records")
@@ -81,7 +85,7 @@ public final class Restore {
 
   private void run(BackupProgress progress) throws IOException {
     if (!Files.exists(data)) {
-      Path parent = data.toAbsolutePath().getParent();
+      Path parent = requireNonNull(data.toAbsolutePath().getParent());
       if (!Files.isDirectory(parent)) {
         throw new BackupException(
             "there is no directory " + parent + ": create it, or mount its disk");
@@ -157,9 +161,9 @@ public final class Restore {
 
   private void write(Path files, BackupProgress progress) throws IOException {
     if (backup == null) {
-      keys.writeNode(files);
+      requireNonNull(keys).writeNode(files);
     } else {
-      copy(files, progress);
+      copy(backup, files, progress);
     }
     if (keys != null) {
       keys.writeRootKey(files);
@@ -168,8 +172,8 @@ public final class Restore {
     Directories.syncAll(files);
   }
 
-  private void copy(Path files, BackupProgress progress) throws IOException {
-    if (DiskSpace.isBelow(data, manifest.bytes())) {
+  private void copy(Backup backup, Path files, BackupProgress progress) throws IOException {
+    if (DiskSpace.isBelow(data, requireNonNull(manifest).bytes())) {
       throw new BackupException(
           "not enough space in %s: the backup has %s, and %s are free"
               .formatted(
@@ -196,7 +200,7 @@ public final class Restore {
 
   private FileChannel open(Entry entry) {
     try {
-      return Transfer.open(backup.file(entry));
+      return Transfer.open(requireNonNull(backup).file(entry));
     } catch (IOException e) {
       throw backup.unreadable(e);
     }

@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and copies files, computes their SHA-256, and counts the bytes for the progress. */
 final class Transfer {
@@ -66,7 +67,7 @@ final class Transfer {
     }
   }
 
-  private Content pump(FileChannel from, long length, FileChannel to) throws IOException {
+  private Content pump(FileChannel from, long length, @Nullable FileChannel to) throws IOException {
     MessageDigest digest = newDigest();
     long size = 0;
     while (size < length) {

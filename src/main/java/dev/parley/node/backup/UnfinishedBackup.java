@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
 import dev.parley.node.backup.Manifest.Entry;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a backup while it is being written. */
 final class UnfinishedBackup {
@@ -22,7 +25,7 @@ final class UnfinishedBackup {
   private final BackupDirectory target;
   private final Transfer transfer;
   private final long reserveBytes;
-  private final Backup previous;
+  private final @Nullable Backup previous;
   private final List<String> notes;
   private final Map<String, Entry> previousFiles = new HashMap<>();
   private final Map<String, Entry> files = new TreeMap<>();
@@ -36,7 +39,7 @@ final class UnfinishedBackup {
       BackupDirectory target,
       Transfer transfer,
       long reserveBytes,
-      Backup previous,
+      @Nullable Backup previous,
       List<String> notes) {
     this.target = target;
     this.transfer = transfer;
@@ -73,7 +76,7 @@ final class UnfinishedBackup {
     return shared.contains(path);
   }
 
-  private static boolean isSame(Entry entry, Version version) {
+  private static boolean isSame(@Nullable Entry entry, Version version) {
     return entry != null
         && entry.size() == version.size()
         && entry.modifiedNanos() == version.modifiedNanos();
@@ -95,11 +98,11 @@ final class UnfinishedBackup {
     if (!canShare(path, table)) {
       return false;
     }
-    Entry entry = previousFiles.remove(path);
+    Entry entry = requireNonNull(previousFiles.remove(path));
     remove(path);
-    PrivateFiles.createDirectory(resolve(path).getParent());
+    PrivateFiles.createDirectory(requireNonNull(resolve(path).getParent()));
     try {
-      previous.require(entry, read(entry));
+      requireNonNull(previous).require(entry, read(entry));
     } catch (BackupException damage) {
       notes.add(damage.getMessage() + "; the new backup does not use that copy");
       return false;
@@ -118,7 +121,7 @@ final class UnfinishedBackup {
 
   private Content read(Entry entry) throws IOException {
     try {
-      return transfer.read(previous.file(entry));
+      return transfer.read(requireNonNull(previous).file(entry));
     } catch (IOException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
@@ -140,7 +143,7 @@ final class UnfinishedBackup {
 
   /** Computes the checksum of a file again, after it was changed. */
   void update(String path) throws IOException {
-    put(path, readBack(path), files.get(path).modifiedNanos());
+    put(path, readBack(path), requireNonNull(files.get(path)).modifiedNanos());
   }
 
   private Content readBack(String path) throws IOException {

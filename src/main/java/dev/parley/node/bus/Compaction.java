@@ -1,5 +1,7 @@
 package dev.parley.node.bus;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state of the last compaction that an operator has asked for.
  *
@@ -9,7 +11,7 @@ package dev.parley.node.bus;
  * @param failure why it has failed; null if it has not
  */
 public record Compaction(
-    boolean running, int percent, long bytesBefore, long bytesAfter, String failure) {
+    boolean running, int percent, long bytesBefore, long bytesAfter, @Nullable String failure) {
 
   public static final Compaction NONE = new Compaction(false, 0, 0, 0, null);
 

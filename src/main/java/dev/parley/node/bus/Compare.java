@@ -2,6 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for counts and hashes of the messages that some chats list to a reader, so that a device
@@ -18,7 +19,7 @@ public record Compare(List<Chat> chats) implements Query {
    * @param messages the first page; each {@link Part} stands for one page
    * @param ops the reader's {@link GroupOpsPage#cursor}: empty if it has none, null not to check
    */
-  public record Chat(Query.Messages messages, Bytes ops) {}
+  public record Chat(Query.Messages messages, @Nullable Bytes ops) {}
 
   /**
    * One page of messages.
@@ -26,14 +27,14 @@ public record Compare(List<Chat> chats) implements Query {
    * @param hash of the stamps and the first eight bytes of the ids, in the order of the page
    * @param next as {@link MessagesPage#next}
    */
-  public record Part(int count, Bytes hash, Bytes next) {}
+  public record Part(int count, Bytes hash, @Nullable Bytes next) {}
 
   /**
    * The result for one chat.
    *
    * @param refusal why the chat cannot be read; null if it can
    */
-  public record Result(List<Part> parts, boolean hasNewOps, Refusal refusal) {}
+  public record Result(List<Part> parts, boolean hasNewOps, @Nullable Refusal refusal) {}
 
   /**
    * The results for the first chats, as many as {@link #MAX_ROWS} allows.

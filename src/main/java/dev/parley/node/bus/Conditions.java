@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Identity;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the sender of a message believes: the {@code if} of its request.
@@ -15,7 +16,8 @@ import java.util.Locale;
  * @param identities these users have no newer identities
  * @param record the chat has the message with this id; null for no condition
  */
-public record Conditions(Bytes ops, Bytes roster, List<Known> identities, Hash record) {
+public record Conditions(
+    @Nullable Bytes ops, @Nullable Bytes roster, List<Known> identities, @Nullable Hash record) {
 
   /** The version of a user's identity that a client has. */
   public record Known(Address user, Identity.Version version) {}

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A conversation in a user's inbox.
@@ -20,11 +21,11 @@ import dev.parley.protocol.ReadPosition;
 public record Conversation(
     Hash chat,
     ChatKind kind,
-    Address peer,
+    @Nullable Address peer,
     String title,
     boolean accepted,
-    Preview last,
+    @Nullable Preview last,
     int unread,
     boolean unreadCapped,
     long readPosition,
-    ReadPosition peerRead) {}
+    @Nullable ReadPosition peerRead) {}

@@ -2,13 +2,14 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of an inbox.
  *
  * @param next the cursor for the next page, null at the end
  */
-public record ConversationsPage(List<Conversation> conversations, Bytes next) {
+public record ConversationsPage(List<Conversation> conversations, @Nullable Bytes next) {
 
   /** Position in the inbox, chat id, and 9 bytes that describe how the rest is sorted. */
   public static final int CURSOR_LENGTH = 49;

@@ -5,6 +5,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An invitation to a group or to the network, as it is now. Times are in Unix milliseconds.
@@ -31,8 +32,8 @@ public record Invitation(
     boolean forNodes,
     boolean forAdmin,
     boolean needsApproval,
-    Address replaces,
-    Hash group,
+    @Nullable Address replaces,
+    @Nullable Hash group,
     State state,
     long ended,
     List<Address> joined) {
@@ -48,14 +49,14 @@ public record Invitation(
     REVOKED(Refusal.INVITATION_REVOKED),
     INVITER_LEFT(Refusal.INVITER_LEFT);
 
-    private final Refusal refusal;
+    private final @Nullable Refusal refusal;
 
-    State(Refusal refusal) {
+    State(@Nullable Refusal refusal) {
       this.refusal = refusal;
     }
 
     /** The answer to a join, null if it is live. */
-    public Refusal refusal() {
+    public @Nullable Refusal refusal() {
       return refusal;
     }
 
@@ -74,10 +75,10 @@ public record Invitation(
    * @param next the last address if there may be more, null at the end
    */
   public record Page(
-      List<Hash> heads, List<Hash> ownAdds, List<Invitation> invitations, Address next) {}
+      List<Hash> heads, List<Hash> ownAdds, List<Invitation> invitations, @Nullable Address next) {}
 
   /** The answer to {@link Query.InvitationOf}. A part is null if the key is no invitation there. */
-  public record Offer(Destination network, Destination group) {}
+  public record Offer(@Nullable Destination network, @Nullable Destination group) {}
 
   /**
    * A chat that a link leads to.

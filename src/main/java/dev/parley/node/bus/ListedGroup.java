@@ -1,10 +1,13 @@
 package dev.parley.node.bus;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group that everybody in the network may join, as one member sees it.
@@ -22,7 +25,7 @@ public record ListedGroup(
     int members,
     int admins,
     Address node,
-    Hash link,
+    @Nullable Hash link,
     boolean forEveryone,
     State state) {
 
@@ -48,7 +51,7 @@ public record ListedGroup(
    *
    * @param next the last id if there may be more, null at the end
    */
-  public record Page(List<ListedGroup> groups, Hash next) {}
+  public record Page(List<ListedGroup> groups, @Nullable Hash next) {}
 
   /**
    * The answer to {@link Query.UpkeepOf}.
@@ -63,7 +66,13 @@ public record ListedGroup(
    * @param create the id of the group's create
    * @param person null if it is about nobody
    */
-  public record Task(Hash chat, ChatKind kind, Hash create, Action action, Address person) {}
+  public record Task(
+      Hash chat, ChatKind kind, Hash create, Action action, @Nullable Address person) {
+
+    public Address requirePerson() {
+      return requireNonNull(person, "the task is about nobody");
+    }
+  }
 
   /** What such an op does. */
   public enum Action {

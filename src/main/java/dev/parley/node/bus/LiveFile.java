@@ -3,6 +3,7 @@ package dev.parley.node.bus;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.records.FileRef;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file whose bytes the node should have: it has a record, and is not withdrawn.
@@ -17,7 +18,7 @@ public record LiveFile(FileRef ref, long size, NodeId origin, long hlc) {
    *
    * @param next where the next page continues, null after the last page
    */
-  public record Page(List<LiveFile> files, FileRef next) {
+  public record Page(List<LiveFile> files, @Nullable FileRef next) {
     public Page {
       files = List.copyOf(files);
     }

@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of a group's members.
@@ -14,7 +15,7 @@ import java.util.List;
  * @param next the last address if there may be more, null at the end
  */
 public record MembersPage(
-    ChatKind kind, String title, List<Hash> heads, List<Member> members, Address next) {
+    ChatKind kind, String title, List<Hash> heads, List<Member> members, @Nullable Address next) {
 
   /**
    * One member.
@@ -30,10 +31,10 @@ public record MembersPage(
       Address address,
       Role role,
       long since,
-      Address by,
-      Address inviter,
+      @Nullable Address by,
+      @Nullable Address inviter,
       int rank,
-      ReadPosition read) {}
+      @Nullable ReadPosition read) {}
 
   public MembersPage {
     heads = List.copyOf(heads);

@@ -2,6 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects a range of a chat's messages, which are ordered by their HLC timestamps.
@@ -14,7 +15,12 @@ import dev.parley.protocol.clock.Hlc;
  * @param limit the maximum number of messages
  */
 public record MessageRange(
-    Bytes after, Bytes before, long fromMs, long toMs, boolean ascending, int limit) {
+    @Nullable Bytes after,
+    @Nullable Bytes before,
+    long fromMs,
+    long toMs,
+    boolean ascending,
+    int limit) {
 
   /** {@code hlc[8] seq[4]}: a message's position in its chat. */
   public static final int CURSOR_LENGTH = 12;

@@ -3,6 +3,7 @@ package dev.parley.node.bus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message or an invitation that a user has received.
@@ -10,14 +11,15 @@ import java.util.List;
  * @param id the id of the message, null if the user was added to the chat
  * @param hlc the stamp of the message or op
  */
-public record Notification(Hash chat, boolean inDialog, Address author, Hash id, long hlc) {
+public record Notification(
+    Hash chat, boolean inDialog, Address author, @Nullable Hash id, long hlc) {
 
   /**
    * News that deserves a notification.
    *
    * @param starter who has begun the chat, null if the user has accepted it
    */
-  public record Notice(Notification news, Address starter) {}
+  public record Notice(Notification news, @Nullable Address starter) {}
 
   /** The answer to {@link Query.ShouldNotify}. */
   public record Notices(List<Notice> all) {}

@@ -2,18 +2,19 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.records.Identity;
+import org.jspecify.annotations.Nullable;
 
 /** Wraps optional values, since the bus can't send null with a type. */
 public final class OptionalReply {
 
   /** The kind of a group, null if there is no such group. */
-  public record Kind(ChatKind kind) {}
+  public record Kind(@Nullable ChatKind kind) {}
 
   /** A user's identity, null if none was published. */
-  public record Profile(Identity identity) {}
+  public record Profile(@Nullable Identity identity) {}
 
   /** A file, null if it is not live or the reader may not read it. */
-  public record File(LiveFile file) {}
+  public record File(@Nullable LiveFile file) {}
 
   private OptionalReply() {}
 }

@@ -2,6 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Hash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one submitted record.
@@ -12,7 +13,8 @@ import java.util.List;
  * @param refusal why it was refused, null otherwise
  * @param unseen with {@link Refusal#STALE_PREV}: limited ops that the op must also be after
  */
-public record Outcome(Status status, Hash key, long hlc, Refusal refusal, List<Hash> unseen) {
+public record Outcome(
+    Status status, Hash key, long hlc, @Nullable Refusal refusal, List<Hash> unseen) {
 
   /** New, already stored (or a newer version is), or refused. */
   public enum Status {

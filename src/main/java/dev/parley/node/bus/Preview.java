@@ -1,6 +1,7 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.records.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest message of a conversation. A client can verify only a whole message, so a long one is
@@ -8,7 +9,7 @@ import dev.parley.protocol.records.Message;
  *
  * @param message null if it is too long for a page of the inbox
  */
-public record Preview(long hlc, Message message) {
+public record Preview(long hlc, @Nullable Message message) {
 
   public static final int TEXT_BYTES = 1_024;
 

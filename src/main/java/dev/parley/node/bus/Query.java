@@ -9,6 +9,7 @@ import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A query to the store. */
 public sealed interface Query
@@ -56,9 +57,14 @@ public sealed interface Query
    * @param range which of its messages
    * @param addressee asks for the messages that are addressed to this user; null for all others
    */
-  record Messages(Address reader, Hash chat, Address peer, MessageRange range, Address addressee)
+  record Messages(
+      Address reader,
+      Hash chat,
+      @Nullable Address peer,
+      MessageRange range,
+      @Nullable Address addressee)
       implements Query {
-    public Messages(Address reader, Hash chat, Address peer, MessageRange range) {
+    public Messages(Address reader, Hash chat, @Nullable Address peer, MessageRange range) {
       this(reader, chat, peer, range, null);
     }
   }
@@ -69,7 +75,8 @@ public sealed interface Query
    * @param only which of them
    * @param after the cursor of an earlier page, null for the first
    */
-  record Conversations(Address user, InboxFilter only, int limit, Bytes after) implements Query {}
+  record Conversations(Address user, InboxFilter only, int limit, @Nullable Bytes after)
+      implements Query {}
 
   /** Which of a user's news deserve a notification, answered by {@link Notification.Notices}. */
   record ShouldNotify(Address user, List<Notification> news) implements Query {}
@@ -80,7 +87,7 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Members(Address reader, Hash chat, int limit, Address after) implements Query {}
+  record Members(Address reader, Hash chat, int limit, @Nullable Address after) implements Query {}
 
   /**
    * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
@@ -88,7 +95,7 @@ public sealed interface Query
    *
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
-  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
+  record GroupOps(Address reader, Hash chat, int limit, @Nullable Bytes after) implements Query {}
 
   /**
    * The listed ops with these ids and then their ancestors, nearest first, answered by {@link
@@ -103,21 +110,22 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Invitations(Address reader, Hash chat, int limit, Address after) implements Query {}
+  record Invitations(Address reader, Hash chat, int limit, @Nullable Address after)
+      implements Query {}
 
   /**
    * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.
    *
    * @param group the first 16 or more bytes of a group's id; null to look in the roster only
    */
-  record InvitationOf(Address key, Bytes group) implements Query {}
+  record InvitationOf(Address key, @Nullable Bytes group) implements Query {}
 
   /**
    * The listed groups by id, answered by {@link ListedGroup.Page}.
    *
    * @param after the last id of an earlier page, null for the first
    */
-  record ListedGroups(Address reader, int limit, Hash after) implements Query {}
+  record ListedGroups(Address reader, int limit, @Nullable Hash after) implements Query {}
 
   /** One listed group, answered by a {@link ListedGroup.Page} that is empty if there is none. */
   record ListedGroupOf(Address reader, Hash chat) implements Query {}
@@ -127,7 +135,7 @@ public sealed interface Query
    *
    * @param chats null for all; those that it does not maintain are skipped
    */
-  record UpkeepOf(Address node, List<Hash> chats) implements Query {}
+  record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query {}
 
   /** The roster of the node's network, answered by {@link RosterSummary}. */
   record CurrentRoster() implements Query {}
@@ -162,7 +170,7 @@ public sealed interface Query
    *
    * @param only their standing in the roster; null for any
    */
-  record LargestAuthors(int limit, RosterStatus only) implements Query {}
+  record LargestAuthors(int limit, @Nullable RosterStatus only) implements Query {}
 
   /**
    * The groups that a key has created and that no other person of the network has used, by id,
@@ -170,7 +178,7 @@ public sealed interface Query
    *
    * @param after the {@link Storage.Groups#next} of an earlier page, null for the first
    */
-  record UnusedGroups(Address creator, int limit, Hash after) implements Query {}
+  record UnusedGroups(Address creator, int limit, @Nullable Hash after) implements Query {}
 
   /** A group's kind, answered by {@link OptionalReply.Kind}. */
   record KindOf(Hash chat) implements Query {}
@@ -183,14 +191,14 @@ public sealed interface Query
    *
    * @param reader who asks: its author, or a user who may read its chat; null for the node itself
    */
-  record FileOf(FileRef ref, Address reader) implements Query {}
+  record FileOf(FileRef ref, @Nullable Address reader) implements Query {}
 
   /**
    * All live files, answered by {@link LiveFile.Page}.
    *
    * @param after the {@link LiveFile.Page#next} of an earlier page, null for the first
    */
-  record LiveFiles(FileRef after, int limit) implements Query {}
+  record LiveFiles(@Nullable FileRef after, int limit) implements Query {}
 
   /** The records of all users that have reached the node after a cursor, in that order. */
   record Arrivals(String after) implements Query {
@@ -201,7 +209,7 @@ public sealed interface Query
      * @param cursor the position after this page; null if the store does not know {@code after}
      * @param more whether the next page can be read at once
      */
-    public record Page(List<SignedRecord> records, String cursor, boolean more) {}
+    public record Page(List<SignedRecord> records, @Nullable String cursor, boolean more) {}
   }
 
   /** Statistics of the store, answered by {@link StoreStats}. */

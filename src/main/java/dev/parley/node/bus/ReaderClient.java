@@ -12,6 +12,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Client for queries to the store. For use on one context only. */
 public final class ReaderClient {
@@ -98,7 +99,7 @@ public final class ReaderClient {
   }
 
   /** Null if there is no such listed group. */
-  public Future<ListedGroup> listedGroup(Query.ListedGroupOf query) {
+  public Future<@Nullable ListedGroup> listedGroup(Query.ListedGroupOf query) {
     return this.<ListedGroup.Page>ask(query)
         .map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
   }
@@ -147,17 +148,17 @@ public final class ReaderClient {
   }
 
   /** The kind of a group, null if there is no such group. */
-  public Future<ChatKind> kindOf(Query.KindOf query) {
+  public Future<@Nullable ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalReply.Kind>ask(query).map(OptionalReply.Kind::kind);
   }
 
   /** A user's identity, null if none was published. */
-  public Future<Identity> identityOf(Query.IdentityOf query) {
+  public Future<@Nullable Identity> identityOf(Query.IdentityOf query) {
     return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
   }
 
   /** A live file, null if there is none that the reader may read. */
-  public Future<LiveFile> fileOf(Query.FileOf query) {
+  public Future<@Nullable LiveFile> fileOf(Query.FileOf query) {
     return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
   }
 
@@ -166,7 +167,7 @@ public final class ReaderClient {
   }
 
   /** A record by its id or key, null if the store does not have it. */
-  public Future<SignedRecord> record(Domain domain, Hash key) {
+  public Future<@Nullable SignedRecord> record(Domain domain, Hash key) {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
   }
 

@@ -2,6 +2,7 @@ package dev.parley.node.bus;
 
 import dev.parley.protocol.Address;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has that would bring its network back after a loss. Times are milliseconds since
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param roster null if the node is not private
  */
-public record RecoveryState(Saved saved, Roster roster) {
+public record RecoveryState(Saved saved, @Nullable Roster roster) {
 
   /**
    * What the data directory says about backups and keys.

@@ -2,6 +2,7 @@ package dev.parley.node.bus;
 
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import org.jspecify.annotations.Nullable;
 
 /** Why the store refuses a record or a query. The ordinal travels as a reply's failure code. */
 public enum Refusal {
@@ -96,7 +97,7 @@ public enum Refusal {
   }
 
   /** The refusal that a failed request carries; null if it failed for another reason. */
-  public static Refusal of(Throwable failure) {
+  public static @Nullable Refusal of(Throwable failure) {
     if (failure instanceof ReplyException reply
         && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE
         && reply.failureCode() >= 0

@@ -3,6 +3,7 @@ package dev.parley.node.bus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A query for the ids of some ops of the roster, by which two nodes compare it. */
 public sealed interface RosterQuery extends Query {
@@ -36,7 +37,7 @@ public sealed interface RosterQuery extends Query {
    *
    * @param after the last key of an earlier page, null for the first
    */
-  record Leaves(int keys, Address after) implements RosterQuery {}
+  record Leaves(int keys, @Nullable Address after) implements RosterQuery {}
 
   /** The adds of admins who have left or stepped down, and whose authority no senior has ended. */
   record AddsOfDepartedAdmins() implements RosterQuery {}

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.NetworkSettings;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of the roster of a private network. The writer publishes it after each change. It does
@@ -18,11 +19,11 @@ import java.util.List;
  * @param waiting those who wait for approval. They do not count as people
  */
 public record RosterSummary(
-    Hash id,
+    @Nullable Hash id,
     long version,
     long lastRemoval,
     String name,
-    Address root,
+    @Nullable Address root,
     int people,
     List<Address> waiting,
     NetworkSettings settings,
@@ -45,7 +46,7 @@ public record RosterSummary(
   }
 
   /** The node with this address, null if it is not in the network. */
-  public Node node(Address address) {
+  public @Nullable Node node(Address address) {
     return nodes.stream().filter(node -> node.address().equals(address)).findFirst().orElse(null);
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the {@link RosterSummary} for one context. It listens to the writer, and also asks the
@@ -18,7 +19,7 @@ public final class RosterWatch {
   private final Consumer<RosterSummary> onChange;
   private final MessageConsumer<RosterSummary> consumer;
   private final long timer;
-  private volatile RosterSummary current;
+  private volatile @Nullable RosterSummary current;
 
   /**
    * @param onChange is called with each newer roster, on the context of this call
@@ -32,7 +33,7 @@ public final class RosterWatch {
   }
 
   /** The newest known roster; null until the store has answered. Any thread may call it. */
-  public RosterSummary current() {
+  public @Nullable RosterSummary current() {
     return current;
   }
 

@@ -5,6 +5,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who stores how much: the answer to {@link Query.LargestAuthors}.
@@ -29,7 +30,7 @@ public record Storage(long total, long strangers, List<Author> authors) {
    *
    * @param next null after the last page; a page before it may be empty
    */
-  public record Groups(List<Group> groups, Hash next) {}
+  public record Groups(List<Group> groups, @Nullable Hash next) {}
 
   public Storage {
     authors = List.copyOf(authors);

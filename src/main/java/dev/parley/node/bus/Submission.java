@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records for the writer. The sender has verified their signatures.
@@ -15,7 +16,7 @@ import java.util.List;
  * @param caller with {@link Source#DEVICE}, the user who hands them back; otherwise null
  */
 public record Submission(
-    List<SignedRecord> records, Source source, boolean untilDurable, Address caller) {
+    List<SignedRecord> records, Source source, boolean untilDurable, @Nullable Address caller) {
 
   /** Where records come from. */
   public enum Source {

@@ -11,6 +11,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client that submits records to the writer. The records of one event loop turn are sent as one
@@ -28,7 +29,7 @@ public final class WriterClient {
   private final Batch applied = new Batch(false);
   private final Batch durable = new Batch(true);
   private int inFlight;
-  private Promise<Void> nextSync;
+  private @Nullable Promise<Void> nextSync;
 
   /**
    * @param maxInFlight how many records may wait for the writer; above it, submissions fail with

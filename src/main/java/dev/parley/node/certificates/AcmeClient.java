@@ -1,7 +1,5 @@
 package dev.parley.node.certificates;
 
-import static dev.parley.client.Procedures.await;
-
 import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.certificates.Challenges.Way;
@@ -18,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Identifier;
@@ -41,6 +40,8 @@ import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JSON;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 /** The conversation with a certificate authority. Everything here blocks. */
 final class AcmeClient {
@@ -85,7 +86,8 @@ final class AcmeClient {
    *
    * @param replaced the one that it renews; null for none
    */
-  CertifiedKey issue(KeyPair accountKey, X509Certificate replaced, BeforeOrder beforeOrder)
+  CertifiedKey issue(
+      KeyPair accountKey, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
       throws CertificateFailure, InterruptedException {
     try {
       Login login = login(accountKey);
@@ -95,7 +97,7 @@ final class AcmeClient {
         throw new InterruptedException();
       }
       LOG.debug("the ACME exchange failed", e);
-      throw explain(e instanceof AcmeLazyLoadingException ? e.getCause() : e);
+      throw explain(requireNonNull(e instanceof AcmeLazyLoadingException ? e.getCause() : e));
     }
   }
 
@@ -151,7 +153,8 @@ final class AcmeClient {
   }
 
   /** A failed challenge ends its order, so each way needs an order of its own. */
-  private Order authorizedOrder(Login login, X509Certificate replaced, BeforeOrder beforeOrder)
+  private Order authorizedOrder(
+      Login login, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
       throws AcmeException, CertificateFailure, InterruptedException {
     CertificateFailure first = null;
     for (Way way : challenges.ways()) {
@@ -175,7 +178,7 @@ final class AcmeClient {
     throw first;
   }
 
-  private Order order(Login login, X509Certificate replaced) throws AcmeException {
+  private Order order(Login login, @Nullable X509Certificate replaced) throws AcmeException {
     Session session = login.getSession();
     OrderBuilder order = login.newOrder().identifier(name);
     if (options.isIpAddress() && session.getMetadata().isProfileAllowed(SHORT_LIVED)) {
@@ -196,7 +199,7 @@ final class AcmeClient {
   }
 
   /** Returns null if the authority accepts the proof. */
-  private Rejection prove(Authorization authorization, Way way)
+  private @Nullable Rejection prove(Authorization authorization, Way way)
       throws AcmeException, CertificateFailure, InterruptedException {
     if (authorization.getStatus() == Status.VALID) {
       return null;
@@ -241,7 +244,7 @@ final class AcmeClient {
     }
     return CertificateChecks.requireFit(
         new CertifiedKey(key.getPrivate(), order.getCertificate().getCertificateChain()),
-        options.domain());
+        requireNonNull(options.domain()));
   }
 
   /** Polls until the status is none of these, and returns it. */
@@ -263,7 +266,7 @@ final class AcmeClient {
   }
 
   /** When the authority wants a certificate renewed; null if it does not say. Needs no account. */
-  Renewal.Window renewalWindow(X509Certificate certificate) {
+  Renewal.@Nullable Window renewalWindow(X509Certificate certificate) {
     Session session = new Session(options.acmeUrl(), http);
     try (Connection connection = session.connect()) {
       Optional<URL> base = session.resourceUrlOptional(Resource.RENEWAL_INFO);

@@ -1,6 +1,7 @@
 package dev.parley.node.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
@@ -23,6 +24,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +63,7 @@ final class AcmeFiles {
 
   /** The files for a domain that the node had before. */
   static AcmeFiles ofFormer(Path directory, HttpsOptions options) {
-    String name = FORMER + "/" + options.domain().replace(':', '_');
+    String name = FORMER + "/" + requireNonNull(options.domain()).replace(':', '_');
     return new AcmeFiles(directory, name + ".pem", name + ".json", options);
   }
 
@@ -83,7 +85,7 @@ final class AcmeFiles {
   /** Moves the certificate of other files here, if it is for this domain. */
   void takeCertificateFrom(AcmeFiles other) throws CertificateFailure {
     try {
-      other.read(options.domain());
+      other.read(requireNonNull(options.domain()));
       Files.createDirectories(certificateFile.getParent());
       Files.move(other.certificateFile, certificateFile, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException | Malformed e) {
@@ -135,9 +137,9 @@ final class AcmeFiles {
   }
 
   /** Null if there is none that can be used for the domain. */
-  Stored certificate() throws CertificateFailure {
+  @Nullable Stored certificate() throws CertificateFailure {
     try {
-      return read(options.domain());
+      return read(requireNonNull(options.domain()));
     } catch (NoSuchFileException e) {
       return null;
     } catch (Malformed e) {

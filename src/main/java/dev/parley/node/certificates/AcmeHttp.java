@@ -1,5 +1,6 @@
 package dev.parley.node.certificates;
 
+import dev.parley.base.LateInit;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.DefaultConnection;
@@ -48,7 +50,7 @@ final class AcmeHttp extends GenericAcmeProvider {
 
   private final List<X509Certificate> roots;
   private final InstantSource clock;
-  private HttpClient client;
+  private @Nullable HttpClient client;
   private Duration retryAfter = Duration.ZERO;
 
   /**
@@ -145,7 +147,7 @@ final class AcmeHttp extends GenericAcmeProvider {
 
     private final CompletableFuture<InputStream> body = new CompletableFuture<>();
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private Flow.Subscription subscription;
+    @LateInit private Flow.Subscription subscription;
 
     @Override
     public CompletionStage<InputStream> getBody() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,7 +148,7 @@ final class AcmeNames implements CertificateSource {
 
   /** A former name is expected to fail some day, so that is no warning. */
   @Override
-  public Warning failure() {
+  public @Nullable Warning failure() {
     return present.failure();
   }
 }

@@ -1,5 +1,8 @@
 package dev.parley.node.certificates;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
@@ -13,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,16 +34,16 @@ final class AcmeSource implements CertificateSource {
   private final Challenges challenges;
   private final InstantSource clock;
   private final Consumer<String> logFailure;
-  private AcmeClient authority;
-  private OrderSchedule schedule;
+  @LateInit private AcmeClient authority;
+  @LateInit private OrderSchedule schedule;
 
   /** Null while there is no certificate of this authority. */
-  private Renewal renewal;
+  private @Nullable Renewal renewal;
 
   /** The newest certificate while it could not be stored; otherwise null. */
-  private CertifiedKey unsaved;
+  private @Nullable CertifiedKey unsaved;
 
-  private volatile Warning failure;
+  private volatile @Nullable Warning failure;
 
   /**
    * @param logFailure gets a line for the log when an attempt has failed
@@ -83,7 +87,8 @@ final class AcmeSource implements CertificateSource {
           ? List.of()
           : Pem.certificates(Pem.read(options.acmeRoot()));
     } catch (IOException | Malformed e) {
-      throw CertificateFailure.ofFile("read https.acme_root", options.acmeRoot(), e);
+      throw CertificateFailure.ofFile(
+          "read https.acme_root", requireNonNull(options.acmeRoot()), e);
     }
   }
 
@@ -101,7 +106,7 @@ final class AcmeSource implements CertificateSource {
       return allowed;
     }
     // With a wrong clock, or wrong advice from the authority, each new certificate is due at once.
-    Duration third = CertificateChecks.lifetime(served.current()).dividedBy(3);
+    Duration third = CertificateChecks.lifetime(servedCertificate()).dividedBy(3);
     Duration pause = Collections.min(List.of(third, BETWEEN_CERTIFICATES));
     return Collections.max(List.of(allowed, renewal.renewAt(), schedule.lastSuccess().plus(pause)));
   }
@@ -110,11 +115,11 @@ final class AcmeSource implements CertificateSource {
   public void update() throws InterruptedException {
     if (schedule.isFromTheFuture(clock.instant())) {
       schedule = new OrderSchedule();
-      renewal = renewal == null ? null : new Renewal(served.current(), clock.instant());
+      renewal = renewal == null ? null : new Renewal(servedCertificate(), clock.instant());
       failure = null;
     }
     if (renewal != null && renewal.shouldAsk(clock.instant())) {
-      Renewal.Window window = authority.renewalWindow(served.current().certificate());
+      Renewal.Window window = authority.renewalWindow(servedCertificate().certificate());
       renewal.answered(window, authority.retryAfter(), clock.instant());
     }
     if (!clock.instant().isBefore(nextAttempt())) {
@@ -156,7 +161,7 @@ final class AcmeSource implements CertificateSource {
   private CertifiedKey obtain() throws CertificateFailure, InterruptedException {
     return authority.issue(
         files.accountKey(),
-        renewal == null ? null : served.current().certificate(),
+        renewal == null ? null : servedCertificate().certificate(),
         () -> {
           schedule.ordering(clock.instant());
           files.save(schedule);
@@ -177,18 +182,23 @@ final class AcmeSource implements CertificateSource {
     Instant next = nextAttempt();
     boolean waits = next.isAfter(clock.instant());
     String again = waits ? "at " + CertificateChecks.text(next) : "now";
-    failure = new Warning(why.code(), why.detail() + ". The node tries again " + again);
+    failure =
+        new Warning(requireNonNull(why).code(), why.detail() + ". The node tries again " + again);
     if (waits) {
       logFailure.accept((unsaved != null ? "" : "no new certificate: ") + failure.detail());
     }
   }
 
   private String validUntil() {
-    return CertificateChecks.text(CertificateChecks.end(served.current()));
+    return CertificateChecks.text(CertificateChecks.end(servedCertificate()));
   }
 
   @Override
-  public Warning failure() {
+  public @Nullable Warning failure() {
     return failure;
+  }
+
+  private CertifiedKey servedCertificate() {
+    return requireNonNull(served.current());
   }
 }

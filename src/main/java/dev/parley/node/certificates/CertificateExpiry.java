@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ final class CertificateExpiry {
   private final Certificates served;
   private final String domain;
   private final InstantSource clock;
-  private Warning logged;
+  private @Nullable Warning logged;
 
   CertificateExpiry(Certificates served, String domain, InstantSource clock) {
     this.served = served;
@@ -32,7 +33,7 @@ final class CertificateExpiry {
   }
 
   /** Null if the certificate is valid for long enough. */
-  Warning warning() {
+  @Nullable Warning warning() {
     CertifiedKey current = served.current();
     if (current == null) {
       return new Warning(Code.NO_CERTIFICATE, "the node has no certificate for " + domain + " yet");

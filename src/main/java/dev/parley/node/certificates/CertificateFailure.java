@@ -30,6 +30,6 @@ final class CertificateFailure extends Exception {
   }
 
   Warning warning() {
-    return new Warning(code, getMessage());
+    return new Warning(code, String.valueOf(getMessage()));
   }
 }

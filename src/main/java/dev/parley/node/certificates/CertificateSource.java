@@ -1,6 +1,7 @@
 package dev.parley.node.certificates;
 
 import dev.parley.node.bus.Warning;
+import org.jspecify.annotations.Nullable;
 
 /** Supplies the HTTPS listener with certificates. One thread at a time calls what blocks. */
 interface CertificateSource {
@@ -15,5 +16,5 @@ interface CertificateSource {
   void update() throws InterruptedException;
 
   /** Why the last update failed; null if it did not. Any thread may call this. */
-  Warning failure();
+  @Nullable Warning failure();
 }

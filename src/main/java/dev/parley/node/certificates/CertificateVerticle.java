@@ -1,5 +1,7 @@
 package dev.parley.node.certificates;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.FailureText;
@@ -17,6 +19,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +49,7 @@ public final class CertificateVerticle extends VerticleBase {
   private final Path directory;
   private final InstantSource clock;
   private final CertificateExpiry expiry;
-  private volatile CertificateSource source;
+  private volatile @Nullable CertificateSource source;
   private WorkerExecutor worker;
   private Future<Void> working = Future.succeededFuture();
   private long timer;
@@ -60,7 +63,8 @@ public final class CertificateVerticle extends VerticleBase {
     this.listener = listener;
     this.directory = data.resolve("https");
     this.clock = clock;
-    this.expiry = new CertificateExpiry(listener.certificates(), options.domain(), clock);
+    this.expiry =
+        new CertificateExpiry(listener.certificates(), requireNonNull(options.domain()), clock);
   }
 
   @Override
@@ -116,13 +120,13 @@ public final class CertificateVerticle extends VerticleBase {
       confirmUrl();
       return created;
     } catch (CertificateFailure e) {
-      throw new CannotStart(CannotStart.Reason.CERTIFICATE, e.getMessage(), e);
+      throw new CannotStart(CannotStart.Reason.CERTIFICATE, String.valueOf(e.getMessage()), e);
     }
   }
 
   private void tick() {
     expiry.logChange();
-    if (working.isComplete() && source.isDue()) {
+    if (working.isComplete() && requireNonNull(source).isDue()) {
       working =
           worker
               .executeBlocking(this::update)
@@ -130,9 +134,9 @@ public final class CertificateVerticle extends VerticleBase {
     }
   }
 
-  private Void update() {
+  private @Nullable Void update() {
     try {
-      source.update();
+      requireNonNull(source).update();
       confirmUrl();
     } catch (InterruptedException e) {
       LOG.debug("the node stops, and leaves the order unfinished");

@@ -13,6 +13,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether DNS, a port or the authority is at fault, and says so for an operator. */
 final class Diagnosis {
@@ -124,11 +125,11 @@ final class Diagnosis {
         || address.isSiteLocalAddress());
   }
 
-  CertificateFailure refused(String detail) {
+  CertificateFailure refused(@Nullable String detail) {
     return ofAuthority("issues no certificate for " + options.domain() + ". " + said(detail));
   }
 
-  CertificateFailure limited(String detail) {
+  CertificateFailure limited(@Nullable String detail) {
     return ofAuthority("refuses because of one of its rate limits. " + said(detail));
   }
 
@@ -160,8 +161,8 @@ final class Diagnosis {
         "the authority " + options.acmeUrl().getAuthority() + " " + what);
   }
 
-  private static String said(String detail) {
-    return "It says: \"" + printable(detail) + "\"";
+  private static String said(@Nullable String detail) {
+    return "It says: \"" + printable(String.valueOf(detail)) + "\"";
   }
 
   /** The text comes from the network, and goes into the log and onto a terminal. */

@@ -1,5 +1,7 @@
 package dev.parley.node.certificates;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +33,7 @@ final class FileCertificateSource implements CertificateSource {
   private final InstantSource clock;
   private List<String> loaded = List.of();
   private Instant lastRead = Instant.EPOCH;
-  private volatile Warning failure;
+  private volatile @Nullable Warning failure;
 
   FileCertificateSource(HttpsOptions options, Certificates served, InstantSource clock) {
     this.options = options;
@@ -41,7 +44,8 @@ final class FileCertificateSource implements CertificateSource {
   @Override
   public void load() throws CertificateFailure {
     lastRead = clock.instant();
-    List<String> texts = List.of(read(options.certificate()), read(options.key()));
+    List<String> texts =
+        List.of(read(requireNonNull(options.certificate())), read(requireNonNull(options.key())));
     if (texts.equals(loaded)) {
       return;
     }
@@ -67,15 +71,15 @@ final class FileCertificateSource implements CertificateSource {
     try {
       key = Pem.privateKey(keyText);
     } catch (Malformed e) {
-      throw CertificateFailure.ofFile("use", options.key(), e);
+      throw CertificateFailure.ofFile("use", requireNonNull(options.key()), e);
     }
     try {
       CertifiedKey found = new CertifiedKey(key, Pem.certificates(certificates));
-      CertificateChecks.requireFit(found, options.domain());
+      CertificateChecks.requireFit(found, requireNonNull(options.domain()));
       requireNotWorse(found);
       return found;
     } catch (Malformed e) {
-      throw CertificateFailure.ofFile("use", options.certificate(), e);
+      throw CertificateFailure.ofFile("use", requireNonNull(options.certificate()), e);
     }
   }
 
@@ -113,7 +117,7 @@ final class FileCertificateSource implements CertificateSource {
   }
 
   @Override
-  public Warning failure() {
+  public @Nullable Warning failure() {
     return failure;
   }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When the node may ask the authority for a certificate. It is saved before each order, so that it
@@ -47,7 +48,7 @@ final class OrderSchedule {
   private Instant dailyFullAt = Instant.EPOCH;
   private Instant retryAt = Instant.EPOCH;
   private int failures;
-  private Warning failure;
+  private @Nullable Warning failure;
 
   /** The earliest time for an attempt that may take this many orders. */
   Instant next(int orders) {
@@ -56,7 +57,7 @@ final class OrderSchedule {
   }
 
   /** Why the last attempt failed; null if it did not. */
-  Warning failure() {
+  @Nullable Warning failure() {
     return failure;
   }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When to renew one certificate: in the window that the authority suggests (ARI, RFC 9773), or else
@@ -21,7 +22,7 @@ final class Renewal {
   record Window(Instant start, Instant end) {}
 
   private final Instant latest;
-  private Window window;
+  private @Nullable Window window;
   private Instant renewAt;
   private Instant askAt;
 
@@ -47,7 +48,7 @@ final class Renewal {
    * @param suggested null if the authority has none, or did not answer
    * @param retryAfter zero if the authority did not say when to ask again
    */
-  void answered(Window suggested, Duration retryAfter, Instant now) {
+  void answered(@Nullable Window suggested, Duration retryAfter, Instant now) {
     Duration pause = retryAfter.isZero() ? USUAL_PAUSE : retryAfter;
     pause = Collections.min(List.of(pause, MAX_BACKOFF));
     askAt = now.plus(Collections.max(List.of(pause, MIN_BACKOFF)));

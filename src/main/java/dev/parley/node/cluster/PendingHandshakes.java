@@ -1,5 +1,6 @@
 package dev.parley.node.cluster;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -31,7 +32,7 @@ final class PendingHandshakes {
     long most = Collections.max(counts.values());
     Socket evicted =
         oldestFirst.stream()
-            .filter(pending -> counts.get(pending.getInetAddress()) == most)
+            .filter(pending -> requireNonNull(counts.get(pending.getInetAddress())) == most)
             .findFirst()
             .orElseThrow();
     oldestFirst.remove(evicted);

@@ -1,5 +1,6 @@
 package dev.parley.node.cluster;
 
+import dev.parley.base.LateInit;
 import io.vertx.core.Completable;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.cluster.RegistrationInfo;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.infinispan.manager.DefaultCacheManager;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +35,8 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
 
   private final DefaultCacheManager caches;
   private final Set<Row> own = ConcurrentHashMap.newKeySet();
-  private Vertx vertx;
-  private RegistrationListener router;
+  @LateInit private Vertx vertx;
+  @LateInit private RegistrationListener router;
   private long timer = -1;
   private List<String> knownMembers = List.of();
 
@@ -102,7 +104,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         });
   }
 
-  private void retryIfFailed(Void written, Throwable failure) {
+  private void retryIfFailed(Void written, @Nullable Throwable failure) {
     if (failure != null) {
       writtenIn = -1;
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.TokenBucket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -115,7 +117,7 @@ final class TlsServer extends TcpServer {
   public void send(Address to, byte[] data, int offset, int length) {
     Connection connection = conns.get(to);
     if (connected(connection)) {
-      write(connection, data, offset, length);
+      write(requireNonNull(connection), data, offset, length);
     } else if (running.get()) {
       Queue<byte[]> first = new ArrayBlockingQueue<>(MAX_WAITING_MESSAGES);
       Queue<byte[]> earlier = dialling.putIfAbsent(to, first);
@@ -146,7 +148,8 @@ final class TlsServer extends TcpServer {
       deadline.cancel(false);
     }
     dialled.add(to);
-    dialling.remove(to).forEach(message -> write(connection, message, 0, message.length));
+    requireNonNull(dialling.remove(to))
+        .forEach(message -> write(connection, message, 0, message.length));
   }
 
   /**

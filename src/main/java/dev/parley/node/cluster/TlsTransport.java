@@ -1,5 +1,7 @@
 package dev.parley.node.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
@@ -10,13 +12,14 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.BasicTCP;
 import org.jgroups.protocols.TCP;
+import org.jspecify.annotations.Nullable;
 
 /** The lowest layer of JGroups: its transport for TCP, on a {@link TlsServer}. */
 final class TlsTransport extends BasicTCP {
 
   private final InetSocketAddress address;
   private final SSLContext tls;
-  private TlsServer server;
+  private @Nullable TlsServer server;
 
   TlsTransport(InetSocketAddress address, SSLContext tls) {
     this.address = address;
@@ -47,31 +50,35 @@ final class TlsTransport extends BasicTCP {
   @Override
   public void stop() {
     super.stop();
-    server.stop();
+    server().stop();
   }
 
   @Override
   protected void handleConnect() throws Exception {
-    server.start();
+    server().start();
   }
 
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
-    server.send(to, data, offset, length);
+    server().send(to, data, offset, length);
   }
 
   @Override
   public void retainAll(Collection<Address> members) {
-    server.retainAll(members);
+    server().retainAll(members);
   }
 
   @Override
   public String printConnections() {
-    return server.printConnections();
+    return server().printConnections();
   }
 
   @Override
-  protected PhysicalAddress getPhysicalAddress() {
+  protected @Nullable PhysicalAddress getPhysicalAddress() {
     return server == null ? null : (PhysicalAddress) server.localAddress();
+  }
+
+  private TlsServer server() {
+    return requireNonNull(server, "the transport has not started");
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.crypto.InvalidKey;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;
@@ -55,7 +57,7 @@ final class ClusterSettings {
   private static ClusterSecret secret(Settings settings) {
     Path file = settings.path(SECRET_FILE, null);
     try {
-      return ClusterSecret.read(file);
+      return ClusterSecret.read(requireNonNull(file));
     } catch (IOException e) {
       throw settings.wrong(SECRET_FILE, "cannot be read: " + FailureText.of(e));
     } catch (InvalidKey | IllegalArgumentException e) {

@@ -1,5 +1,8 @@
 package dev.parley.node.config;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.Contract;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
@@ -12,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a node that commands need to work on its data. They have the same sources as
@@ -36,7 +40,7 @@ public final class DataSettings {
   /** Whether the sources name another data directory than the command does. */
   private final boolean isOfAnotherNode;
 
-  private DataSettings(Path file, Map<String, String> environment, Path named) {
+  private DataSettings(@Nullable Path file, Map<String, String> environment, @Nullable Path named) {
     // The first pass collects the names of all settings.
     NodeConfig.read(settings);
     check(() -> NodeConfig.readFile(file, settings));
@@ -60,7 +64,7 @@ public final class DataSettings {
    *
    * @param named the directory that the user has named; null for that of the settings
    */
-  public static DataSettings load(Map<String, String> environment, Path named) {
+  public static DataSettings load(Map<String, String> environment, @Nullable Path named) {
     DataSettings all = new DataSettings(NodeConfig.file(environment), environment, named);
     if (!all.isOfAnotherNode) {
       return all;
@@ -76,7 +80,8 @@ public final class DataSettings {
     }
   }
 
-  private <T> T valid(Supplier<T> reading, T otherwise) {
+  @Contract("_, !null -> !null")
+  private <T> @Nullable T valid(Supplier<T> reading, @Nullable T otherwise) {
     try {
       return reading.get();
     } catch (InvalidSetting e) {
@@ -94,7 +99,7 @@ public final class DataSettings {
   }
 
   /** The mistake that would stop a node with these settings; null if there is none. */
-  public InvalidSetting mistake() {
+  public @Nullable InvalidSetting mistake() {
     return mistakes.isEmpty() ? null : mistakes.get(0);
   }
 
@@ -107,14 +112,16 @@ public final class DataSettings {
   }
 
   /** The directory of the scheduled backups; null if there is none. */
-  public Path backups() {
+  public @Nullable Path backups() {
     return backup.directory();
   }
 
   /** How many backups to keep in a directory. The setting counts only for {@link #backups}. */
   public int keepIn(Path directory) {
     boolean isSet = settings.has("backup.keep") && backups() != null;
-    return isSet && isSame(directory, backups()) ? backup.keep() : BackupJob.KEEP_AS_BEFORE;
+    return isSet && isSame(directory, requireNonNull(backups()))
+        ? backup.keep()
+        : BackupJob.KEEP_AS_BEFORE;
   }
 
   public long minFreeDiskBytes() {

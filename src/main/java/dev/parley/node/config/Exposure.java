@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /** Whether and where other machines can reach a process. */
 public final class Exposure {
@@ -37,7 +38,7 @@ public final class Exposure {
   /**
    * The first setting that lets other machines reach the HTTP port, in words; null if none does.
    */
-  public static String byHttpPort(NodeOptions options) {
+  public static @Nullable String byHttpPort(NodeOptions options) {
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
     if (options.http().https().isOn()) {
       reason = "domain is " + options.http().https().domain();
@@ -53,7 +54,7 @@ public final class Exposure {
    * The node cannot see where an application serves its router. That counts as reachable, unless
    * the application asks for a local node, whose router refuses other machines.
    */
-  private static String byHttp(NodeOptions options) {
+  private static @Nullable String byHttp(NodeOptions options) {
     HttpOptions http = options.http();
     if (http.trustForwardedFor()) {
       return "http.trust_forwarded_for is on";
@@ -66,7 +67,7 @@ public final class Exposure {
     return LocalMachine.isHost(http.host()) ? null : "http.host is " + http.host();
   }
 
-  private static String byPeers(NetworkOptions network) {
+  private static @Nullable String byPeers(NetworkOptions network) {
     if (!network.listenBeyondLoopback().isEmpty()) {
       return "p2p.listen has " + network.listenBeyondLoopback().get(0);
     }

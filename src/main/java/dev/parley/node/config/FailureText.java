@@ -62,7 +62,7 @@ public final class FailureText {
     if (failure instanceof AccessDeniedException) {
       return "permission denied";
     }
-    return failure.getReason() == null ? failure.getMessage() : failure.getReason();
+    return String.valueOf(failure.getReason() == null ? failure.getMessage() : failure.getReason());
   }
 
   /** Suggests twice the present heap, and at least what the unlocking of a key file needs. */

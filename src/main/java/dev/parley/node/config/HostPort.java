@@ -2,6 +2,7 @@ package dev.parley.node.config;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An address to listen on: {@code 127.0.0.1:3000}, {@code localhost:0}, {@code [::1]:3000}. */
 public record HostPort(String host, int port) {
@@ -10,7 +11,7 @@ public record HostPort(String host, int port) {
       Pattern.compile("(?:\\[([0-9a-fA-F:.]+)]|([^:\\[\\]\\s]+)):(\\d{1,5})");
 
   /** Parses an address; null if the text is not valid. */
-  public static HostPort parse(String text) {
+  public static @Nullable HostPort parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       return null;

@@ -1,5 +1,7 @@
 package dev.parley.node.config;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.CannotStart;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.http.HttpOptions;
@@ -13,6 +15,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code domain} and the table {@code [https]}, and sets what follows from the domain. */
 public final class HttpsSettings {
@@ -70,7 +73,7 @@ public final class HttpsSettings {
   }
 
   /** A name or an IP address as browsers write it; null if the text is neither. */
-  static String domain(String text) {
+  static @Nullable String domain(String text) {
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
     if (address != null) {
       return address.isAnyLocalAddress() ? null : NetUtil.toAddressString(address);
@@ -97,7 +100,7 @@ public final class HttpsSettings {
     }
     PushOptions push = options.http().push();
     if (push.contact().isEmpty()) {
-      String contact = "https://" + HostPort.inUrl(https.domain());
+      String contact = "https://" + HostPort.inUrl(requireNonNull(https.domain()));
       result = result.withHttp(options.http().withPush(push.withServices(push.hosts(), contact)));
     }
     return result;
@@ -142,7 +145,7 @@ public final class HttpsSettings {
         failure);
   }
 
-  private static Path file(Settings settings, String name) {
+  private static @Nullable Path file(Settings settings, String name) {
     return settings.text(name, "").isEmpty() ? null : settings.path(name, null);
   }
 

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the settings that say who may use a node, and what it is called. */
 final class MembershipSettings {
@@ -39,7 +40,7 @@ final class MembershipSettings {
   }
 
   /** The error does not quote the value, as other errors do: a link is a secret. */
-  private static JoinLink join(String text) {
+  private static @Nullable JoinLink join(String text) {
     try {
       return text.isEmpty() ? null : JoinLink.parse(text);
     } catch (Malformed e) {
@@ -47,7 +48,7 @@ final class MembershipSettings {
     }
   }
 
-  private static URI url(Settings settings) {
+  private static @Nullable URI url(Settings settings) {
     String text = settings.text("http.url", "");
     try {
       if (text.isEmpty()) {

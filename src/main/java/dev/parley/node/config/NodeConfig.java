@@ -1,5 +1,7 @@
 package dev.parley.node.config;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -104,7 +107,7 @@ public record NodeConfig(
    * @throws InvalidSetting for the first invalid setting
    */
   public static NodeConfig load(
-      Path file, Map<String, String> environment, Map<String, String> flags) {
+      @Nullable Path file, Map<String, String> environment, Map<String, String> flags) {
     Settings settings = new Settings();
     // The first pass collects the names of all settings.
     read(settings);
@@ -123,7 +126,7 @@ public record NodeConfig(
   }
 
   /** The file to read unless a flag names one; null if there is none. */
-  static Path file(Map<String, String> environment) {
+  static @Nullable Path file(Map<String, String> environment) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     if (!named.isEmpty()) {
       return Path.of(named);
@@ -158,7 +161,7 @@ public record NodeConfig(
   }
 
   /** Does nothing if the file is null. */
-  static void readFile(Path file, Settings settings) {
+  static void readFile(@Nullable Path file, Settings settings) {
     if (file == null) {
       return;
     }
@@ -290,7 +293,8 @@ public record NodeConfig(
 
   static Path keyFile(Settings settings, Path data) {
     boolean own = settings.text("node.key_file", "").isEmpty();
-    return own ? data.resolve(DataSettings.KEY_FILE) : settings.path("node.key_file", null);
+    return requireNonNull(
+        own ? data.resolve(DataSettings.KEY_FILE) : settings.path("node.key_file", null));
   }
 
   private static List<String> roleNames(Settings settings, List<ExtensionProvider> providers) {
@@ -406,7 +410,7 @@ public record NodeConfig(
     return new RateLimit(rate, rate == 0 ? defaults.burst() : (int) burst);
   }
 
-  private static OperationsListener operations(Settings settings, HostPort clients) {
+  private static @Nullable OperationsListener operations(Settings settings, HostPort clients) {
     String listen = settings.text("http.metrics_listen", "");
     if (listen.isEmpty()) {
       return null;

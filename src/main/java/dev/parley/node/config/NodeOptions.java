@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * @param clock the source of time
  * @param meterRegistry the registry of the host application
  */
-@NullMarked
 public record NodeOptions(
     Path data,
     Path keyFile,

@@ -8,6 +8,7 @@ import dev.parley.libp2p.address.IpNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Finds whose limit of bytes a peer uses: its machine's, or in a shared network its own. */
 final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
@@ -16,7 +17,7 @@ final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
   private static final int MAX_PEERS = 4_096;
 
   private final List<IpNetwork> sharedNetworks;
-  private final Map<String, IpNetwork> machines = new BoundedMap<>(MAX_PEERS);
+  private final Map<String, @Nullable IpNetwork> machines = new BoundedMap<>(MAX_PEERS);
 
   PeerQuotaKeys(Host host, List<IpNetwork> sharedNetworks) {
     this.sharedNetworks = sharedNetworks;
@@ -26,9 +27,11 @@ final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
   @Override
   public void connected(Connection connection) {
     IpNetwork ip = IpNetwork.of(connection.remoteAddress());
-    boolean shared =
-        ip == null || sharedNetworks.stream().anyMatch(network -> network.contains(ip));
-    machines.put(connection.remotePeer().toString(), shared ? null : ip.ofOneCustomer());
+    machines.put(
+        connection.remotePeer().toString(),
+        ip == null || sharedNetworks.stream().anyMatch(network -> network.contains(ip))
+            ? null
+            : ip.ofOneCustomer());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.parley.node.config;
 
+import dev.parley.base.Contract;
 import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
 import dev.parley.node.InvalidSetting;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
@@ -28,7 +30,7 @@ public final class Settings {
   /**
    * @param items null unless the source has a list
    */
-  private record Entry(String value, List<String> items, String source) {}
+  private record Entry(String value, @Nullable List<String> items, String source) {}
 
   /** The source of settings that come from a JSON object. */
   static final String JSON = "JSON";
@@ -67,7 +69,7 @@ public final class Settings {
   }
 
   /** Notes whether the value differs from the default, and returns it. */
-  private <T> T compared(String name, T value, T otherwise) {
+  private <T> T compared(String name, T value, @Nullable T otherwise) {
     if (!value.equals(otherwise)) {
       changed.add(name);
     }
@@ -75,7 +77,7 @@ public final class Settings {
   }
 
   /** Null if no source has the setting. */
-  private String raw(String name) {
+  private @Nullable String raw(String name) {
     known.add(name);
     Entry entry = entries.get(name);
     if (entry != null && entry.items() != null) {
@@ -131,7 +133,8 @@ public final class Settings {
         "must be a time such as \"100ms\", \"30s\" or \"5m\", at most " + max.toSeconds() + "s");
   }
 
-  public Path path(String name, Path otherwise) {
+  @Contract("_, !null -> !null")
+  public @Nullable Path path(String name, @Nullable Path otherwise) {
     String text = raw(name);
     if (text == null) {
       return otherwise;
@@ -154,7 +157,7 @@ public final class Settings {
   }
 
   /** Null if no source has the setting. */
-  private List<String> items(String name) {
+  private @Nullable List<String> items(String name) {
     Entry entry = entries.get(name);
     if (entry != null && entry.items() != null) {
       return entry.items();
@@ -202,7 +205,7 @@ public final class Settings {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public InvalidSetting wrong(String name, String what) {
+  public InvalidSetting wrong(String name, @Nullable String what) {
     Entry entry = entries.get(name);
     return new InvalidSetting(
         entry == null

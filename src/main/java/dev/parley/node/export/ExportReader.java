@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an export file line by line, and checks at its end that it is complete. */
 public final class ExportReader {
@@ -16,12 +17,12 @@ public final class ExportReader {
    *
    * @param record well-formed, but not verified; null if there is a problem
    */
-  record Line(long number, SignedRecord record, String problem) {}
+  record Line(long number, @Nullable SignedRecord record, @Nullable String problem) {}
 
   private final LineReader lines;
   private final MessageDigest digest = ExportWriter.sha256();
-  private final Hash network;
-  private String defect;
+  private final @Nullable Hash network;
+  private @Nullable String defect;
 
   /**
    * Reads the header.
@@ -53,17 +54,17 @@ public final class ExportReader {
   }
 
   /** The private network that the header names; null if it names none. */
-  public Hash network() {
+  public @Nullable Hash network() {
     return network;
   }
 
   /** After the last line: why the file is not as it was written; null if it is. */
-  String defect() {
+  @Nullable String defect() {
     return defect;
   }
 
   /** The next line; null after the last one. */
-  Line next() throws IOException {
+  @Nullable Line next() throws IOException {
     byte[] line = null;
     try {
       line = lines.next();
@@ -87,7 +88,7 @@ public final class ExportReader {
     }
   }
 
-  private String checkEnd(long records, String sha256) throws IOException {
+  private @Nullable String checkEnd(long records, String sha256) throws IOException {
     long end = lines.number();
     if (hasMore()) {
       return "the file goes on after its end line, line " + end + "; the rest was not read";

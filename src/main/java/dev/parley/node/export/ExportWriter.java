@@ -7,6 +7,7 @@ import dev.parley.protocol.records.SignedRecord;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes an export file: a header, a line for each record, and an end line with their digest. */
 public final class ExportWriter {
@@ -34,7 +35,7 @@ public final class ExportWriter {
    * @param network null if the node is not private
    * @param version of the program
    */
-  public ExportWriter(Consumer<byte[]> lines, Hash network, String version, long nowMs) {
+  public ExportWriter(Consumer<byte[]> lines, @Nullable Hash network, String version, long nowMs) {
     this.lines = lines;
     JsonWriter json = new JsonWriter(256).object().field(RecordLine.TYPE, HEADER);
     json.field("format", FORMAT).field("version", version).field("created", nowMs);

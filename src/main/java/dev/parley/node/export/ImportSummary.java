@@ -1,6 +1,7 @@
 package dev.parley.node.export;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an import has done with the lines of a file.
@@ -20,7 +21,7 @@ public record ImportSummary(
     long purged,
     long refused,
     List<RefusedLine> refusals,
-    String defect) {
+    @Nullable String defect) {
 
   /** A line, counted from 1, and what is wrong with it. */
   public record RefusedLine(long number, String reason) {}

@@ -1,5 +1,7 @@
 package dev.parley.node.export;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.export.ExportReader.Line;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {
@@ -90,7 +93,7 @@ public final class Importer {
         (valid.isEmpty() ? List.<Outcome>of() : target.store(valid)).iterator();
     for (Line line : lines) {
       if (line.record() == null) {
-        refuse(line, line.problem());
+        refuse(line, requireNonNull(line.problem()));
       } else {
         count(line, outcomes.next());
       }
@@ -103,7 +106,7 @@ public final class Importer {
   }
 
   /** Only the store knows what has expired, and whether it accepts ops from the future. */
-  private String problemOf(SignedRecord record) {
+  private @Nullable String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
       return "invalid signature";
     }
@@ -124,7 +127,8 @@ public final class Importer {
       purged++;
     } else if (outcome.refusal() == Refusal.ERASED || outcome.refusal() == Refusal.EXPIRED) {
       expired++;
-    } else if (outcome.refusal() == Refusal.INVALID && line.record().domain().expires()) {
+    } else if (outcome.refusal() == Refusal.INVALID
+        && requireNonNull(line.record()).domain().expires()) {
       // It has passed all other rules of admission.
       expired++;
     } else {

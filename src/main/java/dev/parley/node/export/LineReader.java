@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Reads lines into a buffer of a fixed size. */
 final class LineReader {
@@ -34,7 +35,7 @@ final class LineReader {
    *
    * @throws Malformed if it is too long; the next call reads the line after it
    */
-  byte[] next() throws IOException {
+  byte @Nullable [] next() throws IOException {
     int searched = 0;
     while (true) {
       int feed = start + searched;

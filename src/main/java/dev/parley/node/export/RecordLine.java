@@ -47,7 +47,7 @@ public final class RecordLine {
     Signed signed = record.signed();
     content.field("author", signed.author()).field("ts", signed.originTs());
     content.name("hlc").decimal(signed.hlc()).field("origin", signed.origin().toString());
-    content.field("sig", signed.signature()).field("sig_version", signed.version());
+    content.field("sig", signed.requireSignature()).field("sig_version", signed.version());
     return content.end().toBytes();
   }
 

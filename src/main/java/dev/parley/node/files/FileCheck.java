@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of hashing all pieces of a file on the disk. A node may be writing the file meanwhile.
@@ -18,7 +19,7 @@ import java.util.function.LongConsumer;
  * @param damaged the pieces that were synced, and do not match
  * @param defect why nothing of the file can be used; null if it can, or is missing
  */
-public record FileCheck(long size, BitSet sound, BitSet damaged, String defect) {
+public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable String defect) {
 
   /**
    * Checks a file.
@@ -30,8 +31,8 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, String defect) 
   }
 
   /** The same, and writes the list and the sound pieces to an empty file, unless that is null. */
-  public static FileCheck copy(Path path, FileRef ref, FileChannel to, LongConsumer progress)
-      throws IOException {
+  public static FileCheck copy(
+      Path path, FileRef ref, @Nullable FileChannel to, LongConsumer progress) throws IOException {
     BitSet sound = new BitSet();
     BitSet damaged = new BitSet();
     try (StoredFile from = open(path)) {
@@ -68,7 +69,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, String defect) 
     }
   }
 
-  private static StoredFile open(Path path) throws IOException {
+  private static @Nullable StoredFile open(Path path) throws IOException {
     // Opening a named pipe would wait for ever.
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
         ? StoredFile.open(path, false)
@@ -85,7 +86,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, String defect) 
   }
 
   /** What is damaged; null if nothing is. */
-  public String problem() {
+  public @Nullable String problem() {
     if (defect != null || damaged.isEmpty()) {
       return defect;
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names in the directory {@code files}: {@code 3f/3f…9c-0xAUTHOR}, by the file id. The folders
@@ -65,7 +66,7 @@ public record FileDirectory(Path path) {
   }
 
   /** The file that has this name, null for another kind of name. */
-  public static FileRef parse(String name) {
+  public static @Nullable FileRef parse(String name) {
     Matcher parts = FILE.matcher(name);
     return parts.matches()
         ? new FileRef(Address.parse(parts.group(2)), Hash.parse(parts.group(1)))

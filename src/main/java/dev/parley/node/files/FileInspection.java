@@ -1,5 +1,7 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.records.FileRef;
@@ -11,6 +13,7 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts, verifies and repairs the files of a data directory, for commands. */
 public final class FileInspection {
@@ -115,13 +118,13 @@ public final class FileInspection {
     }
   }
 
-  private String drop(FileRef ref) throws IOException {
+  private @Nullable String drop(FileRef ref) throws IOException {
     Path path = directory.file(ref);
     FileCheck found = FileCheck.of(path, ref, bytes -> {});
     if (found.defect() != null) {
       Files.delete(path);
     } else if (!found.damaged().isEmpty()) {
-      try (StoredFile file = StoredFile.open(path, true)) {
+      try (StoredFile file = requireNonNull(StoredFile.open(path, true))) {
         for (int index : found.damaged().stream().toArray()) {
           file.setMark(index, StoredFile.ABSENT);
         }

@@ -1,6 +1,7 @@
 package dev.parley.node.files;
 
 import static dev.parley.node.bus.files.FileRequest.LIST;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Refusal;
@@ -23,6 +24,7 @@ import java.util.BitSet;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,7 @@ public final class FileStore {
   private static final Logger LOG = LoggerFactory.getLogger(FileStore.class);
 
   private interface Action<T> {
-    T on(StoredFile file) throws IOException;
+    @Nullable T on(StoredFile file) throws IOException;
   }
 
   private final FileDirectory directory;
@@ -77,27 +79,28 @@ public final class FileStore {
   /** It does not hash the list: one small request of a peer asks for the state of many files. */
   public FileState state(LiveFile file) throws IOException {
     int pieces = Pieces.count(file.size());
-    return with(
-        file,
-        FileState.nothing(pieces),
-        stored -> {
-          BitSet written = stored.marked(StoredFile.WRITTEN);
-          for (int index : written.stream().toArray()) {
-            has(file, stored, index);
-          }
-          return new FileState(pieces, true, Bytes.of(stored.marked().toByteArray()));
-        });
+    return requireNonNull(
+        with(
+            file,
+            FileState.nothing(pieces),
+            stored -> {
+              BitSet written = stored.marked(StoredFile.WRITTEN);
+              for (int index : written.stream().toArray()) {
+                has(file, stored, index);
+              }
+              return new FileState(pieces, true, Bytes.of(stored.marked().toByteArray()));
+            }));
   }
 
   /** A piece or the list; null if the node lacks it. */
-  public Bytes read(LiveFile file, int index) throws IOException {
+  public @Nullable Bytes read(LiveFile file, int index) throws IOException {
     if (index == LIST) {
       return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));
     }
     return isPiece(file, index) ? with(file, null, stored -> piece(file, stored, index)) : null;
   }
 
-  private Bytes piece(LiveFile file, StoredFile stored, int index) throws IOException {
+  private @Nullable Bytes piece(LiveFile file, StoredFile stored, int index) throws IOException {
     if (stored.mark(index) == StoredFile.ABSENT) {
       return null;
     }
@@ -115,7 +118,8 @@ public final class FileStore {
    *
    * @param known the hash of the bytes if a client has sent them; null if a peer has
    */
-  public boolean write(LiveFile file, int index, Bytes bytes, Hash known) throws IOException {
+  public boolean write(LiveFile file, int index, Bytes bytes, @Nullable Hash known)
+      throws IOException {
     if (bytes.length() > Pieces.PIECE_BYTES || index != LIST && !isPiece(file, index)) {
       throw Refusal.WRONG_PIECE.toException("the file has no such piece");
     }
@@ -248,7 +252,8 @@ public final class FileStore {
   }
 
   /** Runs an action under the lock of a file, if the disk has that file with this size. */
-  private <T> T with(LiveFile file, T absent, Action<T> action) throws IOException {
+  private <T> @Nullable T with(LiveFile file, @Nullable T absent, Action<T> action)
+      throws IOException {
     FileRef ref = file.ref();
     synchronized (shards.of(ref)) {
       try (StoredFile stored = open(ref)) {
@@ -263,7 +268,7 @@ public final class FileStore {
     }
   }
 
-  private StoredFile open(FileRef ref) throws IOException {
+  private @Nullable StoredFile open(FileRef ref) throws IOException {
     StoredFile stored = StoredFile.open(directory.file(ref), true);
     if (stored != null || !Files.exists(directory.held(ref))) {
       return stored;

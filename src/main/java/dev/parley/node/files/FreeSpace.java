@@ -1,5 +1,7 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.node.store.db.DiskGuard;
 import dev.parley.protocol.records.Pieces;
@@ -46,7 +48,7 @@ public interface FreeSpace {
       }
 
       private Path disk() {
-        return Files.isDirectory(files) ? files : files.getParent();
+        return requireNonNull(Files.isDirectory(files) ? files : files.getParent());
       }
     };
   }

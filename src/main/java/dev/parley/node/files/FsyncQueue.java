@@ -1,5 +1,7 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -120,7 +123,7 @@ final class FsyncQueue {
   }
 
   /** Gives a file up that is gone or cannot be opened. Its next use checks the pieces. */
-  private StoredFile open(FileRef ref) throws IOException {
+  private @Nullable StoredFile open(FileRef ref) throws IOException {
     StoredFile stored = null;
     try {
       stored = StoredFile.open(directory.file(ref), true);
@@ -163,8 +166,9 @@ final class FsyncQueue {
 
   /** The folder of a new file, and the directory of all files, may be new too. */
   private void syncNames(FileRef ref) {
-    Path folder = directory.file(ref).toAbsolutePath().getParent();
-    for (Path path : List.of(folder, folder.getParent(), folder.getParent().getParent())) {
+    Path folder = requireNonNull(directory.file(ref).toAbsolutePath().getParent());
+    for (Path path :
+        List.of(folder, folder.getParent(), requireNonNull(folder.getParent()).getParent())) {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         channel.force(true);
       } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.parley.node.files;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.protocol.records.FileRef;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +52,7 @@ final class GarbageCollectionSchedule {
   private long beganNanos;
   private long restedNanos = System.nanoTime();
   private long undoVersion;
-  private Alarm ticks;
+  @LateInit private Alarm ticks;
 
   GarbageCollectionSchedule(
       FileGarbageCollector collector, Liveness liveness, WorkerExecutor worker) {
@@ -121,7 +123,7 @@ final class GarbageCollectionSchedule {
         });
   }
 
-  private Void run(List<FileRef> refs, int from, int to, boolean count) {
+  private @Nullable Void run(List<FileRef> refs, int from, int to, boolean count) {
     Exception failure = null;
     for (FileRef ref : refs) {
       try {

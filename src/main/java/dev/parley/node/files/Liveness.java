@@ -3,12 +3,13 @@ package dev.parley.node.files;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** What the records say about files. Any thread may ask. A method that cannot answer throws. */
 public interface Liveness {
 
   /** Null if the file is not live. Blocks on the disk. */
-  LiveFile find(FileRef ref);
+  @Nullable LiveFile find(FileRef ref);
 
   /**
    * Whether a file that is not live may be deleted. That is not so while records may be missing, or

@@ -1,7 +1,11 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.protocol.records.FileRef;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock for the files of one folder, and their usage. The files are counted while others change,
@@ -12,9 +16,9 @@ final class Shard {
   private volatile Usage usage = Usage.NONE;
 
   /** The files that the running count has not seen yet; null while none runs. */
-  private Set<FileRef> uncounted;
+  private @Nullable Set<FileRef> uncounted;
 
-  private Usage counted;
+  @LateInit private Usage counted;
 
   Usage usage() {
     return usage;
@@ -34,7 +38,7 @@ final class Shard {
   }
 
   synchronized void count(FileRef ref, Usage found) {
-    uncounted.remove(ref);
+    requireNonNull(uncounted).remove(ref);
     counted = counted.plus(found);
   }
 

@@ -7,6 +7,7 @@ import dev.parley.node.store.Store;
 import dev.parley.node.store.purge.PurgedFiles;
 import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the store of this process, so that a file is checked and changed under one lock. */
 public final class StoreLiveness implements Liveness {
@@ -14,7 +15,7 @@ public final class StoreLiveness implements Liveness {
   private final Store store;
 
   /** Null if the store keeps no purged records. */
-  private final PurgedFiles purged;
+  private final @Nullable PurgedFiles purged;
 
   public StoreLiveness(Store store) {
     this.store = store;
@@ -22,7 +23,7 @@ public final class StoreLiveness implements Liveness {
   }
 
   @Override
-  public LiveFile find(FileRef ref) {
+  public @Nullable LiveFile find(FileRef ref) {
     return ((OptionalReply.File) store.reads().answer(new Query.FileOf(ref, null))).file();
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The format of a file on the disk. For a file of n pieces:
@@ -62,7 +63,7 @@ final class StoredFile implements AutoCloseable {
   }
 
   /** Null if there is no such file. */
-  static StoredFile open(Path path, boolean writable) throws IOException {
+  static @Nullable StoredFile open(Path path, boolean writable) throws IOException {
     FileChannel channel;
     try {
       StandardOpenOption mode = writable ? StandardOpenOption.WRITE : StandardOpenOption.READ;
@@ -132,7 +133,7 @@ final class StoredFile implements AutoCloseable {
   }
 
   /** A piece, or null if it is damaged. Its CRC costs far less than its hash. */
-  byte[] piece(int index) throws IOException {
+  byte @Nullable [] piece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     boolean isSound =
         Arrays.equals(crc(piece), read(channel, crcAt(index), Integer.BYTES))
@@ -141,7 +142,7 @@ final class StoredFile implements AutoCloseable {
   }
 
   /** A piece, or null if it does not match the list. */
-  byte[] verifiedPiece(int index) throws IOException {
+  byte @Nullable [] verifiedPiece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     return names(index, Blake3.hash(piece)) ? piece : null;
   }

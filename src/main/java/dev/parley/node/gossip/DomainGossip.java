@@ -1,6 +1,7 @@
 package dev.parley.node.gossip;
 
 import dev.parley.protocol.records.Domain;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the records of a domain travel in gossip.
@@ -9,7 +10,7 @@ import dev.parley.protocol.records.Domain;
  * @param variant the name of a message with one record
  * @param batchVariant the name of a message with several; null if they are sent one by one
  */
-record DomainGossip(String topic, String variant, String batchVariant) {
+record DomainGossip(String topic, String variant, @Nullable String batchVariant) {
 
   /**
    * Give a new domain a topic of its own. Older nodes do not pass its records on, so in a shared

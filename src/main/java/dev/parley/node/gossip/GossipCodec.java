@@ -1,5 +1,8 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.Contract;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -40,7 +43,11 @@ final class GossipCodec {
   static byte[] encodeBatch(Domain domain, List<byte[]> records) {
     String variant = DomainGossip.of(domain).batchVariant();
     int size = records.stream().mapToInt(record -> record.length).sum();
-    return new CborOutput(size + 32).map(1).key(variant).array(records.size()).toArray(records);
+    return new CborOutput(size + 32)
+        .map(1)
+        .key(requireNonNull(variant))
+        .array(records.size())
+        .toArray(records);
   }
 
   static byte[] encode(GossipMessage.Query query) {
@@ -168,6 +175,7 @@ final class GossipCodec {
     }
   }
 
+  @Contract("false -> fail")
   private static void require(boolean condition) {
     if (!condition) {
       throw new Malformed("gossip", "has fields that are missing or out of bounds");

@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.protocol.records.Domain;
@@ -58,7 +60,7 @@ final class GossipPublisher {
       }
       boolean batched = DomainGossip.of(record.domain()).hasBatches();
       byte[] encoded = batched ? RecordCodec.encode(record) : GossipCodec.encode(record);
-      waiting.get(record.domain()).add(encoded);
+      requireNonNull(waiting.get(record.domain())).add(encoded);
       waitingRecords++;
     }
     if (waitingRecords > 0 && !scheduled) {
@@ -121,8 +123,7 @@ final class GossipPublisher {
   }
 
   private void publish(Domain domain, byte[] message, int records) {
-    topics
-        .get(DomainGossip.of(domain).topic())
+    requireNonNull(topics.get(DomainGossip.of(domain).topic()))
         .publish(Buffer.buffer(message))
         .onSuccess(
             peers -> {

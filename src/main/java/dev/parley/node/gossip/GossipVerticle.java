@@ -1,5 +1,6 @@
 package dev.parley.node.gossip;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.gossipsub.GossipOptions;
 import dev.parley.libp2p.keys.PeerId;
@@ -31,7 +32,7 @@ public final class GossipVerticle extends HostVerticle {
   private final RecordVerifier verifier;
   private final GossipOptions options;
   private final ToDoubleFunction<PeerId> syncScore;
-  private RecordGossip gossip;
+  @LateInit private RecordGossip gossip;
 
   public GossipVerticle(
       Host host,

@@ -1,6 +1,9 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.Topic;
@@ -25,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries for single records, for a node that is still catching up. It asks the whole mesh; a node
@@ -83,7 +87,7 @@ final class MeshQueries {
     private final Wanted wanted;
     private final Map<Hash, Outcome> outcomes = new LinkedHashMap<>();
     private final Promise<Outcomes> promise = Promise.promise();
-    private Loop.Timer timeout;
+    @LateInit private Loop.Timer timeout;
 
     Own(Wanted wanted) {
       this.wanted = wanted;
@@ -91,7 +95,7 @@ final class MeshQueries {
   }
 
   private final Loop loop;
-  private final Topic commands;
+  private final @Nullable Topic commands;
   private final Topic responses;
   private final RecordVerifier verifier;
   private final Map<Bytes, Own> own = new LinkedHashMap<>();
@@ -105,7 +109,7 @@ final class MeshQueries {
   private int answerBytesInSecond;
   private long second;
 
-  MeshQueries(Loop loop, Topic commands, Topic responses, RecordVerifier verifier) {
+  MeshQueries(Loop loop, @Nullable Topic commands, Topic responses, RecordVerifier verifier) {
     this.loop = loop;
     this.commands = commands;
     this.responses = responses;
@@ -123,7 +127,7 @@ final class MeshQueries {
     Own query = new Own(new Wanted(domain, keys));
     own.put(id, query);
     query.timeout = loop.schedule(TIMEOUT_MILLIS, () -> complete(id));
-    commands
+    requireNonNull(commands)
         .publish(Buffer.buffer(GossipCodec.encode(new GossipMessage.Query(id, domain, keys))))
         .onFailure(failure -> complete(id));
     return query.promise.future();

@@ -1,5 +1,8 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.StreamLimits;
@@ -14,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The audience of each neighbour: the peers to which it sends its own records directly. This node
@@ -48,13 +52,13 @@ final class PeerAudiences {
   }
 
   private final Host host;
-  private final Topic topic;
+  private final @Nullable Topic topic;
   private final Map<Connection, Audience> known = new HashMap<>();
-  private Buffer answer;
+  @LateInit private Buffer answer;
   private long answerExpiresAt = Long.MIN_VALUE;
 
   /** Begins to answer requests for this node's audience in a topic. */
-  PeerAudiences(Host host, Topic topic) {
+  PeerAudiences(Host host, @Nullable Topic topic) {
     this.host = host;
     this.topic = topic;
     Requests.serve(
@@ -104,7 +108,7 @@ final class PeerAudiences {
     if (now() >= answerExpiresAt) {
       answerExpiresAt = now() + ANSWER_MILLIS;
       answer = Buffer.buffer();
-      topic.peers().stream()
+      requireNonNull(topic).peers().stream()
           .filter(this::takesPart)
           .limit(MAX_PEERS)
           .forEach(peer -> answer.appendLong(shortId(peer)));

@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.gossipsub.GossipOptions;
@@ -84,8 +86,7 @@ public final class RecordGossip {
             queries,
             counters,
             message ->
-                topics
-                    .get(message.topic())
+                requireNonNull(topics.get(message.topic()))
                     .alreadySent(message, audiences.of(message.receivedFrom())));
     topics.values().forEach(topic -> topic.validator(validator::command));
     responses.validator(validator::response);

@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
@@ -164,7 +166,7 @@ final class RecordValidator {
   private static boolean isOrigin(PeerId peer, List<Verified> records) {
     byte[] id = peer.bytes();
     return records.stream()
-        .allMatch(one -> Arrays.equals(one.record().signed().origin().view(), id));
+        .allMatch(one -> Arrays.equals(requireNonNull(one.record()).signed().origin().view(), id));
   }
 
   /**
@@ -176,7 +178,7 @@ final class RecordValidator {
     long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);
     int news = 0;
     for (Verified one : records) {
-      if (one.verdict() != Verdict.VALID || one.record().hlc() < fresh) {
+      if (one.verdict() != Verdict.VALID || requireNonNull(one.record()).hlc() < fresh) {
         return false;
       }
       news += one.isNew() ? 1 : 0;

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges typing signals with other nodes. They have a topic of their own, so nodes that do not
@@ -119,7 +120,7 @@ public final class SignalGossip {
   }
 
   /** Null for a variant of a later version. */
-  private static Signal decode(byte[] encoded) {
+  private static @Nullable Signal decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {
         throw new Malformed("gossip", "is not a map of one entry");

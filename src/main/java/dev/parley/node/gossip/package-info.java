@@ -3,4 +3,7 @@
  * GossipSub, and verifies and stores those from peers. Anti-entropy sync repairs what gossip
  * misses.
  */
+@NullMarked
 package dev.parley.node.gossip;
+
+import org.jspecify.annotations.NullMarked;

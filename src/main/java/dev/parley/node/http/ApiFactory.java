@@ -1,5 +1,7 @@
 package dev.parley.node.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Addresses;
@@ -102,6 +104,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the parts of a node's API and connects them. It keeps the state that all event loops
@@ -137,7 +140,7 @@ final class ApiFactory {
   private final Readiness readiness;
   private final Pages pages;
   private final boolean isPrivate;
-  private final Address self;
+  private final @Nullable Address self;
   private final Siblings siblings;
   private final ReadYourWrites.Settled settledWrites = new ReadYourWrites.Settled();
   private final Members members;
@@ -146,10 +149,10 @@ final class ApiFactory {
   private final WriteLimit writeLimit;
 
   /** Null without HTTPS. */
-  private final TlsPort tls;
+  private final @Nullable TlsPort tls;
 
   /** Null at a private node. */
-  private final BlockedUsers blocked;
+  private final @Nullable BlockedUsers blocked;
 
   /** Blocks on the disk. */
   ApiFactory(
@@ -218,7 +221,7 @@ final class ApiFactory {
   }
 
   TlsPort tls() {
-    return tls;
+    return requireNonNull(tls);
   }
 
   Certificates certificates() {
@@ -347,7 +350,7 @@ final class ApiFactory {
   private AccessControl accessControl(
       Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
     if (!isPrivate) {
-      return new OpenAccessControl(blocked, operators, writeLimit, authenticator);
+      return new OpenAccessControl(requireNonNull(blocked), operators, writeLimit, authenticator);
     }
     GuestsApi guestsApi = new GuestsApi(authenticator, guests);
     guestsApi.addTo(actions);

@@ -11,6 +11,7 @@ import dev.parley.node.push.PushOptions;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of the HTTP server. Immutable; start from {@link #defaults()}.
@@ -53,7 +54,7 @@ public record HttpOptions(
     List<OtherNode> otherNodes,
     boolean showPeers,
     PushOptions push,
-    OperationsListener operations,
+    @Nullable OperationsListener operations,
     HttpsOptions https,
     PoolOptions pool) {
 
@@ -198,7 +199,7 @@ public record HttpOptions(
     List<OtherNode> otherNodes = otherNodes();
     boolean showPeers = showPeers();
     PushOptions push = push();
-    OperationsListener operations = operations();
+    @Nullable OperationsListener operations = operations();
     HttpsOptions https = https();
     PoolOptions pool = pool();
 

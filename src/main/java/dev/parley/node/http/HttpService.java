@@ -22,6 +22,7 @@ import java.net.BindException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP server of a node: the API, the pages and monitoring. */
 public final class HttpService {
@@ -35,9 +36,9 @@ public final class HttpService {
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
   private final List<Integer> reserved = new CopyOnWriteArrayList<>();
-  private Integer listenOn;
-  private Integer secureOn;
-  private MonitoringVerticle operations;
+  private @Nullable Integer listenOn;
+  private @Nullable Integer secureOn;
+  private @Nullable MonitoringVerticle operations;
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
   private HttpService(
@@ -110,7 +111,7 @@ public final class HttpService {
   }
 
   /** The one-time code that makes a user the operator; null if the node takes none. */
-  public String operatorCode() {
+  public @Nullable String operatorCode() {
     return factory.operators().code();
   }
 

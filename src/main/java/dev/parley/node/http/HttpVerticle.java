@@ -25,6 +25,7 @@ import io.vertx.core.http.HttpVersion;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
@@ -44,13 +45,13 @@ final class HttpVerticle extends VerticleBase {
   private final MeterRegistry meters;
   private final HttpOptions options;
   private final int instance;
-  private final Integer listenOn;
-  private final Integer secureOn;
+  private final @Nullable Integer listenOn;
+  private final @Nullable Integer secureOn;
   private OpenConnections connections;
   private EventStreams streams;
   private OpenStreams http2Streams;
-  private HttpServer server;
-  private HttpServer secureServer;
+  private @Nullable HttpServer server;
+  private @Nullable HttpServer secureServer;
 
   /**
    * @param listenOn the port, or a negative number: all instances with that number share a free
@@ -62,8 +63,8 @@ final class HttpVerticle extends VerticleBase {
       HttpOptions options,
       MeterRegistry meters,
       int instance,
-      Integer listenOn,
-      Integer secureOn) {
+      @Nullable Integer listenOn,
+      @Nullable Integer secureOn) {
     this.factory = factory;
     this.meters = meters;
     this.instance = instance;

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The documentation table of all metrics, with descriptions and labels. It is built by scraping the
@@ -78,7 +79,7 @@ public final class MetricsSection implements GeneratedSection {
     return markdown.toString();
   }
 
-  private void end(String row) {
+  private void end(@Nullable String row) {
     if (row == null) {
       return;
     }

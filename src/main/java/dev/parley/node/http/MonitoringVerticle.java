@@ -1,5 +1,7 @@
 package dev.parley.node.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.http.server.ConnectionSettings;
 import dev.parley.node.http.server.EndpointRouter;
 import dev.parley.node.http.server.RequestPipeline;
@@ -31,7 +33,7 @@ final class MonitoringVerticle extends VerticleBase {
             .invalidRequestHandler(pipeline::refuseInvalid)
             .requestHandler(
                 EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
-    return server.listen(options.operations().port(), options.operations().host());
+    return server.listen(requireNonNull(options.operations()).port(), options.operations().host());
   }
 
   int port() {

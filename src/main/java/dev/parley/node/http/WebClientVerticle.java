@@ -1,5 +1,7 @@
 package dev.parley.node.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
@@ -117,7 +119,7 @@ public final class WebClientVerticle extends VerticleBase {
       throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such path");
     } else if (endpoint.access() == Access.PAGE) {
       HttpCall call = new HttpCall(exchange, endpoint, routed.parameter(), null, NO_BODY);
-      pages.get(endpoint).accept(call);
+      requireNonNull(pages.get(endpoint)).accept(call);
     } else {
       api.forward(exchange);
     }

@@ -1,9 +1,12 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.libp2p.address.WebSocketAddress;
 import dev.parley.node.CannotStart;
 import dev.parley.protocol.Access;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the settings of a process connect it with other machines, and what follows for its access.
@@ -11,7 +14,7 @@ import dev.parley.protocol.Access;
  * @param reason the first setting that lets other machines reach it, in words; null if none does
  * @param bootstrap a bootstrap address on another machine; null if there is none
  */
-public record AccessPolicy(String reason, Multiaddr bootstrap) {
+public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstrap) {
 
   /**
    * Decides who may use a node.
@@ -38,7 +41,9 @@ public record AccessPolicy(String reason, Multiaddr bootstrap) {
           ("the bootstrap address %s is on another machine. To join a private network, start with"
                   + " --join LINK instead; to join an open one, add --open")
               .formatted(
-                  bootstrap.isWebSocket() ? WebSocketAddress.of(bootstrap).url() : bootstrap));
+                  bootstrap.isWebSocket()
+                      ? requireNonNull(WebSocketAddress.of(bootstrap)).url()
+                      : bootstrap));
     }
     if (wanted == Access.LOCAL && reason != null) {
       throw new CannotStart(

@@ -1,5 +1,8 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +47,13 @@ final class AdminLinks {
   private static final Duration LIFETIME = Duration.ofDays(7);
 
   private final LocalNode node;
-  private final Hash network;
+  private final @Nullable Hash network;
   private final ReaderClient reader;
   private NetworkFile file;
   private Future<?> last = Future.succeededFuture();
-  private Future<Void> nextCheck;
+  @LateInit private Future<Void> nextCheck;
   private boolean isCheckWaiting;
-  private volatile JoinLink link;
+  private volatile @Nullable JoinLink link;
 
   AdminLinks(LocalNode node, NetworkFile file) {
     this.node = node;
@@ -59,7 +63,7 @@ final class AdminLinks {
   }
 
   /** The first link; null if there is none, or no need for it. Any thread may call it. */
-  JoinLink first() {
+  @Nullable JoinLink first() {
     return link;
   }
 
@@ -146,7 +150,8 @@ final class AdminLinks {
   }
 
   private Future<Void> create(OpWriter root, URI url) {
-    JoinLink created = JoinLinks.random(url, JoinLink.Form.NETWORK, network, new SecureRandom());
+    JoinLink created =
+        JoinLinks.random(url, JoinLink.Form.NETWORK, requireNonNull(network), new SecureRandom());
     Terms terms =
         Terms.NONE
             .with(Term.EXPIRES, node.clock().millis() + LIFETIME.toMillis())
@@ -155,7 +160,7 @@ final class AdminLinks {
     return node.vertx()
         .executeBlocking(() -> created.key().address())
         .compose(address -> save(file.withFirstLink(address)))
-        .compose(saved -> root.add(file.firstLink(), Role.INVITATION, terms))
+        .compose(saved -> root.add(requireNonNull(file.firstLink()), Role.INVITATION, terms))
         .compose(added -> publish(created));
   }
 
@@ -181,7 +186,7 @@ final class AdminLinks {
                         .compose(saved -> publish(null)));
   }
 
-  private Future<Void> publish(JoinLink current) {
+  private Future<Void> publish(@Nullable JoinLink current) {
     link = current;
     return node.vertx()
         .executeBlocking(
@@ -192,7 +197,7 @@ final class AdminLinks {
   }
 
   /** A failure is only logged, because the node also prints the link. */
-  private static void writeOrDelete(Path path, JoinLink current) {
+  private static void writeOrDelete(Path path, @Nullable JoinLink current) {
     try {
       if (current == null) {
         Files.deleteIfExists(path);

@@ -8,16 +8,17 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the users of an application to the roster, with the root key. For one context. */
 final class Admissions {
 
   private final LocalNode node;
-  private final Hash network;
+  private final @Nullable Hash network;
   private final ReaderClient reader;
   private Future<Void> last = Future.succeededFuture();
 
-  Admissions(LocalNode node, Hash network) {
+  Admissions(LocalNode node, @Nullable Hash network) {
     this.node = node;
     this.network = network;
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);

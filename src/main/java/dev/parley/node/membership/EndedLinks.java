@@ -14,6 +14,7 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
@@ -64,7 +65,7 @@ final class EndedLinks {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
-  private Future<Void> revoke(OpWriter root, Address after, long nowMs) {
+  private Future<Void> revoke(OpWriter root, @Nullable Address after, long nowMs) {
     return reader
         .invitations(new Query.Invitations(root.address(), network, PAGE, after))
         .compose(

@@ -154,13 +154,13 @@ final class ListedGroupMaintenance {
           ops.make(Change.invite(ListedGroupOps.linkKey(task.chat()).address(), Terms.NONE));
       case CONFIRM -> ops.make(Change.configure(Terms.NONE));
       case APPOINT_SENIOR ->
-          ops.makeAfter(task.create(), task.kind(), Change.add(task.person(), Role.ADMIN));
-      case APPOINT -> ops.make(Change.add(task.person(), Role.ADMIN));
-      case DEMOTE, UNBAN -> ops.make(Change.add(task.person(), Role.MEMBER));
-      case REMOVE -> ops.make(Change.remove(task.person(), Role.MEMBER));
+          ops.makeAfter(task.create(), task.kind(), Change.add(task.requirePerson(), Role.ADMIN));
+      case APPOINT -> ops.make(Change.add(task.requirePerson(), Role.ADMIN));
+      case DEMOTE, UNBAN -> ops.make(Change.add(task.requirePerson(), Role.MEMBER));
+      case REMOVE -> ops.make(Change.remove(task.requirePerson(), Role.MEMBER));
       case REMOVE_STRANGER ->
           mayRemoveStranger()
-              ? ops.make(Change.remove(task.person(), Role.MEMBER))
+              ? ops.make(Change.remove(task.requirePerson(), Role.MEMBER))
               : Future.succeededFuture();
     };
   }

@@ -3,6 +3,7 @@ package dev.parley.node.membership;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Access;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the operator says about a node's place in a network.
@@ -15,7 +16,12 @@ import java.net.URI;
  * @param firstGroup the title of the group for everyone that it then creates; empty for none
  */
 public record MembershipOptions(
-    Access access, JoinLink join, URI url, String nodeName, String networkName, String firstGroup) {
+    @Nullable Access access,
+    @Nullable JoinLink join,
+    @Nullable URI url,
+    String nodeName,
+    String networkName,
+    String firstGroup) {
 
   public static final MembershipOptions DEFAULT =
       new MembershipOptions(null, null, null, "", "Parley", "General");

@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.CannotStart;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +142,7 @@ public final class MembershipSetup {
   }
 
   /** Without this check, losing one small file would open a private node or found a new network. */
-  private void requireSameNetwork(Hash network) {
+  private void requireSameNetwork(@Nullable Hash network) {
     Path file = NetworkFile.in(node.data());
     Path root = RootKeyFile.in(node.data());
     if (network == null && (Files.exists(mark()) || Files.exists(root))) {
@@ -153,7 +156,7 @@ public final class MembershipSetup {
                   Files.exists(file) ? "names none" : "is missing"));
     }
     try {
-      if (Files.exists(mark()) && !readMark().equals(network.toHex())) {
+      if (Files.exists(mark()) && !readMark().equals(requireNonNull(network).toHex())) {
         throw new CannotStart(
             CannotStart.Reason.STORAGE,
             "%s and %s name different networks: restore both from the same backup"
@@ -169,7 +172,7 @@ public final class MembershipSetup {
   public void markDatabase(NodeMembership membership) {
     try {
       if (membership.isPrivate() && !Files.exists(mark())) {
-        String id = membership.network().toHex() + "\n";
+        String id = requireNonNull(membership.network()).toHex() + "\n";
         SecretFile.replace(mark(), id.getBytes(StandardCharsets.US_ASCII));
       }
     } catch (IOException e) {

@@ -1,5 +1,8 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.Outcome;
@@ -15,6 +18,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +35,9 @@ public final class MembershipVerticle extends VerticleBase {
   private final SigningKey key;
   private final AdminLinks adminLinks;
   private final Admissions admissions;
-  private DepartedAdmins departedAdmins;
-  private ListedGroupMaintenance upkeep;
-  private RosterWatch watch;
+  @LateInit private DepartedAdmins departedAdmins;
+  private @Nullable ListedGroupMaintenance upkeep;
+  private @Nullable RosterWatch watch;
 
   /**
    * @param key the node's own
@@ -49,7 +53,7 @@ public final class MembershipVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     if (file.membership().isPrivate()) {
-      departedAdmins = new DepartedAdmins(node, file.membership().network());
+      departedAdmins = new DepartedAdmins(node, requireNonNull(file.membership().network()));
       upkeep = new ListedGroupMaintenance(node, file.membership().network(), key);
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
@@ -67,7 +71,7 @@ public final class MembershipVerticle extends VerticleBase {
 
   private void rosterChanged(RosterSummary roster) {
     departedAdmins.check();
-    upkeep.rosterChanged(roster);
+    requireNonNull(upkeep).rosterChanged(roster);
     appointAdmins();
   }
 
@@ -140,7 +144,7 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /** Null if the network has an admin, or if this node did not found it. */
-  public JoinLink firstLink() {
+  public @Nullable JoinLink firstLink() {
     return adminLinks.first();
   }
 }

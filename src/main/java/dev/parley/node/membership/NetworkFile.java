@@ -18,6 +18,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code network.json}: what a data directory remembers about who may use its node. A
@@ -29,7 +30,7 @@ import java.util.List;
  * @param stage how far founding or joining has come
  */
 public record NetworkFile(
-    NodeMembership membership, List<MemberOp> founding, Address firstLink, Stage stage) {
+    NodeMembership membership, List<MemberOp> founding, @Nullable Address firstLink, Stage stage) {
 
   /** What is left to do after a restart. */
   enum Stage {
@@ -52,7 +53,7 @@ public record NetworkFile(
   }
 
   /** The id of the private network that a data directory belongs to; null if there is none. */
-  public static Hash networkOf(Path data) {
+  public static @Nullable Hash networkOf(Path data) {
     return read(data).membership().network();
   }
 

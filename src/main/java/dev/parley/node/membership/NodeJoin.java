@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -23,6 +25,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +57,7 @@ final class NodeJoin {
       throw cannotJoin(FOR_PEOPLE, null);
     }
     boolean hasAsked = saved.membership().isPrivate();
-    if (hasAsked && !link.leadsTo(saved.membership().network())) {
+    if (hasAsked && !link.leadsTo(requireNonNull(saved.membership().network()))) {
       throw cannotJoin(
           node.data() + " belongs to another private network. Use a new data directory.", null);
     }
@@ -95,11 +98,13 @@ final class NodeJoin {
     List<Multiaddr> introducers = new ArrayList<>(addresses(host.peerId(), waysTo(host)));
     preview.nodes().stream()
         .filter(other -> other.peerId() != null && !other.peerId().equals(node.id()))
-        .filter(other -> !other.peerId().equals(host.peerId()))
+        .filter(other -> !requireNonNull(other.peerId()).equals(host.peerId()))
         .limit(NODES_KEPT)
-        .forEach(other -> introducers.addAll(addresses(other.peerId(), waysTo(other))));
+        .forEach(
+            other -> introducers.addAll(addresses(requireNonNull(other.peerId()), waysTo(other))));
     return NetworkFile.of(
-        new NodeMembership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
+        new NodeMembership(Access.PRIVATE, requireNonNull(preview.network()).chat(), introducers),
+        Stage.JOINING);
   }
 
   /**
@@ -176,7 +181,7 @@ final class NodeJoin {
         failure instanceof CannotStart ? failure : cannotJoin(failure.getMessage(), failure));
   }
 
-  private CannotStart cannotJoin(String why, Throwable cause) {
+  private CannotStart cannotJoin(@Nullable String why, @Nullable Throwable cause) {
     return new CannotStart(
         CannotStart.Reason.JOIN_FAILED,
         "cannot join the network at " + link.node() + ": " + why,

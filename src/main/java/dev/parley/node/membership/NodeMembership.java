@@ -1,11 +1,14 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.address.Multiaddr;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may use a running node. It does not change until the node stops.
@@ -15,7 +18,7 @@ import java.util.List;
  *     the roster has arrived. Each address ends with {@code /p2p/…}, and has nothing else if that
  *     node cannot be dialled
  */
-public record NodeMembership(Access access, Hash network, List<Multiaddr> introducers) {
+public record NodeMembership(Access access, @Nullable Hash network, List<Multiaddr> introducers) {
 
   public static final NodeMembership LOCAL = new NodeMembership(Access.LOCAL, null, List.of());
   public static final NodeMembership OPEN = new NodeMembership(Access.OPEN, null, List.of());
@@ -34,7 +37,7 @@ public record NodeMembership(Access access, Hash network, List<Multiaddr> introd
   JsonObject toJson() {
     JsonObject json = new JsonObject().put("access", access.toString());
     if (isPrivate()) {
-      json.put("network", network.toHex());
+      json.put("network", requireNonNull(network).toHex());
       json.put("introducers", new JsonArray(introducers.stream().map(Object::toString).toList()));
     }
     return json;

@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.client.groups.Change;
 import dev.parley.client.groups.OpAttempts;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Changes one chat with a key that the node has. For use on one context only. */
 final class OpWriter implements OpAttempts.Target<Void> {
@@ -40,7 +43,9 @@ final class OpWriter implements OpAttempts.Target<Void> {
     private final transient Outcome outcome;
 
     Refused(Outcome outcome) {
-      super("the store refused the op: " + outcome.refusal().name().toLowerCase(Locale.ROOT));
+      super(
+          "the store refused the op: "
+              + requireNonNull(outcome.refusal()).name().toLowerCase(Locale.ROOT));
       this.outcome = outcome;
     }
   }
@@ -61,10 +66,10 @@ final class OpWriter implements OpAttempts.Target<Void> {
    * For the roster, with the root key; null without that. It reads the key for each use, so that
    * moving its file takes effect at once.
    */
-  static Future<OpWriter> ofRoot(LocalNode node, Hash network) {
+  static Future<@Nullable OpWriter> ofRoot(LocalNode node, @Nullable Hash network) {
     return node.vertx()
         .executeBlocking(() -> RootKeyFile.read(node.data()))
-        .map(key -> key == null ? null : new OpWriter(node, network, key));
+        .map(key -> key == null ? null : new OpWriter(node, requireNonNull(network), key));
   }
 
   Address address() {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file with the root key of a network, in the data directory of its founder. The operator may
@@ -23,7 +24,7 @@ public final class RootKeyFile {
   }
 
   /** Null if the file is not there. */
-  public static SigningKey read(Path data) throws IOException {
+  public static @Nullable SigningKey read(Path data) throws IOException {
     try {
       return SigningKey.of(HexSecretFile.read(in(data)));
     } catch (NoSuchFileException e) {

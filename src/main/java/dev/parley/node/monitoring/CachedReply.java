@@ -1,14 +1,17 @@
 package dev.parley.node.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches an answer of the store for {@code GET /node}, which everybody may call. For one context.
  */
-public final class CachedReply<T> {
+public final class CachedReply<T extends @Nullable Object> {
 
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -17,14 +20,14 @@ public final class CachedReply<T> {
 
   private final Supplier<Future<T>> question;
   private final LongSupplier nanoTime;
-  private T known;
-  private Future<T> asked;
+  private @Nullable T known;
+  private @Nullable Future<T> asked;
   private long askedAt;
 
   /**
    * @param initial what is given until the store has answered
    */
-  public CachedReply(Supplier<Future<T>> question, T initial, LongSupplier nanoTime) {
+  public CachedReply(Supplier<Future<T>> question, @Nullable T initial, LongSupplier nanoTime) {
     this.question = question;
     this.known = initial;
     this.nanoTime = nanoTime;
@@ -48,6 +51,6 @@ public final class CachedReply<T> {
   /** Returns the same object while nothing changes. */
   private T remember(T answer) {
     known = answer.equals(known) ? known : answer;
-    return known;
+    return requireNonNull(known);
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.node.monitoring;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Predicts when the disk will be full, if free space keeps shrinking as in the last week. */
 final class DiskForecast {
@@ -32,7 +33,7 @@ final class DiskForecast {
   }
 
   /** Milliseconds until there are only {@code minFreeBytes}; null if unknown or never. */
-  Long fullInMs(long nowMs, long freeBytes, long minFreeBytes) {
+  @Nullable Long fullInMs(long nowMs, long freeBytes, long minFreeBytes) {
     if (freeBytes < minFreeBytes) {
       return 0L;
     }

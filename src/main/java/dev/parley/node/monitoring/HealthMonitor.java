@@ -1,5 +1,6 @@
 package dev.parley.node.monitoring;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Sizes;
 import dev.parley.node.monitoring.PeerView.State;
 import dev.parley.node.monitoring.Problem.Code;
@@ -9,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds a node's problems from regular observations, and remembers when each began. */
 public final class HealthMonitor {
@@ -20,7 +22,7 @@ public final class HealthMonitor {
   private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
   private List<RecoveryCheck> survival = List.of();
-  private Observation now;
+  @LateInit private Observation now;
 
   /**
    * @param isRemoved whether the node has the roster of a private network that does not list it
@@ -91,12 +93,12 @@ public final class HealthMonitor {
   }
 
   /** Messages stored in the last minute; null in the first minute. */
-  public Long messagesPerMinute() {
+  public @Nullable Long messagesPerMinute() {
     return counts.messagesPerMinute();
   }
 
   /** When the disk will be full at the present rate; null if unknown or never. */
-  public Long diskFullInMs() {
+  public @Nullable Long diskFullInMs() {
     return disk.fullInMs(now.nowMs(), now.condition().freeBytes(), now.condition().minFreeBytes());
   }
 

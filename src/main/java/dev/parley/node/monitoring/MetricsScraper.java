@@ -8,6 +8,7 @@ import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.server.HttpMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /** Writes all metrics of a node as text for Prometheus. */
 public final class MetricsScraper {
@@ -43,10 +44,10 @@ public final class MetricsScraper {
    * @param recovery null then too
    */
   public synchronized String scrape(
-      StoreStats stats,
+      @Nullable StoreStats stats,
       FileStats ofFiles,
       StoreCondition condition,
-      RecoveryState recovery,
+      @Nullable RecoveryState recovery,
       NetworkState state) {
     update(stats, ofFiles, condition, recovery, state);
     return registry.scrape(CONTENT_TYPE);
@@ -58,10 +59,10 @@ public final class MetricsScraper {
   }
 
   private void update(
-      StoreStats stats,
+      @Nullable StoreStats stats,
       FileStats ofFiles,
       StoreCondition condition,
-      RecoveryState recovery,
+      @Nullable RecoveryState recovery,
       NetworkState state) {
     http.store(stats == null ? HttpMetrics.NO_STORE : stats, condition);
     http.network(state.discovery().warnings());

@@ -80,7 +80,7 @@ public final class MonitoringApi {
     actions.put(
         Endpoint.READY,
         call -> {
-          boolean isSigned = call.credentials() != null;
+          boolean isSigned = call.isSigned();
           if (isSigned) {
             authenticator.requireRequest(call);
           }

@@ -5,6 +5,7 @@ import dev.parley.node.http.server.FormerUrls;
 import dev.parley.protocol.NodeId;
 import java.net.URI;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node tells its clients about itself.
@@ -20,7 +21,7 @@ public record NodeDescription(
     String version,
     long releasedMs,
     Map<String, Integer> listening,
-    URI url,
+    @Nullable URI url,
     FormerUrls formerUrls) {
 
   public NodeDescription(NodeId id, String version, Map<String, Integer> listening) {

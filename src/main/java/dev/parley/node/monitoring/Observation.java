@@ -6,6 +6,7 @@ import dev.parley.node.bus.StoreStats;
 import dev.parley.node.bus.files.FileStats;
 import dev.parley.node.bus.network.NetworkState;
 import dev.parley.node.http.server.ErrorCounters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a node at one time.
@@ -15,10 +16,10 @@ import dev.parley.node.http.server.ErrorCounters;
  */
 public record Observation(
     long nowMs,
-    StoreStats store,
+    @Nullable StoreStats store,
     FileStats files,
     StoreCondition condition,
-    RecoveryState recovery,
+    @Nullable RecoveryState recovery,
     NetworkState network,
     boolean networkAnswers,
     ErrorCounters incidents) {}

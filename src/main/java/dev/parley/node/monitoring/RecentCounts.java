@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** How much counters have grown in the last ten minutes. */
 final class RecentCounts {
@@ -15,7 +16,7 @@ final class RecentCounts {
   private static final long SAMPLE_MS = TimeUnit.SECONDS.toMillis(10);
 
   private final Deque<Observation> samples = new ArrayDeque<>();
-  private Observation last;
+  private @Nullable Observation last;
 
   void add(Observation now) {
     if (last != null && now.nowMs() < last.nowMs()) {
@@ -46,7 +47,10 @@ final class RecentCounts {
   }
 
   /** Messages stored in the last minute; null in the first minute. */
-  Long messagesPerMinute() {
+  @Nullable Long messagesPerMinute() {
+    if (last == null) {
+      return null;
+    }
     Observation before = null;
     for (Observation sample : samples) {
       if (last.nowMs() - sample.nowMs() >= MINUTE_MS) {

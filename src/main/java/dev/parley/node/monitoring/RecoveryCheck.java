@@ -1,6 +1,7 @@
 package dev.parley.node.monitoring;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One answer to the question whether the network would survive a loss.
@@ -9,7 +10,8 @@ import java.util.Locale;
  * @param step what mends it; null if nothing has to be done
  * @param timeMs the time that the text is about, in milliseconds since 1970; 0 if there is none
  */
-public record RecoveryCheck(Topic topic, Risk risk, String text, String step, long timeMs) {
+public record RecoveryCheck(
+    Topic topic, Risk risk, String text, @Nullable String step, long timeMs) {
 
   /** What a fact is about. */
   public enum Topic {

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The metrics of the {@link RecoveryCheck}s. A fact that is not known counts as 0. */
 public final class RecoveryMetrics {
@@ -33,7 +34,7 @@ public final class RecoveryMetrics {
         .register(registry);
   }
 
-  void update(RecoveryState state, List<RecoveryCheck> found) {
+  void update(@Nullable RecoveryState state, List<RecoveryCheck> found) {
     admins = state == null || state.roster() == null ? 0 : state.roster().admins();
     facts = found;
   }

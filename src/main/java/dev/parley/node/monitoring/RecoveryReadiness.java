@@ -1,5 +1,7 @@
 package dev.parley.node.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.network.NetworkState;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges whether the network would survive the loss of this machine or of an admin's phone. Doctor,
@@ -37,7 +40,7 @@ public final class RecoveryReadiness {
 
   private final NodeDescription node;
   private final RecoveryState.Saved saved;
-  private final RecoveryState.Roster roster;
+  private final RecoveryState.@Nullable Roster roster;
   private final long nowMs;
   private final List<Replica> replicas;
 
@@ -54,7 +57,7 @@ public final class RecoveryReadiness {
    * @param state null if the store does not answer; then no fact is known
    */
   public static List<RecoveryCheck> facts(
-      NodeDescription node, RecoveryState state, NetworkState network, long nowMs) {
+      NodeDescription node, @Nullable RecoveryState state, NetworkState network, long nowMs) {
     return state == null ? List.of() : new RecoveryReadiness(node, state, network, nowMs).facts();
   }
 
@@ -89,7 +92,7 @@ public final class RecoveryReadiness {
   }
 
   private RecoveryCheck admins() {
-    return switch (roster.admins()) {
+    return switch (requireNonNull(roster).admins()) {
       case 0 ->
           new RecoveryCheck(
               Topic.ADMINS,
@@ -117,7 +120,7 @@ public final class RecoveryReadiness {
     Map<String, Long> equalAt =
         network.contacts().stream()
             .collect(Collectors.toMap(NetworkState.Contact::id, NetworkState.Contact::equalAt));
-    return roster.nodes().stream()
+    return requireNonNull(roster).nodes().stream()
         .filter(other -> !other.address().equals(self))
         .map(
             other -> {

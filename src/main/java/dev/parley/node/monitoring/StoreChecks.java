@@ -8,6 +8,7 @@ import dev.parley.node.monitoring.Problem.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Looks for problems of the store and of the HTTP server. */
 final class StoreChecks {
@@ -22,7 +23,7 @@ final class StoreChecks {
 
   private StoreChecks() {}
 
-  static void disk(Observation now, Long fullInMs, List<Finding> found) {
+  static void disk(Observation now, @Nullable Long fullInMs, List<Finding> found) {
     StoreCondition condition = now.condition();
     if (condition.equals(StoreCondition.UNKNOWN)) {
       found.add(Finding.of(Code.STORE_SILENT, "The node can neither read nor write messages."));

@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Backoff;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +60,7 @@ final class BootstrapPeers implements PeerListener {
   /** The peers that are named by a URL, as long as their peer id is not known. */
   private final List<Target> unidentified = new ArrayList<>();
 
-  private Loop.Timer timer;
+  private Loop.@Nullable Timer timer;
   private boolean closed;
 
   /** A bootstrap peer and its last dials. */
@@ -84,10 +87,10 @@ final class BootstrapPeers implements PeerListener {
     private boolean refuses;
 
     /** Why the last dial failed; null if it did not. */
-    private Throwable failure;
+    private @Nullable Throwable failure;
 
     /** The peer id that answered the last dial instead of this one; null if none did. */
-    private PeerId otherPeer;
+    private @Nullable PeerId otherPeer;
 
     private Target(Host host) {
       dialer = new Redialer(host);
@@ -183,7 +186,8 @@ final class BootstrapPeers implements PeerListener {
     } else if (detailed && reason == Reason.TIMEOUT) {
       return "timeout";
     }
-    boolean refused = String.valueOf(target.failure.getMessage()).contains("onnection refused");
+    boolean refused =
+        String.valueOf(requireNonNull(target.failure).getMessage()).contains("onnection refused");
     return detailed && refused ? "refused" : "other";
   }
 
@@ -193,7 +197,7 @@ final class BootstrapPeers implements PeerListener {
   }
 
   /** The peer that a failed dial has reached; null if it has reached none. */
-  static PeerId answered(Throwable failure) {
+  static @Nullable PeerId answered(Throwable failure) {
     return failure instanceof Libp2pException known ? known.answered() : null;
   }
 
@@ -215,7 +219,7 @@ final class BootstrapPeers implements PeerListener {
   }
 
   /** Why the last dial to one of them was denied; null if none was. */
-  String denial() {
+  @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(
             target ->
@@ -328,7 +332,10 @@ final class BootstrapPeers implements PeerListener {
               if (host.peerId().equals(answered(failure))) {
                 unidentified.remove(target);
               } else {
-                logFailure(WebSocketAddress.of(address).url(), target, FailureText.of(failure));
+                logFailure(
+                    requireNonNull(WebSocketAddress.of(address)).url(),
+                    target,
+                    FailureText.of(failure));
               }
             });
   }
@@ -339,8 +346,11 @@ final class BootstrapPeers implements PeerListener {
     }
     PeerId peer = connection.remotePeer();
     add(address.withPeer(peer), true);
-    targets.get(peer).learnedAt.add(address);
-    LOG.info("the bootstrap peer {} has the peer id {}", WebSocketAddress.of(address).url(), peer);
+    requireNonNull(targets.get(peer)).learnedAt.add(address);
+    LOG.info(
+        "the bootstrap peer {} has the peer id {}",
+        requireNonNull(WebSocketAddress.of(address)).url(),
+        peer);
     connected(connection);
     if (connection.info() != null) {
       identified(connection, connection.info());

@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds peers: the bootstrap peers of the settings, those of the last run, and those that other
@@ -45,7 +48,7 @@ final class Discovery implements PeerListener {
       int bootstrapPeers,
       int bootstrapConnected,
       int tableSize,
-      KademliaMode mode) {}
+      @Nullable KademliaMode mode) {}
 
   /** The maximum time that a slow disk can delay the shutdown. */
   private static final long MAX_WRITE_MILLIS = 5_000;
@@ -54,10 +57,10 @@ final class Discovery implements PeerListener {
   private final Reachability reachability;
   private final BootstrapPeers bootstrap;
   private final IsolationWarning isolation;
-  private final Kademlia kademlia;
-  private final PeerFinder finder;
-  private RememberedPeers remembered;
-  private Future<Void> closed;
+  private final @Nullable Kademlia kademlia;
+  private final @Nullable PeerFinder finder;
+  private @Nullable RememberedPeers remembered;
+  private @Nullable Future<Void> closed;
 
   private Discovery(Host host, NetworkOptions options) {
     this.host = host;
@@ -173,7 +176,7 @@ final class Discovery implements PeerListener {
       bootstrap.close();
 
       if (kademlia != null) {
-        finder.close();
+        requireNonNull(finder).close();
         kademlia.close();
       }
     }
@@ -183,7 +186,7 @@ final class Discovery implements PeerListener {
   private Future<Void> saved() {
     Promise<Void> done = Promise.promise();
     Loop.Timer timeout = host.loop().schedule(MAX_WRITE_MILLIS, done::tryComplete);
-    remembered
+    requireNonNull(remembered)
         .close()
         .onComplete(
             written -> {

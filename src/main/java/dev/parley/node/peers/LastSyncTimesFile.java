@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ final class LastSyncTimesFile {
   }
 
   /** Blocks on the disk. A failure is only logged: a node with a full disk goes on. */
-  synchronized Void write(List<NetworkState.Contact> contacts) {
+  synchronized @Nullable Void write(List<NetworkState.Contact> contacts) {
     String text =
         contacts.stream()
             .filter(contact -> contact.equalAt() > 0)

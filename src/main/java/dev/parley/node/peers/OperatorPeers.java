@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.address.Multiaddr;
@@ -43,7 +45,8 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
 
   OperatorPeers without(PeerId peer) {
     return new OperatorPeers(
-        bootstrap.stream().filter(address -> !address.peer().equals(peer)).toList(), blocked);
+        bootstrap.stream().filter(address -> !requireNonNull(address.peer()).equals(peer)).toList(),
+        blocked);
   }
 
   OperatorPeers withBlocked(PeerId peer) {

@@ -1,5 +1,8 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.Host;
@@ -48,6 +51,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,26 +70,26 @@ public final class P2pVerticle extends VerticleBase {
   private final PrivateKey key;
   private final Addresses addresses;
   private final NodeMembership membership;
-  private final Future<URI> url;
+  private final Future<@Nullable URI> url;
   private final WebSocketAccess webSocket;
   private final LastSyncTimesFile equalTimes;
-  private volatile WebSocketPeers webSocketPeers;
+  @LateInit private volatile WebSocketPeers webSocketPeers;
   private NodeWorkerPool workers;
-  private OperatorPeers operatorPeers;
-  private Host host;
-  private Peers peers;
-  private FileTransfer transfer;
-  private Confirmer confirmer;
+  @LateInit private OperatorPeers operatorPeers;
+  @LateInit private Host host;
+  @LateInit private Peers peers;
+  @LateInit private FileTransfer transfer;
+  @LateInit private Confirmer confirmer;
 
   /** Null without a secret of a pool. */
-  private volatile PoolLink pool;
+  private volatile @Nullable PoolLink pool;
 
   /** Both are null unless the node is private. */
-  private PrivatePeers privatePeers;
+  private @Nullable PrivatePeers privatePeers;
 
-  private RosterWatch roster;
-  private Discovery discovery;
-  private PeerCommands commands;
+  @LateInit private RosterWatch roster;
+  @LateInit private Discovery discovery;
+  @LateInit private PeerCommands commands;
 
   /** The addresses at which peers reach this node, with its peer id; read by other threads. */
   private volatile List<Multiaddr> reachable = List.of();
@@ -99,7 +103,7 @@ public final class P2pVerticle extends VerticleBase {
       PrivateKey key,
       Addresses addresses,
       NodeMembership membership,
-      Future<URI> url) {
+      Future<@Nullable URI> url) {
     this.membership = membership;
     this.url = url;
     this.options = options;
@@ -123,7 +127,7 @@ public final class P2pVerticle extends VerticleBase {
         .onFailure(failure -> workers.close());
   }
 
-  private Void readFiles() {
+  private @Nullable Void readFiles() {
     operatorPeers = OperatorPeers.load(PeerCommands.file(options));
     return null;
   }
@@ -151,14 +155,15 @@ public final class P2pVerticle extends VerticleBase {
     }
     if (options.http().pool().secret() != null) {
       pool = new PoolLink(vertx, starting, options.http().pool());
-      url.onComplete(listening -> starting.loop().execute(pool::start));
+      url.onComplete(listening -> starting.loop().execute(requireNonNull(pool)::start));
     }
     if (membership.isPrivate()) {
       privatePeers =
           new PrivatePeers(
               starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
     }
-    Predicate<PeerId> isSibling = membership.isPrivate() ? privatePeers::isNode : listedSiblings();
+    Predicate<PeerId> isSibling =
+        membership.isPrivate() ? requireNonNull(privatePeers)::isNode : listedSiblings();
     confirmer = new Confirmer(starting, isSibling);
     new ConfirmServer(starting, isSibling, verifier, store::commit).start();
     return deployReplication(starting, verifier, isSibling);
@@ -236,7 +241,7 @@ public final class P2pVerticle extends VerticleBase {
   private RosterOptions rosterOptions() {
     NetworkOptions network = options.network();
     return new RosterOptions(
-        membership.network(),
+        requireNonNull(membership.network()),
         membership.introducers(),
         options.membership().nodeName(),
         url,
@@ -253,7 +258,7 @@ public final class P2pVerticle extends VerticleBase {
     return vertx
         .executeBlocking(equalTimes::read)
         .onSuccess(peers.contacts()::remember)
-        .compose(read -> privatePeers.start());
+        .compose(read -> requireNonNull(privatePeers).start());
   }
 
   private Future<Void> saveEqualTimes() {

@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
@@ -49,7 +51,7 @@ final class PeerCommands {
     this.file = file(options);
     this.peers = peers;
     peers.bootstrap().stream()
-        .filter(address -> !address.peer().equals(host.peerId()))
+        .filter(address -> !requireNonNull(address.peer()).equals(host.peerId()))
         .forEach(address -> bootstrap.add(address, false));
   }
 

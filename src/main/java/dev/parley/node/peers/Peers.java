@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Combines what the host, gossip and sync know about the peers. For the host's loop only. */
 public final class Peers {
@@ -86,7 +87,7 @@ public final class Peers {
     return states;
   }
 
-  private NetworkState.Peer state(Connection connection, PeerScore score) {
+  private NetworkState.Peer state(Connection connection, @Nullable PeerScore score) {
     PeerId peer = connection.remotePeer();
     return new NetworkState.Peer(
         peer.toString(),

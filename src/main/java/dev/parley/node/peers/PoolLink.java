@@ -30,6 +30,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +72,7 @@ public final class PoolLink implements Pool, PeerListener {
   private final Set<PeerId> asked = new HashSet<>();
 
   /** Null until the link has started. */
-  private Loop.Timer timer;
+  private Loop.@Nullable Timer timer;
 
   /** Must be called before the host listens. */
   public PoolLink(Vertx vertx, Host host, PoolOptions options) {
@@ -226,7 +227,7 @@ public final class PoolLink implements Pool, PeerListener {
     }
 
     /** The result is null if there is no answer. */
-    Future<JsonObject> ask(Buffer request) {
+    Future<@Nullable JsonObject> ask(Buffer request) {
       Promise<JsonObject> answer = Promise.promise();
       waiting.add(new Waiting(request, answer));
       if (waiting.size() > MAX_WAITING) {
@@ -253,7 +254,7 @@ public final class PoolLink implements Pool, PeerListener {
               });
     }
 
-    void drop(String reason) {
+    void drop(@Nullable String reason) {
       if (members.remove(peer, this)) {
         LOG.info("the node {} has left this pool: {}", peer, reason);
       }

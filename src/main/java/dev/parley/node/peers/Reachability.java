@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
@@ -38,7 +40,8 @@ final class Reachability {
   /** An outbound connection may use an address on which the node does not listen. */
   private boolean isOwnAndPublic(Multiaddr local) {
     return isPublic(local)
-        && host.addresses().stream().anyMatch(own -> local.host().equals(own.host()));
+        && host.addresses().stream()
+            .anyMatch(own -> requireNonNull(local.host()).equals(own.host()));
   }
 
   KademliaMode mode() {

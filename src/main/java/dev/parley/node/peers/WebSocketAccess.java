@@ -11,6 +11,7 @@ import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 
 /** Which peers may connect through the HTTP port, by a WebSocket. */
 enum WebSocketAccess {
@@ -57,7 +58,7 @@ enum WebSocketAccess {
    *
    * @param isDirect whether the peer is on this machine, and no proxy is in between
    */
-  String refusal(boolean isDirect) {
+  @Nullable String refusal(boolean isDirect) {
     if (this == OFF) {
       return "the node's operator has set p2p.websocket to \"off\"";
     }
@@ -68,7 +69,7 @@ enum WebSocketAccess {
   }
 
   /** The address to announce; null if no peer is accepted, or the settings name no URL. */
-  Multiaddr address(NodeOptions options) {
+  @Nullable Multiaddr address(NodeOptions options) {
     URI url = options.membership().url();
     HttpsOptions https = options.http().https();
     if (url == null && https.isOn() && https.port() != 0) {

@@ -10,13 +10,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.InetSocketAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the peers that connect through the HTTP port to the libp2p host. For any thread. */
 public record WebSocketPeers(Host host, WebSocketListener listener, WebSocketAccess access)
     implements PeerAcceptor {
 
   @Override
-  public HttpError refusal(boolean isDirect) {
+  public @Nullable HttpError refusal(boolean isDirect) {
     String reason = access.refusal(isDirect);
     if (reason != null) {
       return HttpError.because(ErrorCode.PEERS_REFUSED, reason);

@@ -1,8 +1,11 @@
 package dev.parley.node.pool;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a node behind a load balancer.
@@ -10,7 +13,7 @@ import java.time.Duration;
  * @param drain how long a stopping node still serves after it has told the balancer; may be zero
  * @param secret what all nodes behind the balancer know, and no other node; null for none
  */
-public record PoolOptions(Duration drain, String secret) {
+public record PoolOptions(Duration drain, @Nullable String secret) {
 
   public static final PoolOptions NONE = new PoolOptions(Duration.ZERO, null);
 
@@ -34,7 +37,7 @@ public record PoolOptions(Duration drain, String secret) {
   /** Derives 32 bytes from the secret, which must not be null. */
   public byte[] derive(String purpose) {
     return Hmac.sha256(
-        secret.getBytes(StandardCharsets.UTF_8),
+        requireNonNull(secret).getBytes(StandardCharsets.UTF_8),
         ("parley/pool/1 " + purpose).getBytes(StandardCharsets.UTF_8));
   }
 

@@ -1,9 +1,12 @@
 package dev.parley.node.pool;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a load balancer should send requests to this node. A balancer with health checks learns
@@ -25,7 +28,7 @@ public final class Readiness {
 
   private final PoolOptions options;
   private final AtomicReference<State> state;
-  private Future<Void> drained;
+  private @Nullable Future<Void> drained;
 
   public Readiness(PoolOptions options) {
     this.options = options;
@@ -48,9 +51,9 @@ public final class Readiness {
    * Why a request is refused; null if it is not. Only requests that came through a proxy are
    * refused, so that the operator can still ask the node directly.
    */
-  public String refusal(HttpServerRequest request) {
+  public @Nullable String refusal(HttpServerRequest request) {
     String reason =
-        switch (state.get()) {
+        switch (requireNonNull(state.get())) {
           case READY, DRAINING -> null;
           case CATCHING_UP -> "this node is catching up with the others: try again";
           case CLOSING -> "this node is stopping: try again";

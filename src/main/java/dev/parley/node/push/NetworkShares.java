@@ -1,11 +1,14 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts subscriptions by the network that they came from, to share a full node fairly: first among
@@ -41,7 +44,8 @@ final class NetworkShares {
   void remove(Place place) {
     ClientNetwork network = place.network();
     Provider provider = providers.get(network.provider());
-    Map<Long, Subscription> site = provider.sites.get(network.site());
+    Map<Long, Subscription> site =
+        requireNonNull(requireNonNull(provider).sites.get(network.site()));
     site.remove(place.number());
     if (site.isEmpty()) {
       provider.sites.remove(network.site());
@@ -55,7 +59,7 @@ final class NetworkShares {
    * The subscription to evict for one from this network: the newest of the largest network. Null if
    * that network would then have fewer than this one.
    */
-  Subscription toEvictFor(ClientNetwork network) {
+  @Nullable Subscription toEvictFor(ClientNetwork network) {
     Provider largest =
         Collections.max(providers.values(), Comparator.comparingInt(one -> one.size));
     Provider own = providers.get(network.provider());

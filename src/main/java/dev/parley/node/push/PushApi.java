@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.Authenticator;
@@ -56,7 +58,8 @@ public final class PushApi {
 
   private void list(HttpCall call) {
     Address user = user(call);
-    JsonWriter json = new JsonWriter(512).object().field("key", push.key().publicKey());
+    JsonWriter json =
+        new JsonWriter(512).object().field("key", requireNonNull(push.key()).publicKey());
     json.name("subscriptions").array();
     for (Subscription one : push.subscriptions().of(user)) {
       json.object().field("id", one.id()).field("host", one.host()).end();
@@ -77,7 +80,7 @@ public final class PushApi {
       json.field("peer", news.author());
     }
     if (!news.invites()) {
-      json.field("msg_id", news.id());
+      json.field("msg_id", requireNonNull(news.id()));
     }
     json.end();
   }
@@ -90,7 +93,7 @@ public final class PushApi {
         throw HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription at this node");
       }
     } catch (TooMany full) {
-      throw HttpError.tooManySubscriptions(full.getMessage());
+      throw HttpError.tooManySubscriptions(String.valueOf(full.getMessage()));
     }
     answerShared(call, new JsonWriter(32).object().field("entries", mutes.size()).end());
   }
@@ -106,15 +109,15 @@ public final class PushApi {
     } catch (Malformed malformed) {
       throw HttpError.invalid(malformed);
     } catch (TooMany full) {
-      throw HttpError.tooManySubscriptions(full.getMessage());
+      throw HttpError.tooManySubscriptions(String.valueOf(full.getMessage()));
     }
   }
 
   private void remove(HttpCall call) {
-    if (!push.subscriptions().remove(user(call), call.parameter())) {
+    if (!push.subscriptions().remove(user(call), call.requireParameter())) {
       throw HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription with this id");
     }
-    answer(call, call.parameter());
+    answer(call, call.requireParameter());
   }
 
   private void answer(HttpCall call, String id) {

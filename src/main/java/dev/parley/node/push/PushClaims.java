@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.pool.Pool;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which node of a pool sends a push. Every node sees every message, and asks the others
@@ -40,7 +43,9 @@ final class PushClaims {
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
     static Key of(Address user, Notification news) {
-      return news.invites() ? new Key(user, news.chat(), news.hlc()) : new Key(user, news.id(), 0);
+      return news.invites()
+          ? new Key(user, news.chat(), news.hlc())
+          : new Key(user, requireNonNull(news.id()), 0);
     }
   }
 
@@ -78,12 +83,12 @@ final class PushClaims {
             .put("chat", news.chat().toHex())
             .put("dialog", news.inDialog())
             .put("author", news.author().toString())
-            .put("id", news.invites() ? null : news.id().toHex())
+            .put("id", news.invites() ? null : requireNonNull(news.id()).toHex())
             .put("hlc", news.hlc());
     return pool.tellAll(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
   }
 
-  private synchronized Claim begin(Key key) {
+  private synchronized @Nullable Claim begin(Key key) {
     return claims.putIfAbsent(key, Claim.ASKING);
   }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the events of many users, and reads lost events again. See {@link EventQuery}. For one
@@ -26,7 +27,7 @@ final class PushFeed {
   private static final class Stream {
     final Address user;
     long number;
-    String cursor;
+    @Nullable String cursor;
 
     Stream(Address user) {
       this.user = user;

@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -40,6 +42,6 @@ public final class PushMetrics {
   }
 
   void count(Result result) {
-    results.get(result).increment();
+    requireNonNull(results.get(result)).increment();
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.net.TrustOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How push services are reached. Tests use their own implementation.
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
  * @param trust the trusted certificates, null for Java's defaults
  */
 public record PushNetwork(
-    Resolver resolver, Predicate<InetAddress> allowed, int port, TrustOptions trust) {
+    Resolver resolver, Predicate<InetAddress> allowed, int port, @Nullable TrustOptions trust) {
 
   static final int HTTPS = 443;
 

@@ -3,6 +3,7 @@ package dev.parley.node.push;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of Web Push. Immutable; start from {@link #DEFAULT}.
@@ -14,7 +15,11 @@ import java.util.List;
  * @param network how push services are reached
  */
 public record PushOptions(
-    Path directory, List<String> hosts, String contact, Duration delay, PushNetwork network) {
+    @Nullable Path directory,
+    List<String> hosts,
+    String contact,
+    Duration delay,
+    PushNetwork network) {
 
   public static final PushOptions DEFAULT =
       new PushOptions(null, List.of(), "", Duration.ofSeconds(10), PushNetwork.PUBLIC);

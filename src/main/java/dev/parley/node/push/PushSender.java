@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.push.PushMetrics.Result;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -75,7 +77,8 @@ final class PushSender {
     PushNetwork network = push.options().network();
     InetAddress[] addresses = network.find(to.host());
     String authorization =
-        push.key().authorize(to.host(), push.options().contact(), System.currentTimeMillis());
+        requireNonNull(push.key())
+            .authorize(to.host(), push.options().contact(), System.currentTimeMillis());
     return Stream.of(addresses)
         .map(ip -> SocketAddress.inetSocketAddress(network.port(), ip.getHostAddress()))
         .map(server -> request(to, authorization).setServer(server))

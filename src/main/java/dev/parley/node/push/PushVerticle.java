@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
@@ -31,6 +33,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,11 +161,11 @@ public final class PushVerticle extends VerticleBase {
     return saving;
   }
 
-  private Void write() {
+  private @Nullable Void write() {
     List<String> lines = push.subscriptions().changes();
     try {
       if (lines != null) {
-        new PushFiles(push.options().directory()).write(lines);
+        new PushFiles(requireNonNull(push.options().directory())).write(lines);
       }
     } catch (IOException e) {
       LOG.warn("the push subscriptions cannot be saved: {}", e.toString());
@@ -218,7 +221,7 @@ public final class PushVerticle extends VerticleBase {
    * A text is news. Any other message may delete or edit the text that a notification shows: if it
    * has the same author, that news is pushed again. Otherwise null.
    */
-  private Notification newsOf(Address user, Message message) {
+  private @Nullable Notification newsOf(Address user, Message message) {
     if (message.type() == TEXT) {
       boolean inDialog = message.kind() == ChatKind.DM;
       return new Notification(

@@ -4,6 +4,7 @@ import dev.parley.node.bus.Notification;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a user's pushes were about: the latest unread news of each chat. A push has no content, so
@@ -25,7 +26,7 @@ final class RecentNotifications {
   }
 
   /** The news of a chat, or null. */
-  synchronized Notification in(Hash chat) {
+  synchronized @Nullable Notification in(Hash chat) {
     return all.stream().filter(news -> news.chat().equals(chat)).findAny().orElse(null);
   }
 

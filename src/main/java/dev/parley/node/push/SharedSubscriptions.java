@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the subscriptions and mutes equal at all nodes of a pool. They are copied for one user at a
@@ -68,7 +69,7 @@ public final class SharedSubscriptions {
     subscriptions.users().forEach(subscriptions::markUnshared);
   }
 
-  private synchronized JsonObject take(Address user) {
+  private synchronized @Nullable JsonObject take(Address user) {
     Subscriptions.Copy copy = subscriptions.takeUnshared(user);
     if (copy == null) {
       return null;

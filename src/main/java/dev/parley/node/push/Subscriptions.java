@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All subscriptions of a node, within limits. When the node is full, the network with the most
@@ -195,7 +198,7 @@ public final class Subscriptions {
     shares.remove(removed.place);
     size--;
     changed = true;
-    if (owner.browsers.isEmpty()) {
+    if (requireNonNull(owner).browsers.isEmpty()) {
       owners.remove(user);
       allMutes -= owner.mutes.size();
     }
@@ -275,7 +278,7 @@ public final class Subscriptions {
   }
 
   /** The lines to save, the oldest subscription first; null if nothing has changed. */
-  synchronized List<String> changes() {
+  synchronized @Nullable List<String> changes() {
     if (!changed) {
       return null;
     }
@@ -312,7 +315,7 @@ public final class Subscriptions {
   }
 
   /** Null if there is nothing to send about the user. */
-  synchronized Copy takeUnshared(Address user) {
+  synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
     Owner owner = owners.get(user);
     if (isEdited == null || owner == null) {
@@ -362,7 +365,7 @@ public final class Subscriptions {
         }
         put(saved, new ClientNetwork(parts[2], parts[3]), renewedMs);
         if (parts.length == 6) {
-          setMutes(owners.get(saved.user()), Mutes.decode(parts[5]));
+          setMutes(requireNonNull(owners.get(saved.user())), Mutes.decode(parts[5]));
         }
       }
     } catch (Malformed | IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.node.pool.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param key null if this node sends no notifications
  */
-public record WebPush(PushOptions options, VapidKey key, Subscriptions subscriptions) {
+public record WebPush(PushOptions options, @Nullable VapidKey key, Subscriptions subscriptions) {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
 

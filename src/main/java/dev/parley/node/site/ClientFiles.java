@@ -1,5 +1,7 @@
 package dev.parley.node.site;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +65,7 @@ public final class ClientFiles {
     files.put(WORKER, Page.worker(NO_WORKER));
     for (String name : names()) {
       byte[] content = Resources.bytes(RESOURCES + name);
-      String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+      String type = requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
       boolean isHashed = HASHED.matcher(name).matches();
       files.put(
           DIRECTORY + name, isHashed ? Page.immutable(type, content) : Page.file(type, content));

@@ -1,5 +1,7 @@
 package dev.parley.node.site;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.site.Article.Language;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +35,7 @@ final class CodeLanguages {
   }
 
   List<Language> all() {
-    return keys.stream().map(key -> new Language(key, TITLES.get(key))).toList();
+    return keys.stream().map(key -> new Language(key, requireNonNull(TITLES.get(key)))).toList();
   }
 
   /** Adds attributes that say for which language choices a block is shown. */

@@ -1,5 +1,7 @@
 package dev.parley.node.site;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.site.Article.Section;
 import java.net.URI;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
+import org.jspecify.annotations.Nullable;
 
 /** A page in Markdown. Its links to other files become links to their pages. */
 final class MarkdownPage {
@@ -65,7 +68,9 @@ final class MarkdownPage {
           && link.getTitle() != null
           && link.getTitle().startsWith(GENERATED)) {
         Node made =
-            PARSER.parse(generated.get(link.getTitle().substring(GENERATED.length())).markdown());
+            PARSER.parse(
+                requireNonNull(generated.get(link.getTitle().substring(GENERATED.length())))
+                    .markdown());
         while (made.getFirstChild() != null) {
           block.insertBefore(made.getFirstChild());
         }
@@ -116,13 +121,16 @@ final class MarkdownPage {
         text.append(PlainText.of(block)).append(' ');
       }
     }
-    sections.add(section(heading, text));
+    sections.add(section(requireNonNull(heading), text));
     return sections;
   }
 
   private Section section(Heading heading, StringBuilder text) {
     return new Section(
-        anchors.get(heading), heading.getLevel(), PlainText.of(heading), text.toString().strip());
+        requireNonNull(anchors.get(heading)),
+        heading.getLevel(),
+        PlainText.of(heading),
+        text.toString().strip());
   }
 
   /** Gives headings the ids that GitHub gives them, and makes them links to themselves. */
@@ -147,7 +155,7 @@ final class MarkdownPage {
   private final class Links extends AbstractVisitor {
 
     private final URI file = URI.create("/" + name);
-    private String chapter;
+    private @Nullable String chapter;
 
     @Override
     public void visit(Heading heading) {

@@ -11,6 +11,7 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A static file in memory, in plain and compressed form, with its ETags. The {@code StaticHandler}
@@ -39,7 +40,7 @@ public final class Page {
   private final String policy;
   private final String caching;
   private final Buffer plain;
-  private final Buffer gzipped;
+  private final @Nullable Buffer gzipped;
   private final String tag;
 
   private Page(String contentType, String policy, String caching, byte[] content) {
@@ -77,7 +78,7 @@ public final class Page {
   }
 
   /** Sets the headers of the response, and returns its body; null if the client has the page. */
-  public Buffer respondTo(RoutingContext routing) {
+  public @Nullable Buffer respondTo(RoutingContext routing) {
     HttpServerResponse response = routing.response();
     boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
     routing.etag(gzip ? tag + "-gzip" : tag);
@@ -107,7 +108,7 @@ public final class Page {
     return gzip ? gzipped : plain;
   }
 
-  private String policyFor(HostAndPort authority) {
+  private String policyFor(@Nullable HostAndPort authority) {
     boolean isLoopback = authority != null && LocalMachine.isHost(authority.host());
     return isLoopback ? policy.replace(ANY_NODE, ANY_NODE_OR_LOOPBACK) : policy;
   }

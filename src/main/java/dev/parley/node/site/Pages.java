@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** All pages and files for browsers, by path. */
 public final class Pages {
@@ -26,7 +27,7 @@ public final class Pages {
           + " sandbox allow-scripts allow-forms allow-popups allow-popups-to-escape-sandbox"
           + " allow-downloads";
 
-  private static Map<String, Page> files;
+  private static @Nullable Map<String, Page> files;
 
   private final String pageCode;
   private final Map<String, Page> pages;

@@ -1,5 +1,7 @@
 package dev.parley.node.site;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -10,6 +12,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.net.URI;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the pages for browsers.
@@ -17,7 +20,7 @@ import java.util.function.Consumer;
  * @param isLocal whether browsers of this machine reach the node without a proxy
  * @param url where others reach the node; null if that is not known
  */
-public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, URI url) {
+public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI url) {
 
   private static final String LOCALHOST = "localhost";
 
@@ -70,7 +73,9 @@ public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, URI url) {
           }
           boolean isPreview =
               path.equals("/") && url != null && PreviewCard.isWanted(call.request());
-          Buffer content = (isPreview ? PreviewCard.of(page, url) : page).respondTo(call.routing());
+          Buffer content =
+              (isPreview ? PreviewCard.of(page, requireNonNull(url)) : page)
+                  .respondTo(call.routing());
           call.end(content == null ? 304 : 200, content);
         });
   }

@@ -1,5 +1,7 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.membership.NodeMembership;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -18,7 +20,7 @@ record AccessNotice(Level level, String text) {
           new AccessNotice(
               Level.INFO,
               "this node is private: only the people and nodes of the network "
-                  + membership.network().toHex()
+                  + requireNonNull(membership.network()).toHex()
                   + " can use it");
       case OPEN ->
           new AccessNotice(

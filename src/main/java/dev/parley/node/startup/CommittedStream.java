@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
@@ -41,7 +42,7 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   private final Promise<Void> closed = Promise.promise();
   private final MessageConsumer<Committed> commits;
   private final AtomicLong demand = new AtomicLong(Long.MAX_VALUE);
-  private volatile Handler<SignedMessage> handler;
+  private volatile @Nullable Handler<SignedMessage> handler;
   private final AtomicReference<Handler<Throwable>> exceptionHandler = new AtomicReference<>();
   private final AtomicReference<Handler<Void>> endHandler = new AtomicReference<>();
 
@@ -66,12 +67,12 @@ final class CommittedStream implements ReadStream<SignedMessage> {
     closed().onComplete(ended -> notifyEnd(), this::notifyFailure);
   }
 
-  private <T> Future<T> request(String address, Object body) {
+  private <T> Future<T> request(String address, @Nullable Object body) {
     return vertx.eventBus().<T>request(address, body).map(Message::body);
   }
 
   @Override
-  public CommittedStream handler(Handler<SignedMessage> handler) {
+  public CommittedStream handler(@Nullable Handler<SignedMessage> handler) {
     this.handler = handler;
     if (handler == null) {
       endHandler.set(null);
@@ -83,7 +84,7 @@ final class CommittedStream implements ReadStream<SignedMessage> {
   }
 
   @Override
-  public CommittedStream exceptionHandler(Handler<Throwable> handler) {
+  public CommittedStream exceptionHandler(@Nullable Handler<Throwable> handler) {
     exceptionHandler.set(handler);
     if (handler != null && closed().failed()) {
       notifyFailure(closed().cause());

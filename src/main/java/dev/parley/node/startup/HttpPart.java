@@ -1,5 +1,7 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.certificates.CertificateVerticle;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +52,10 @@ public final class HttpPart implements NodePart {
   private final PrometheusMeterRegistry meters;
 
   /** Null without the role. */
-  private HttpService service;
+  private @Nullable HttpService service;
 
   /** Null without a port for HTTPS. */
-  private CertificateVerticle certificates;
+  private @Nullable CertificateVerticle certificates;
 
   private FormerUrls formerUrls = FormerUrls.none();
 
@@ -105,7 +108,7 @@ public final class HttpPart implements NodePart {
         "capacity: cores={} max_heap={}MiB api_verticles={} connections={} event_streams={}",
         runtime.availableProcessors(),
         runtime.maxMemory() >> 20,
-        service.instances(),
+        requireNonNull(service).instances(),
         connections,
         StreamQuota.maxStreams(connections));
   }
@@ -120,7 +123,7 @@ public final class HttpPart implements NodePart {
 
   /** Only for a node with a port for HTTPS. */
   public Future<Void> certified() {
-    return service.certificates().first();
+    return requireNonNull(service).certificates().first();
   }
 
   /** Succeeds when others may be told the node's URL in place of the one that they know. */
@@ -135,14 +138,14 @@ public final class HttpPart implements NodePart {
     return service.router();
   }
 
-  public String operatorCode() {
+  public @Nullable String operatorCode() {
     return service == null ? null : service.operatorCode();
   }
 
   /** Tells a load balancer that the node is ready, as soon as it has caught up with its peers. */
   void becomeReady() {
     if (service != null && options.http().pool().isOn()) {
-      p2p.caughtUp().onSuccess(done -> service.readiness().caughtUp());
+      p2p.caughtUp().onSuccess(done -> requireNonNull(service).readiness().caughtUp());
     }
   }
 
@@ -195,7 +198,7 @@ public final class HttpPart implements NodePart {
    * A private node makes no one-time code, and of other nodes only the process with the store does.
    * The others cannot know whether the node has an operator, and each would appoint one of its own.
    */
-  private Path operatorFile() {
+  private @Nullable Path operatorFile() {
     if (store.membership().isPrivate()) {
       return null;
     }
@@ -212,7 +215,7 @@ public final class HttpPart implements NodePart {
 
   private Throwable explain(Throwable failure) {
     if (failure instanceof HttpsPortUnavailable) {
-      return HttpsSettings.cannotListen(options.http().https(), failure.getCause());
+      return HttpsSettings.cannotListen(options.http().https(), requireNonNull(failure.getCause()));
     }
     if (!(failure instanceof IOException)) {
       return failure;
@@ -230,7 +233,7 @@ public final class HttpPart implements NodePart {
   }
 
   /** Without a port of its own, the node answers where the application has mounted it. */
-  private Void writeUrl() {
+  private @Nullable Void writeUrl() {
     if (options.http().listens()) {
       UrlFile.write(options.data(), UrlFile.localUrl(options.http().host(), port()));
     } else if (options.membership().url() != null) {
@@ -250,7 +253,8 @@ public final class HttpPart implements NodePart {
       https = https.withPorts(https.host(), https.port(), 0);
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
-    Listener listener = new Listener(service.certificates(), httpsPort(), outside, formerUrls);
+    Listener listener =
+        new Listener(requireNonNull(service).certificates(), httpsPort(), outside, formerUrls);
     certificates = new CertificateVerticle(https, listener, options.data(), options.clock());
     return closers.deploy(vertx, certificates);
   }

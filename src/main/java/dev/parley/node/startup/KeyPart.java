@@ -1,5 +1,6 @@
 package dev.parley.node.startup;
 
+import dev.parley.base.LateInit;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.PrivateKey;
 import dev.parley.node.InvalidSetting;
@@ -11,6 +12,7 @@ import dev.parley.node.store.db.OpenFiles;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the data directory, and reads or creates the node's key. */
 public final class KeyPart implements NodePart {
@@ -18,9 +20,9 @@ public final class KeyPart implements NodePart {
   private final Vertx vertx;
   private final NodeOptions options;
   private boolean hasLostRecords;
-  private PrivateKey key;
-  private SigningKey signingKey;
-  private LocalNode node;
+  @LateInit private PrivateKey key;
+  @LateInit private SigningKey signingKey;
+  @LateInit private LocalNode node;
 
   KeyPart(Vertx vertx, NodeOptions options) {
     this.vertx = vertx;
@@ -36,7 +38,7 @@ public final class KeyPart implements NodePart {
     return vertx.executeBlocking(this::load);
   }
 
-  private Void load() {
+  private @Nullable Void load() {
     boolean hasStore = options.roles().contains(NodeRole.STORE);
     if (hasStore || options.roles().contains(NodeRole.P2P) || !options.extensions().isEmpty()) {
       NodeFiles.requireDirectory(options.data());

@@ -1,5 +1,7 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -11,6 +13,7 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mirrors the node's meters into the registry of the host application, if it has given one.
@@ -21,12 +24,12 @@ import java.util.concurrent.TimeUnit;
 final class MetricsPart implements NodePart {
 
   private final MeterRegistry own;
-  private final MeterRegistry host;
+  private final @Nullable MeterRegistry host;
   private final KeyPart key;
   private final Map<Meter.Id, Meter> mirrors = new HashMap<>();
   private boolean closed;
 
-  MetricsPart(MeterRegistry own, MeterRegistry host, KeyPart key) {
+  MetricsPart(MeterRegistry own, @Nullable MeterRegistry host, KeyPart key) {
     this.own = own;
     this.host = host;
     this.key = key;
@@ -60,34 +63,38 @@ final class MetricsPart implements NodePart {
               TimeUnit.SECONDS)
           .description(id.getDescription())
           .tags(tags)
-          .register(host);
+          .register(host());
     }
     if (meter instanceof Gauge gauge) {
       return Gauge.builder(id.getName(), gauge, Gauge::value)
           .description(id.getDescription())
           .baseUnit(id.getBaseUnit())
           .tags(tags)
-          .register(host);
+          .register(host());
     }
     return FunctionCounter.builder(
             id.getName(), meter, counter -> counter.measure().iterator().next().getValue())
         .description(id.getDescription())
         .baseUnit(id.getBaseUnit())
         .tags(tags)
-        .register(host);
+        .register(host());
   }
 
   private synchronized void remove(Meter meter) {
     Meter mirror = mirrors.remove(meter.getId());
     if (mirror != null) {
-      host.remove(mirror);
+      host().remove(mirror);
     }
   }
 
   private synchronized Future<?> close() {
     closed = true;
-    mirrors.values().forEach(host::remove);
+    mirrors.values().forEach(host()::remove);
     mirrors.clear();
     return Future.succeededFuture();
+  }
+
+  private MeterRegistry host() {
+    return requireNonNull(host);
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.node.startup;
 
 import io.vertx.core.Vertx;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ final class OpenFilesWatch {
     vertx.setPeriodic(CHECK_MS, tick -> vertx.executeBlocking(watch::check));
   }
 
-  private Void check() {
+  private @Nullable Void check() {
     long max = limit.getAsLong();
     long now = open.getAsLong();
     boolean few = max - now < MIN_FREE;

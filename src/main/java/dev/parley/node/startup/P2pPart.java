@@ -16,6 +16,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link P2pVerticle}, if the process has the role p2p. */
 public final class P2pPart implements NodePart {
@@ -24,10 +25,10 @@ public final class P2pPart implements NodePart {
   private final NodeOptions options;
   private final KeyPart key;
   private final StorePart store;
-  private final Promise<URI> url = Promise.promise();
+  private final Promise<@Nullable URI> url = Promise.promise();
 
   /** Null without the role. */
-  private P2pVerticle verticle;
+  private @Nullable P2pVerticle verticle;
 
   P2pPart(Vertx vertx, NodeOptions options, KeyPart key, StorePart store) {
     this.vertx = vertx;
@@ -67,7 +68,7 @@ public final class P2pPart implements NodePart {
   }
 
   /** Tells peers where people reach the node; null if this process cannot tell. */
-  void announce(URI found) {
+  void announce(@Nullable URI found) {
     url.complete(found);
   }
 

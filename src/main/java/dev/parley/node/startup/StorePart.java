@@ -1,5 +1,7 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -25,6 +27,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.net.URI;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +47,9 @@ public final class StorePart implements NodePart {
   private NodeMembership membership = NodeMembership.LOCAL;
 
   /** Both are null without the role store. */
-  private Store store;
+  private @Nullable Store store;
 
-  private MembershipVerticle founder;
+  private @Nullable MembershipVerticle founder;
 
   StorePart(Vertx vertx, NodeOptions options, KeyPart key) {
     this.vertx = vertx;
@@ -66,7 +69,7 @@ public final class StorePart implements NodePart {
     return membership;
   }
 
-  public JoinLink firstLink() {
+  public @Nullable JoinLink firstLink() {
     return founder == null ? null : founder.firstLink();
   }
 
@@ -95,10 +98,10 @@ public final class StorePart implements NodePart {
               founder = new MembershipVerticle(key.node(), file, key.signingKey());
               return vertx.executeBlocking(() -> open(setup, closers));
             })
-        .compose(opened -> store.deploy(vertx, addresses))
+        .compose(opened -> openedStore().deploy(vertx, addresses))
         .compose(deployed -> closers.deploy(vertx, files(addresses)))
         .map(deployed -> scheduleBackups(closers))
-        .compose(scheduled -> closers.deploy(vertx, founder));
+        .compose(scheduled -> closers.deploy(vertx, requireNonNull(founder)));
   }
 
   /** Fails if another store has the same key: each would get only half of the records. */
@@ -119,10 +122,10 @@ public final class StorePart implements NodePart {
                                 + " keeps records in this process or cluster")));
   }
 
-  private Void open(MembershipSetup setup, Closers closers) {
+  private @Nullable Void open(MembershipSetup setup, Closers closers) {
     store = Store.open(options.store().withNetwork(membership.network()), options.clock());
-    closers.add(() -> vertx.executeBlocking(Executors.callable(store::close)));
-    closers.add(() -> store.undeploy(vertx));
+    closers.add(() -> vertx.executeBlocking(Executors.callable(openedStore()::close)));
+    closers.add(() -> openedStore().undeploy(vertx));
     if (membership.isPrivate()) {
       UndoFiles copies =
           UndoFiles.in(options.data().resolve("purged"), options.store(), options.clock());
@@ -139,18 +142,19 @@ public final class StorePart implements NodePart {
   }
 
   private FilesVerticle files(Addresses addresses) {
-    return FilesVerticle.of(addresses, FileDirectory.in(options.data()), store, options.store());
+    return FilesVerticle.of(
+        addresses, FileDirectory.in(options.data()), openedStore(), options.store());
   }
 
-  private Void scheduleBackups(Closers closers) {
+  private @Nullable Void scheduleBackups(Closers closers) {
     if (options.backup().directory() != null) {
       BackupSchedule backups =
           new BackupSchedule(
               options,
-              store.health().warnings(),
-              () -> membership.isPrivate() && store.roster().current().nodes().isEmpty());
+              openedStore().health().warnings(),
+              () -> membership.isPrivate() && openedStore().roster().current().nodes().isEmpty());
       if (membership.isPrivate()) {
-        store.roster().onChange(roster -> backups.rosterChanged());
+        openedStore().roster().onChange(roster -> backups.rosterChanged());
         // It may also have changed just before the node stopped.
         backups.rosterChanged();
       }
@@ -179,5 +183,9 @@ public final class StorePart implements NodePart {
             + " closed its ports: restart it",
         changed.access());
     closers.close();
+  }
+
+  private Store openedStore() {
+    return requireNonNull(store);
   }
 }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** A store without verticles, for one thread that may block: for simulations and tools. */
@@ -36,7 +37,7 @@ public final class InlineStore implements AutoCloseable {
   InlineStore(
       Store store,
       RecordWrites writes,
-      Purger.Undo undo,
+      Purger.@Nullable Undo undo,
       StoreReads reads,
       SyncReads sync,
       ExpiryClock time) {

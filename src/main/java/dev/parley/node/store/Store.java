@@ -51,6 +51,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,8 +76,8 @@ public final class Store implements AutoCloseable {
   private final StoreReads reads;
   private final SyncReads sync;
   private final List<String> deployments = new ArrayList<>();
-  private MessageConsumer<PeerClocks> clocks;
-  private Purger.Undo undo;
+  private @Nullable MessageConsumer<PeerClocks> clocks;
+  private Purger.@Nullable Undo undo;
 
   private Store(
       StoreOptions options,
@@ -199,7 +200,7 @@ public final class Store implements AutoCloseable {
   }
 
   /** The files whose purge can be undone; null if the store keeps no copies. */
-  public PurgedFiles purgedFiles() {
+  public @Nullable PurgedFiles purgedFiles() {
     return undo == null ? null : new PurgedFiles(undo.files());
   }
 

@@ -3,7 +3,9 @@
  * {@link ReaderVerticle}s answer queries, so no event loop touches the disk. {@link MessageKeys}
  * describes the key layout of messages.
  */
+@NullMarked
 package dev.parley.node.store;
 
 import dev.parley.node.store.read.ReaderVerticle;
 import dev.parley.node.store.write.WriterVerticle;
+import org.jspecify.annotations.NullMarked;

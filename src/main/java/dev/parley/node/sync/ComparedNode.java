@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** One of the two nodes of a {@link Comparison}; its failures begin with its name. */
 final class ComparedNode {
@@ -92,7 +93,7 @@ final class ComparedNode {
   }
 
   /** Adds records to {@code found} and returns the key of the last one; null if there is none. */
-  private Hash read(Domain domain, List<byte[]> records, Map<Hash, HashedCopy> found) {
+  private @Nullable Hash read(Domain domain, List<byte[]> records, Map<Hash, HashedCopy> found) {
     Hash last = null;
     for (byte[] encoded : records) {
       SignedRecord record;

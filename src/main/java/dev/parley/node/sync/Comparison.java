@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares two remote nodes record by record and stores nothing. Ranges with equal digests are
@@ -35,7 +37,7 @@ public final class Comparison {
   public record Copy(long hlc, Address author, NodeId origin) {}
 
   /** A record that differs. The copy of a node that does not have it is null. */
-  public record Difference(Domain domain, Hash key, Copy left, Copy right) {}
+  public record Difference(Domain domain, Hash key, @Nullable Copy left, @Nullable Copy right) {}
 
   /**
    * How many records of a domain were compared on each side, and how many of them differ.
@@ -95,7 +97,7 @@ public final class Comparison {
   private final Listener listener;
   private final int enough;
   private final List<Total> totals = new ArrayList<>();
-  private Span span;
+  @LateInit private Span span;
 
   Comparison(ComparedNode left, ComparedNode right, Random random, Listener listener) {
     this(left, right, random, listener, Integer.MAX_VALUE);

@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -66,7 +68,7 @@ final class FairQueue {
   private void startAll() {
     while (running < maxRunning && !waiting.isEmpty()) {
       PeerId peer = waiting.keySet().iterator().next();
-      Deque<Task> ofPeer = waiting.remove(peer);
+      Deque<Task> ofPeer = requireNonNull(waiting.remove(peer));
       Task task = ofPeer.poll();
       if (!ofPeer.isEmpty()) {
         // Moves the peer to the end of the queue.

@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
@@ -23,7 +24,7 @@ final class FetchPhase implements RequestWindow.Source {
   /** Keys that were requested and whose records did not arrive yet, and where those can be. */
   private long[] requested = NONE;
 
-  private List<Range> unsearched;
+  @LateInit private List<Range> unsearched;
 
   FetchPhase(SyncContext context, List<Range> ranges, long[] missing) {
     this.context = context;

@@ -5,6 +5,7 @@ import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a node that has started has caught up enough to serve. It does not wait for equal
@@ -29,7 +30,7 @@ final class FirstSync {
   private long activeAt;
 
   /** When the first session finished; null until then. */
-  private Long connectedAt;
+  private @Nullable Long connectedAt;
 
   FirstSync(Loop loop) {
     this.loop = loop;

@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -78,7 +80,7 @@ final class PeerComparison {
     return new RecordDifference(
         difference.domain(),
         difference.key(),
-        Hlc.physicalMs(known.hlc()),
+        Hlc.physicalMs(requireNonNull(known).hlc()),
         difference.left() != null,
         difference.right() != null);
   }

@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link Sync} knows about a connected peer. */
 final class PeerSync {
@@ -26,7 +27,7 @@ final class PeerSync {
       long equalAt,
       long missingHere,
       long missingThere,
-      Throwable failure,
+      @Nullable Throwable failure,
       int failures,
       int stalledSessions) {
 
@@ -60,7 +61,7 @@ final class PeerSync {
   private boolean needsTrees;
 
   /** How far its clock is ahead of the loop's monotonic clock; null if unknown. */
-  private Long clockOffset;
+  private @Nullable Long clockOffset;
 
   private String lastSession = "";
   private long differences = Long.MAX_VALUE;
@@ -90,7 +91,7 @@ final class PeerSync {
   /**
    * @param failure null if the comparison succeeded
    */
-  void compared(SyncReport report, Throwable failure, long wallClock) {
+  void compared(SyncReport report, @Nullable Throwable failure, long wallClock) {
     needsTrees |=
         speaksTrees
             && failure instanceof Libp2pException error
@@ -149,7 +150,7 @@ final class PeerSync {
   }
 
   /** Why the last sessions all failed in this domain; null if one of them did not. */
-  Throwable lastingFailure(Domain domain) {
+  @Nullable Throwable lastingFailure(Domain domain) {
     return last(domain).failures() == LASTING_FAILURES ? last(domain).failure() : null;
   }
 
@@ -175,7 +176,7 @@ final class PeerSync {
   }
 
   /** How far its clock is ahead of {@code wallClock}; null if it did not report its time. */
-  Long clockAhead(long loopNow, long wallClock) {
+  @Nullable Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }
 

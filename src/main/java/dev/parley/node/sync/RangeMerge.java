@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the records that two nodes have in a range, and reports those that differ. Each suspect is
@@ -114,7 +115,7 @@ final class RangeMerge {
     }
   }
 
-  private static int compare(RecordPosition one, RecordPosition other) {
+  private static int compare(@Nullable RecordPosition one, @Nullable RecordPosition other) {
     if (one == null || other == null) {
       return one == null ? 1 : -1;
     }
@@ -147,7 +148,8 @@ final class RangeMerge {
     return differences.isEmpty() ? Future.succeededFuture() : listener.differ(differences);
   }
 
-  private boolean differs(RecordPosition position, HashedCopy one, HashedCopy other) {
+  private boolean differs(
+      RecordPosition position, @Nullable HashedCopy one, @Nullable HashedCopy other) {
     boolean same = one == null ? other == null : other != null && one.hash().equals(other.hash());
     // Copies with different stamps are found twice, and reported at the earlier position.
     boolean first = position.hlc() <= Math.min(stamp(one), stamp(other));
@@ -155,16 +157,16 @@ final class RangeMerge {
   }
 
   /** Whether it was written during the comparison, or may expire. */
-  private boolean isChanging(HashedCopy found) {
+  private boolean isChanging(@Nullable HashedCopy found) {
     return found != null
         && !span.contains(Range.position(found.copy().hlc(), new byte[Hash.LENGTH]));
   }
 
-  private static long stamp(HashedCopy found) {
+  private static long stamp(@Nullable HashedCopy found) {
     return found == null ? Long.MAX_VALUE : found.copy().hlc();
   }
 
-  private static Copy copy(HashedCopy found) {
+  private static @Nullable Copy copy(@Nullable HashedCopy found) {
     return found == null ? null : found.copy();
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.records.Domain;
@@ -7,6 +8,7 @@ import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Iterates over a node's records of a range, with one answer at a time in memory. */
 final class RangePages {
@@ -19,8 +21,8 @@ final class RangePages {
 
   private Iterator<byte[]> page = List.<byte[]>of().iterator();
   private boolean more = true;
-  private RecordPosition position;
-  private byte[] record;
+  private @Nullable RecordPosition position;
+  @LateInit private byte[] record;
   private long visited;
 
   RangePages(ComparedNode node, Domain domain, Range range) {
@@ -58,7 +60,7 @@ final class RangePages {
   }
 
   /** The position of the current record; null at the end. */
-  RecordPosition position() {
+  @Nullable RecordPosition position() {
     return position;
   }
 

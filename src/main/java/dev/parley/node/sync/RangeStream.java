@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Streams the records of a range from a peer, in the order of their positions. The next answer is
@@ -89,7 +90,7 @@ final class RangeStream {
     return storing.run(() -> checked.compose(done -> store(records)));
   }
 
-  private Void check(Range requested, List<byte[]> records) {
+  private @Nullable Void check(Range requested, List<byte[]> records) {
     Range allowed = requested;
     for (byte[] record : records) {
       BigInteger position = position(record);

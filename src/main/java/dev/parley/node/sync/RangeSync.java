@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.node.bus.SyncQuery;
@@ -42,7 +43,7 @@ final class RangeSync implements DomainSync {
   private final SessionStats stats;
   private final Bytes nonce;
   private RangeTasks tasks = new RangeTasks();
-  private SyncContext context;
+  @LateInit private SyncContext context;
   private int retries;
 
   RangeSync(

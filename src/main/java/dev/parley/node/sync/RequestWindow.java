@@ -2,6 +2,7 @@ package dev.parley.node.sync;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests items one after the other while earlier ones are still being processed. A limit on the
@@ -25,7 +26,7 @@ final class RequestWindow {
   private int inFlight;
   private boolean requesting;
   private boolean looping;
-  private Throwable failure;
+  private @Nullable Throwable failure;
 
   private RequestWindow(int maxInFlight, Source source) {
     this.maxInFlight = maxInFlight;
@@ -64,7 +65,7 @@ final class RequestWindow {
     }
   }
 
-  private void received(Future<Void> processing, Throwable cause) {
+  private void received(Future<Void> processing, @Nullable Throwable cause) {
     requesting = false;
     if (cause != null) {
       processed(cause);

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
 
 /** Counts what a session does in one domain. */
 final class SessionStats {
@@ -42,7 +43,7 @@ final class SessionStats {
   private int streamed;
 
   /** The first failure of a range that was given up; null if there is none. */
-  private Throwable failure;
+  private @Nullable Throwable failure;
 
   SessionStats(Domain domain, SyncChannel channel, Listener listener) {
     this.domain = domain;

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest sketch of each session, because the peer will ask for more of its symbols. The
@@ -45,10 +46,11 @@ final class SketchCache {
   }
 
   /** The session's sketch of these ranges; null if it is not cached. */
-  Sketch get(int session, Domain domain, List<Range> ranges) {
+  @Nullable Sketch get(int session, Domain domain, List<Range> ranges) {
     Entry entry = entries.get(session);
-    boolean same = entry != null && entry.domain == domain && entry.ranges.equals(ranges);
-    return same ? entry.sketch : null;
+    return entry != null && entry.domain == domain && entry.ranges.equals(ranges)
+        ? entry.sketch
+        : null;
   }
 
   void put(int session, Domain domain, List<Range> ranges, Sketch sketch, long nowMs) {

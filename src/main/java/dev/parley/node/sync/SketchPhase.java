@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.sketch.PeelingDecoder;
@@ -10,6 +12,7 @@ import dev.parley.node.sync.wire.SyncRequest;
 import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the differences of some ranges by a sketch, then exchanges the records. */
 final class SketchPhase {
@@ -25,7 +28,7 @@ final class SketchPhase {
   private final SyncContext context;
   private final List<Range> ranges;
   private final long maxSymbols;
-  private PeelingDecoder peeler;
+  private @Nullable PeelingDecoder peeler;
 
   /**
    * @param ranges in ascending order
@@ -67,7 +70,7 @@ final class SketchPhase {
         .run(() -> add(answer.symbols(), count))
         .compose(
             wanted -> {
-              int next = (int) Math.min(wanted, maxSymbols - peeler.received());
+              int next = (int) Math.min(wanted, maxSymbols - requireNonNull(peeler).received());
               if (wanted == 0) {
                 return Future.succeededFuture();
               } else if (next <= 0) {
@@ -79,12 +82,12 @@ final class SketchPhase {
 
   /** Runs on a worker and returns how many more symbols are needed. */
   private int add(byte[] encoded, int count) {
-    peeler.add(Symbols.decode(encoded, count));
+    requireNonNull(peeler).add(Symbols.decode(encoded, count));
     return peeler.isDone() ? 0 : peeler.next();
   }
 
   private Future<Void> exchange() {
-    long[] missing = peeler.missing();
+    long[] missing = requireNonNull(peeler).missing();
     long[] surplus = peeler.surplus();
     peeler = null;
     return RequestWindow.run(SyncContext.MAX_IN_FLIGHT, new FetchPhase(context, ranges, missing))

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests over a libp2p stream. For its loop only. */
 final class StreamChannel implements SyncChannel {
@@ -57,7 +58,7 @@ final class StreamChannel implements SyncChannel {
   private final Deque<Pending<?>> pending = new ArrayDeque<>();
   private long bytes;
   private int roundTrips;
-  private Throwable ended;
+  private @Nullable Throwable ended;
 
   StreamChannel(Stream stream, Loop loop) {
     this.loop = loop;
@@ -67,7 +68,7 @@ final class StreamChannel implements SyncChannel {
     stream.closeHandler(this::closed);
   }
 
-  private void closed(Throwable cause) {
+  private void closed(@Nullable Throwable cause) {
     fail(cause == null ? new Libp2pException(Reason.CLOSED, "the peer ended the session") : cause);
     frames.reset();
   }

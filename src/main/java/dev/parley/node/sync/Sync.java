@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Loop;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +66,7 @@ public final class Sync implements PeerListener {
   private boolean tickDue;
 
   /** The peer whose session starts when the running bulk transfer ends; null if none waits. */
-  private PeerSync deferred;
+  private @Nullable PeerSync deferred;
 
   private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
   private Function<PeerId, Future<LongConsumer>> positions =
@@ -204,7 +207,7 @@ public final class Sync implements PeerListener {
   }
 
   /** The peer whose session may start now; null if there is none. */
-  private PeerSync next() {
+  private @Nullable PeerSync next() {
     if (!active) {
       return null;
     }
@@ -219,11 +222,11 @@ public final class Sync implements PeerListener {
         return leastRecent;
       }
     }
-    urgent.removeIf(id -> !mayBeAsked(peers.get(id)));
+    urgent.removeIf(id -> !mayBeAsked(requireNonNull(peers.get(id))));
     return first(urgent.stream().map(peers::get).toList());
   }
 
-  private PeerSync first(Collection<PeerSync> candidates) {
+  private @Nullable PeerSync first(Collection<PeerSync> candidates) {
     return candidates.stream()
         .filter(this::mayStart)
         .filter(this::mayBeAsked)
@@ -362,7 +365,7 @@ public final class Sync implements PeerListener {
   }
 
   /** How far a peer's clock is ahead of this node's; null if it is unknown. */
-  public Long clockOf(PeerId peer) {
+  public @Nullable Long clockOf(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? null : known.clockAhead(loop.now(), verifier.nowMs());
   }

@@ -1,5 +1,8 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
@@ -23,6 +26,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
@@ -78,9 +82,9 @@ final class SyncServer {
   private final Random random;
   private final Shared shared;
   private final int session;
-  private Bytes askerNonce;
-  private Bytes salt;
-  private Span span;
+  @LateInit private Bytes askerNonce;
+  @LateInit private Bytes salt;
+  private @Nullable Span span;
   private int recordBytes = FIRST_RECORD_BYTES;
 
   SyncServer(Replica replica, PeerId peer, Random random, Shared shared) {
@@ -119,14 +123,16 @@ final class SyncServer {
 
   private static byte[] error(Throwable failure) {
     if (failure instanceof UnknownDomain) {
-      return SyncCodec.encode(new SyncResponse.Error(UnknownDomain.CODE, failure.getMessage()));
+      return SyncCodec.encode(
+          new SyncResponse.Error(UnknownDomain.CODE, String.valueOf(failure.getMessage())));
     }
     if (failure instanceof Libp2pException limit) {
-      return SyncCodec.encode(new SyncResponse.Error("unavailable", limit.getMessage()));
+      return SyncCodec.encode(
+          new SyncResponse.Error("unavailable", String.valueOf(limit.getMessage())));
     }
     return SyncCodec.encode(
         failure instanceof Malformed
-            ? new SyncResponse.Error(MALFORMED, failure.getMessage())
+            ? new SyncResponse.Error(MALFORMED, String.valueOf(failure.getMessage()))
             : new SyncResponse.Error("unavailable", "the store cannot answer now"));
   }
 
@@ -203,12 +209,12 @@ final class SyncServer {
               nextRecordBytes()));
     }
     SyncRequest.Scan asked = (SyncRequest.Scan) request;
-    Range range = asked.range().intersect(span.in(asked.domain()));
+    Range range = asked.range().intersect(requireNonNull(span).in(asked.domain()));
     return replica.ask(new SyncQuery.Scan(asked.domain(), range, nextRecordBytes()));
   }
 
   private List<Range> inSpan(Domain domain, List<Range> ranges) {
-    return ranges.stream().map(span.in(domain)::intersect).toList();
+    return ranges.stream().map(requireNonNull(span).in(domain)::intersect).toList();
   }
 
   /** Answers begin small and grow, so that a peer on a slow line makes progress from the start. */

@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
@@ -14,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares all domains with one peer, one after the other. After a failure in one domain, the next
@@ -44,11 +47,11 @@ final class SyncSession implements SessionStats.Listener {
   private final long startedAt;
   private final Deque<Domain> domains = new ArrayDeque<>();
   private final Promise<Void> result = Promise.promise();
-  private StreamChannel channel;
+  private @Nullable StreamChannel channel;
   private long domainStartedAt;
 
   /** The first failure; null if there is none. */
-  private Throwable failure;
+  private @Nullable Throwable failure;
 
   /** Whether the remaining domains are skipped. */
   private boolean ended;
@@ -136,7 +139,7 @@ final class SyncSession implements SessionStats.Listener {
             });
   }
 
-  private void compared(SyncReport report, Throwable cause) {
+  private void compared(SyncReport report, @Nullable Throwable cause) {
     counters.compared(report);
     boolean hasAll = cause == null && report.finished() && report.fetched().untimely() == 0;
     completeBeforeMs = Math.min(completeBeforeMs, hasAll ? edgeMs : 0);
@@ -152,7 +155,7 @@ final class SyncSession implements SessionStats.Listener {
     refused += report.fetched().untimely();
     if (cause != null) {
       failure = failure == null ? cause : failure;
-      channel.abort("the comparison failed");
+      requireNonNull(channel).abort("the comparison failed");
       close();
     }
   }

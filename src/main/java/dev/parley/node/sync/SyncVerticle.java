@@ -1,5 +1,6 @@
 package dev.parley.node.sync;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.keys.PeerId;
@@ -30,7 +31,7 @@ public final class SyncVerticle extends HostVerticle {
   private final SyncOptions options;
   private final Predicate<PeerId> isSibling;
   private final Function<PeerId, Future<Void>> authorize;
-  private Sync sync;
+  @LateInit private Sync sync;
   private boolean comparing;
 
   /**

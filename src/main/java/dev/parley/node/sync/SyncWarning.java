@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Warning;
 import dev.parley.protocol.records.Domain;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class SyncWarning {
   private static String detail(Domain domain, PeerSync peer) {
     Throwable failure = peer.lastingFailure(domain);
     String where = Unavailable.isLocal(failure) ? "in this node's store" : "with " + peer.peer();
-    return "sync of %s keeps failing %s (%s)".formatted(domain.kind(), where, failure.getMessage());
+    return "sync of %s keeps failing %s (%s)"
+        .formatted(domain.kind(), where, requireNonNull(failure).getMessage());
   }
 }

@@ -5,13 +5,14 @@ import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.UnknownDomain;
 import io.vertx.core.eventbus.ReplyException;
+import org.jspecify.annotations.Nullable;
 
 /** One request or query has failed. The stream stays usable, and other ranges may work. */
 final class Unavailable extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  private Unavailable(String message, Throwable cause) {
+  private Unavailable(@Nullable String message, @Nullable Throwable cause) {
     super(message, cause, false, false);
   }
 
@@ -36,7 +37,7 @@ final class Unavailable extends RuntimeException {
   }
 
   /** Whether this node's store caused a failure, and not the peer or the connection. */
-  static boolean isLocal(Throwable failure) {
+  static boolean isLocal(@Nullable Throwable failure) {
     return failure instanceof ReplyException
         || failure instanceof Unavailable && failure.getCause() != null;
   }

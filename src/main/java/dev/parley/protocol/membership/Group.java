@@ -3,6 +3,7 @@ package dev.parley.protocol.membership;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.Term;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The kind and title of a group. The kind never changes, because the chat id derives from it.
@@ -30,12 +31,12 @@ public record Group(ChatKind kind, String title, boolean takesResponses, boolean
    *
    * @param role null for a non-member
    */
-  public boolean mayWrite(Role role) {
+  public boolean mayWrite(@Nullable Role role) {
     return role == Role.ADMIN || role == Role.MEMBER && kind == ChatKind.GROUP;
   }
 
   /** Whether a role may send messages, if only responses. */
-  public boolean maySend(Role role) {
+  public boolean maySend(@Nullable Role role) {
     return mayWrite(role) || role == Role.MEMBER && takesResponses;
   }
 }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ops of one group as a directed acyclic graph, in topological order (oldest first). Each op
@@ -58,7 +59,7 @@ public final class GroupGraph {
   }
 
   /** The index of an op, -1 if it has no place. */
-  public int indexOf(Hash id) {
+  public int indexOf(@Nullable Hash id) {
     return indexes.getOrDefault(id, -1);
   }
 

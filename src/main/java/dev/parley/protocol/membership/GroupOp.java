@@ -10,6 +10,7 @@ import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link MemberOp} that decides who is in a group: everything except its proof. This
@@ -98,12 +99,12 @@ public record GroupOp(
   }
 
   /** The new key that a leave names; null for any other op. It has a meaning only in a roster. */
-  public Address successor() {
+  public @Nullable Address successor() {
     return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
   }
 
   /** The key that an invitation replaces; null for any other op. The same applies. */
-  public Address replaces() {
+  public @Nullable Address replaces() {
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
@@ -145,9 +146,12 @@ final class GroupResolver {
     }
   }
 
-  private static List<Integer> after(int add, List<Integer> ops) {
+  private static List<Integer> after(int add, @Nullable List<Integer> ops) {
     List<Integer> after = new ArrayList<>();
-    for (int i = ops == null ? -1 : ops.size() - 1; i >= 0 && ops.get(i) > add; i--) {
+    if (ops == null) {
+      return after;
+    }
+    for (int i = ops.size() - 1; i >= 0 && ops.get(i) > add; i--) {
       after.add(ops.get(i));
     }
     return after;
@@ -157,7 +161,7 @@ final class GroupResolver {
    * The last op to check for an end. After the last op by or about an admin, there can be an end
    * only if the admin stepped down.
    */
-  private int lastThatMatters(List<Integer> own, List<Integer> about) {
+  private int lastThatMatters(List<Integer> own, @Nullable List<Integer> about) {
     for (int op : own) {
       if (graph.op(op).isSteppingDown()) {
         return size - 1;

@@ -1,5 +1,7 @@
 package dev.parley.protocol.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
@@ -31,8 +34,8 @@ import java.util.function.Predicate;
  * @param limited the Adds of invitations and nodes that count, by id, oldest first
  */
 public record GroupState(
-    Group group,
-    Seniority titled,
+    @Nullable Group group,
+    @Nullable Seniority titled,
     List<Hash> heads,
     Set<Hash> counting,
     Set<Hash> limitedOps,
@@ -74,7 +77,10 @@ public record GroupState(
     Address node =
         ops.stream()
             .filter(
-                op -> op.type() == OpType.CREATE && counting.contains(op.key()) && group.isListed())
+                op ->
+                    op.type() == OpType.CREATE
+                        && counting.contains(op.key())
+                        && requireNonNull(group).isListed())
             .map(MemberOp::author)
             .findAny()
             .orElse(null);
@@ -172,5 +178,10 @@ public record GroupState(
   /** A user's current and past roles in the group. */
   public Membership membership(Address user) {
     return users.getOrDefault(user, Membership.NONE);
+  }
+
+  /** Returns the group, where the ops are known to include its create. */
+  public Group requireGroup() {
+    return requireNonNull(group, "the group has no create op");
   }
 }

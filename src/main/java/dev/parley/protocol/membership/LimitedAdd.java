@@ -9,6 +9,7 @@ import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An Add that made a key an invitation or a node, and what has become of it.
@@ -29,11 +30,11 @@ public record LimitedAdd(
     Address key,
     Role role,
     Address author,
-    Address inviter,
+    @Nullable Address inviter,
     long expires,
     long uses,
     boolean forNodes,
-    Hash group,
+    @Nullable Hash group,
     long from,
     long until,
     boolean ended,
@@ -43,7 +44,7 @@ public record LimitedAdd(
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
   /** What a new op gives; null if it is not an Add in a role that this kind of chat has. */
-  public static LimitedAdd of(GroupOp op, ChatKind chat, Seniority place, long from) {
+  public static @Nullable LimitedAdd of(GroupOp op, ChatKind chat, Seniority place, long from) {
     boolean isRoster = chat == ChatKind.NETWORK;
     boolean isLimited = op.role() == Role.INVITATION || isRoster && op.role() == Role.NODE;
     if (op.type() != OpType.ADD || !isLimited) {

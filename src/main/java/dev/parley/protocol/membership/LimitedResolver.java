@@ -1,5 +1,7 @@
 package dev.parley.protocol.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Chunks;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.OpType;
@@ -89,7 +91,9 @@ final class LimitedResolver {
     GroupOp it = graph.op(op);
     boolean mayEnd = it.type() == OpType.REMOVE || it.isRevoking();
     List<Integer> about = mayEnd ? concerning.getOrDefault(it.target(), List.of()) : List.of();
-    return about.stream().filter(add -> add < op && adds.get(add).isEndedBy(it)).toList();
+    return about.stream()
+        .filter(add -> add < op && requireNonNull(adds.get(add)).isEndedBy(it))
+        .toList();
   }
 
   private void end(List<Integer> ends) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One user's membership of a group over time: a grant for each op that counts and made the user a
@@ -24,14 +25,14 @@ public record Membership(List<Grant> grants) {
    *
    * @param role null for a non-member
    */
-  public record Standing(long from, Role role) {}
+  public record Standing(long from, @Nullable Role role) {}
 
   public Membership {
     grants = List.copyOf(grants);
   }
 
   /** The current role, null for a non-member. */
-  public Role role() {
+  public @Nullable Role role() {
     Role role = null;
     for (Grant grant : grants) {
       role = grant.isOpen() ? higher(role, grant.role()) : role;
@@ -53,7 +54,7 @@ public record Membership(List<Grant> grants) {
   }
 
   /** The oldest open grant as admin, null if there is none. */
-  public Grant seniorGrant() {
+  public @Nullable Grant seniorGrant() {
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.isAdmin())
         .findFirst()
@@ -61,7 +62,7 @@ public record Membership(List<Grant> grants) {
   }
 
   /** The oldest open grant of the current role, null for a non-member. */
-  public Grant origin() {
+  public @Nullable Grant origin() {
     Role role = role();
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.role() == role)
@@ -73,7 +74,7 @@ public record Membership(List<Grant> grants) {
    * Who added the user after the last removal, whoever has changed the role since. Null for a
    * non-member.
    */
-  public Address inviter() {
+  public @Nullable Address inviter() {
     long removed = removedAt();
     return grants.stream()
         .filter(grant -> grant.until() > removed)
@@ -139,7 +140,7 @@ public record Membership(List<Grant> grants) {
   }
 
   /** The role at a given time, null for a non-member. */
-  public Role roleAt(long time) {
+  public @Nullable Role roleAt(long time) {
     Role then = null;
     for (Standing standing : standings()) {
       then = standing.from() <= time ? standing.role() : then;
@@ -152,7 +153,7 @@ public record Membership(List<Grant> grants) {
     return role.test(role()) || role.test(roleAt(time));
   }
 
-  private static Role higher(Role one, Role other) {
+  private static Role higher(@Nullable Role one, Role other) {
     return one == null || other.compareTo(one) > 0 ? other : one;
   }
 }

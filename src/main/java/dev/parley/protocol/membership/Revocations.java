@@ -1,5 +1,7 @@
 package dev.parley.protocol.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Chunks;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
@@ -96,11 +98,15 @@ final class Revocations {
       ofTarget.merge(target(adds.get(i)), 1L << i, (one, other) -> one | other);
     }
     List<Revoker> revokers =
-        ofTarget.keySet().stream().flatMap(key -> byTarget.get(key).stream()).toList();
+        ofTarget.keySet().stream()
+            .flatMap(key -> requireNonNull(byTarget.get(key)).stream())
+            .toList();
     markDescendants(
         adds, revokers.stream().flatMapToInt(op -> Arrays.stream(op.named())).max().orElse(0));
     for (Revoker revoker : revokers) {
-      long after = bitsOf(revoker.named(), adds.get(0)) & ofTarget.get(revoker.op().target());
+      long after =
+          bitsOf(revoker.named(), adds.get(0))
+              & requireNonNull(ofTarget.get(revoker.op().target()));
       for (; after != 0; after &= after - 1) {
         int add = adds.get(Long.numberOfTrailingZeros(after));
         if (rule.revokes(revoker, add)) {

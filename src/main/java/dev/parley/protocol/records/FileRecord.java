@@ -7,6 +7,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Announces a file in a chat, or withdraws it. The file's bytes are not part of the record.
@@ -18,7 +19,7 @@ import java.nio.ByteBuffer;
 public record FileRecord(
     Hash chat,
     ChatKind kind,
-    Address peer,
+    @Nullable Address peer,
     Hash fileId,
     long size,
     Signed signed,
@@ -39,7 +40,7 @@ public record FileRecord(
 
   /** Checks the fields, and derives digest and key. */
   public static FileRecord of(
-      Hash chat, ChatKind kind, Address peer, Hash fileId, long size, Signed signed) {
+      Hash chat, ChatKind kind, @Nullable Address peer, Hash fileId, long size, Signed signed) {
     if (size < 0 || size > Pieces.MAX_SIZE) {
       throw new Malformed("size", "must be 0 to " + Pieces.MAX_SIZE);
     }

@@ -12,11 +12,9 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.SignedMessage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A message in a chat. Nodes don't interpret its content. */
-@NullMarked
 public final class Message implements SignedRecord, SignedMessage {
 
   private static final byte[] NO_PEER = new byte[Address.LENGTH];

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node of a private network says about itself in the blob of its {@link Identity}: a row of
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  * @param url where clients reach it; null if it is not known
  * @param addresses where nodes reach it, the best first: TCP multiaddresses without a peer id
  */
-public record NodeIdentity(String name, String url, List<String> addresses) {
+public record NodeIdentity(String name, @Nullable String url, List<String> addresses) {
 
   private static final int MAX_NAME_BYTES = 32;
   private static final int ITEM_HEAD = 2;
@@ -64,11 +65,11 @@ public record NodeIdentity(String name, String url, List<String> addresses) {
     return Bytes.of(write(keptName, keptUrl, kept));
   }
 
-  private static boolean fits(String name, String url, List<String> addresses) {
+  private static boolean fits(String name, @Nullable String url, List<String> addresses) {
     return write(name, url, addresses).length <= Limits.SMALL_BLOB_BYTES;
   }
 
-  private static byte[] write(String name, String url, List<String> addresses) {
+  private static byte[] write(String name, @Nullable String url, List<String> addresses) {
     ByteArrayOutputStream blob = new ByteArrayOutputStream();
     if (!name.isEmpty()) {
       item(blob, NAME, utf8(name));
@@ -128,7 +129,7 @@ public record NodeIdentity(String name, String url, List<String> addresses) {
     return new NodeIdentity(name, url, addresses);
   }
 
-  private static String hostOf(String url) {
+  private static String hostOf(@Nullable String url) {
     return url == null ? "" : group(URL, url, 3);
   }
 

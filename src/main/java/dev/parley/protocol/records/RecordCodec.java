@@ -148,7 +148,7 @@ public final class RecordCodec {
     out.key(Field.TS.key).uint(signed.originTs());
     out.key(Field.ORIGIN.key).bytes(signed.origin());
     out.key(Field.SV.key).uint(signed.version());
-    out.key(Field.SIG.key).bytes(signed.signature());
+    out.key(Field.SIG.key).bytes(signed.requireSignature());
     return out.key(Field.HLC.key).uint(signed.hlc()).toArray();
   }
 

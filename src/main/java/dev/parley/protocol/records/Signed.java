@@ -1,9 +1,12 @@
 package dev.parley.protocol.records;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields that all records have in common.
@@ -16,7 +19,12 @@ import dev.parley.protocol.Signature;
  * @param hlc the HLC timestamp that the origin assigned, 0 before that
  */
 public record Signed(
-    Address author, long originTs, NodeId origin, int version, Signature signature, long hlc) {
+    Address author,
+    long originTs,
+    NodeId origin,
+    int version,
+    @Nullable Signature signature,
+    long hlc) {
 
   public Signed {
     if (originTs < 0) {
@@ -29,5 +37,10 @@ public record Signed(
 
   public Signed withHlc(long stamp) {
     return new Signed(author, originTs, origin, version, signature, stamp);
+  }
+
+  /** Returns the signature, where the record is known to be signed already. */
+  public Signature requireSignature() {
+    return requireNonNull(signature, "the record is not signed");
   }
 }

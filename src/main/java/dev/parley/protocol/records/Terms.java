@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The optional items at the end of an op: {@code u8 type, u16 length, value}, ascending by type. An
@@ -56,13 +57,13 @@ public record Terms(Bytes bytes) {
   }
 
   /** An address, null if it is absent. */
-  public Address address(Term term) {
+  public @Nullable Address address(Term term) {
     byte[] value = value(term);
     return value == null ? null : Address.of(value);
   }
 
   /** An id, null if it is absent. */
-  public Hash id(Term term) {
+  public @Nullable Hash id(Term term) {
     byte[] value = value(term);
     return value == null ? null : Hash.of(value);
   }
@@ -120,7 +121,7 @@ public record Terms(Bytes bytes) {
     return new Terms(Bytes.of(out.array()));
   }
 
-  private byte[] value(Term term) {
+  private byte @Nullable [] value(Term term) {
     byte[] value = isEmpty() ? null : items(bytes).get(term.type());
     return value != null && value.length == term.length() ? value : null;
   }

@@ -9,6 +9,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SigningString;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says that its author is typing in a chat. It is no record: it has no stamp and is never stored.
@@ -16,7 +17,7 @@ import java.nio.ByteBuffer;
  *
  * @param peer the other user of a dialog; null for a group or channel
  */
-public record Signal(Hash chat, Address peer, Signed signed) {
+public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
 
   /** Line 3 of the signing string. No record has this word, so no signal can be stored as one. */
   public static final String KIND = "signal";

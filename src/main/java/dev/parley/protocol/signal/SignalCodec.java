@@ -1,5 +1,7 @@
 package dev.parley.protocol.signal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -31,7 +33,7 @@ public final class SignalCodec {
     }
     out.key("author").bytes(signed.author()).key("ts").uint(signed.originTs());
     out.key("origin").bytes(signed.origin()).key("sv").uint(signed.version());
-    return out.key("sig").bytes(signed.signature()).toArray();
+    return out.key("sig").bytes(signed.requireSignature()).toArray();
   }
 
   public static Signal decode(byte[] encoded) {
@@ -70,6 +72,9 @@ public final class SignalCodec {
     if (!keys.containsAll(REQUIRED)) {
       throw new Malformed("signal", "lacks a field");
     }
-    return new Signal(chat, peer, new Signed(author, ts, origin, version, signature, 0));
+    return new Signal(
+        requireNonNull(chat),
+        peer,
+        new Signed(requireNonNull(author), ts, requireNonNull(origin), version, signature, 0));
   }
 }

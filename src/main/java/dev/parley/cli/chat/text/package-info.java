@@ -1,2 +1,5 @@
 /** Formats messages and notices for the terminal, and parses what users type. */
+@NullMarked
 package dev.parley.cli.chat.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,7 @@ import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client for the store of the Demos servers, called mail: a queue for each recipient, the history
@@ -101,7 +102,7 @@ public final class MailClient {
    * @param limit at most {@link #MAX_LETTERS}; large messages make the page shorter
    */
   public Future<LetterPage> history(
-      String realm, String one, String other, long beforeMs, String beforeId, int limit) {
+      String realm, String one, String other, long beforeMs, @Nullable String beforeId, int limit) {
     return ask(new MailQuery.History(realm, one, other, beforeMs, beforeId, limit));
   }
 

@@ -2,6 +2,7 @@ package dev.parley.compat.demos.bus;
 
 import dev.parley.protocol.Bytes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A query to the mail; see {@link MailClient}. */
 public sealed interface MailQuery {
@@ -10,7 +11,8 @@ public sealed interface MailQuery {
   record Queue(String realm, String to, long afterSequence, int limit) implements MailQuery {}
 
   /** Answered by {@link LetterPage}. */
-  record History(String realm, String one, String other, long beforeMs, String beforeId, int limit)
+  record History(
+      String realm, String one, String other, long beforeMs, @Nullable String beforeId, int limit)
       implements MailQuery {}
 
   /** Answered by {@link NameValue}. */
@@ -28,5 +30,5 @@ public sealed interface MailQuery {
   }
 
   /** The value stored for a name, or null. */
-  record NameValue(Bytes value) {}
+  record NameValue(@Nullable Bytes value) {}
 }

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.bus;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The result of posting a message to the mail.
  *
@@ -10,7 +12,8 @@ package dev.parley.compat.demos.bus;
  *     send more than one a millisecond for long.
  * @param waits whether it was put into the recipient's queue
  */
-public record PostResult(Kind kind, String id, long sequence, long timeMs, boolean waits) {
+public record PostResult(
+    @Nullable Kind kind, String id, long sequence, long timeMs, boolean waits) {
 
   /** Whether a message was stored, and why not. */
   public enum Kind {
@@ -25,7 +28,7 @@ public record PostResult(Kind kind, String id, long sequence, long timeMs, boole
   }
 
   /** The result for a message that wasn't stored. */
-  public static PostResult refused(Kind kind) {
+  public static PostResult refused(@Nullable Kind kind) {
     return new PostResult(kind, "", 0, 0, false);
   }
 }

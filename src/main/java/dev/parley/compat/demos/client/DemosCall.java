@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.client;
 
+import dev.parley.base.LateInit;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ interface DemosCall<T> {
     private final String frame;
     private final Predicate<JsonObject> mine;
     private final Function<JsonObject, T> read;
-    private JsonObject answer;
+    @LateInit private JsonObject answer;
 
     Single(String frame, Predicate<JsonObject> mine, Function<JsonObject, T> read) {
       this.frame = frame;

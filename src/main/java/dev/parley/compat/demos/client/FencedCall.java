@@ -2,6 +2,7 @@ package dev.parley.compat.demos.client;
 
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A frame without a guaranteed response, followed by a request that always gets one: for the key of
@@ -18,7 +19,7 @@ final class FencedCall implements DemosCall<SendResult> {
   private boolean queued;
   private boolean acknowledged;
   private boolean fenced;
-  private DemosException refused;
+  private @Nullable DemosException refused;
 
   /**
    * @param recipient the recipient; may be empty

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Backoff;
 import dev.parley.client.UnreachableException;
 import io.vertx.core.Context;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +66,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
   private final WebSocketClient sockets;
   private final DemosCalls calls;
 
-  private ServerConnection connection;
+  private @Nullable ServerConnection connection;
   private boolean started;
   private boolean registered;
   private boolean closed;
@@ -204,7 +207,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
   }
 
   private void write(String frame) {
-    connection.write(frame);
+    requireNonNull(connection).write(frame);
   }
 
   @Override

@@ -236,7 +236,8 @@ public final class SignalingClient {
               opened ->
                   opened.failed()
                       ? listener.unreadable(
-                          new Unreadable(from, opened.cause().getMessage(), retained))
+                          new Unreadable(
+                              from, String.valueOf(opened.cause().getMessage()), retained))
                       : listener.message(
                           new Incoming(
                               from,

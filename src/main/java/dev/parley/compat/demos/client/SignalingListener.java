@@ -3,6 +3,7 @@ package dev.parley.compat.demos.client;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles events of the server. Called on the client's event loop, so it must not block.
@@ -34,7 +35,7 @@ public interface SignalingListener {
    *
    * @param content the question, as JSON
    */
-  record Question(String id, Object content) {}
+  record Question(String id, @Nullable Object content) {}
 
   Future<Void> message(Incoming message);
 

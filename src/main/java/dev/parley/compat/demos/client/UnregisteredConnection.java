@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.client;
 
+import dev.parley.base.LateInit;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
@@ -7,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 final class UnregisteredConnection<T> implements ReconnectingSession.Protocol {
 
   private final DemosCall<T> question;
-  private T answer;
+  @LateInit private T answer;
 
   UnregisteredConnection(DemosCall<T> question) {
     this.question = question;

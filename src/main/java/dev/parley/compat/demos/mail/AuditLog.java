@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads the audit log of the Demos servers, also of a running node, and detects tampering. */
@@ -22,7 +23,7 @@ public final class AuditLog implements AutoCloseable {
   /** Verifies signatures. */
   public interface Signatures {
     /** Returns what is wrong with a signature, null if it is valid. */
-    String findError(Bytes signer, byte[] message, byte[] signature);
+    @Nullable String findError(Bytes signer, byte[] message, byte[] signature);
   }
 
   /** The last entry at some time, as an operator has noted it. */
@@ -91,7 +92,7 @@ public final class AuditLog implements AutoCloseable {
    * @param noted an earlier end, which the log must still contain; null for none
    * @param problems receives a description of each problem
    */
-  public Summary verify(Signatures signatures, Head noted, Consumer<String> problems) {
+  public Summary verify(Signatures signatures, @Nullable Head noted, Consumer<String> problems) {
     return new Verification(signatures, noted, problems).run();
   }
 
@@ -103,7 +104,7 @@ public final class AuditLog implements AutoCloseable {
   private final class Verification {
 
     private final Signatures signatures;
-    private final Head noted;
+    private final @Nullable Head noted;
     private final Consumer<String> listener;
     private final SignedCheckpoint start = AuditLogWriter.start(database);
     private long entries;
@@ -114,7 +115,7 @@ public final class AuditLog implements AutoCloseable {
     /** The last entry that is covered by a signature. */
     private long signed = start.sequence();
 
-    Verification(Signatures signatures, Head noted, Consumer<String> listener) {
+    Verification(Signatures signatures, @Nullable Head noted, Consumer<String> listener) {
       this.signatures = signatures;
       this.noted = noted;
       this.listener = listener;

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Collects undelivered messages from the part of a log after the damage, and posts them again. */
@@ -43,7 +44,7 @@ final class LostLetters {
     };
   }
 
-  private void letter(long sequence, byte[] value) {
+  private void letter(long sequence, byte @Nullable [] value) {
     if (value == null) {
       letters.remove(sequence);
     } else if (sequence > known) {

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,7 @@ public final class Mail implements AutoCloseable {
   private final AtomicLong logged = new AtomicLong();
   private final StoreHealth health = new StoreHealth();
   private final List<String> deployments = new ArrayList<>();
-  private MessageConsumer<PeerClocks> clocks;
+  private @Nullable MessageConsumer<PeerClocks> clocks;
 
   private Mail(MailOptions options, Database database, InstantSource clock, LongSupplier nanoTime) {
     this.options = options;

@@ -3,6 +3,7 @@ package dev.parley.compat.demos.mail;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatchWithIndex;
@@ -39,7 +40,7 @@ final class MailBatch implements AutoCloseable {
 
     static final Counter NONE = new Counter(0, 0);
 
-    static Counter decode(byte[] row) {
+    static Counter decode(byte @Nullable [] row) {
       return row == null
           ? NONE
           : new Counter(ByteBuffer.wrap(row).getInt(), ByteBuffer.wrap(row).getLong(4));
@@ -65,7 +66,7 @@ final class MailBatch implements AutoCloseable {
     this.database = database;
   }
 
-  byte[] get(Family family, byte[] key) throws RocksDBException {
+  byte @Nullable [] get(Family family, byte[] key) throws RocksDBException {
     return database.get(rows, family, key);
   }
 

@@ -8,6 +8,7 @@ import dev.parley.compat.demos.bus.PostResult;
 import dev.parley.compat.demos.mail.MailBatch.Counted;
 import dev.parley.compat.demos.mail.MailBatch.Counter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** The queues of waiting messages, with counts for each sender and recipient. */
@@ -22,7 +23,7 @@ final class MailQueue {
   }
 
   /** Why a message can't be queued, null if it can. */
-  PostResult.Kind refusal(Letter letter, int quota) throws RocksDBException {
+  PostResult.@Nullable Kind refusal(Letter letter, int quota) throws RocksDBException {
     byte[] sender = MailKeys.sender(letter.realm(), letter.from());
     if (batch.counter(Counted.SENT, sender).count() >= quota) {
       return PostResult.Kind.OVER_QUOTA;

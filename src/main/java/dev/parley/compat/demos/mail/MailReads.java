@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Answers queries to the mail. Thread-safe; blocks on the disk. */
@@ -103,7 +104,7 @@ final class MailReads {
   }
 
   /** Null if it was deleted since the iterator was opened. */
-  private LetterRow letter(long sequence) {
+  private @Nullable LetterRow letter(long sequence) {
     byte[] row = database.get(LETTERS, MailKeys.sequence(sequence));
     return row == null ? null : LetterRow.decode(row);
   }
@@ -144,7 +145,7 @@ final class MailReads {
     }
   }
 
-  private static byte[] idOf(String id) {
+  private static byte @Nullable [] idOf(@Nullable String id) {
     try {
       return id == null ? null : LetterRow.id(UUID.fromString(id));
     } catch (IllegalArgumentException notOneOfOurs) {

@@ -21,6 +21,7 @@ import dev.parley.node.store.db.StoreOptions;
 import dev.parley.node.store.rows.Keys;
 import java.util.Arrays;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -40,7 +41,7 @@ final class MailSalvage implements Salvage {
 
   private final Database database;
   private final MailBatch batch;
-  private final Database old;
+  private final @Nullable Database old;
   private int waiting;
   private long letters;
 
@@ -50,7 +51,7 @@ final class MailSalvage implements Salvage {
     this.old = openIfPossible(damaged);
   }
 
-  private static Database openIfPossible(StoreOptions damaged) {
+  private static @Nullable Database openIfPossible(StoreOptions damaged) {
     try {
       return Database.openReadOnly(damaged, MailColumn.LAYOUT);
     } catch (StoreException e) {
@@ -75,7 +76,7 @@ final class MailSalvage implements Salvage {
   }
 
   @Override
-  public void change(Family family, byte[] key, byte[] value) {
+  public void change(Family family, byte[] key, byte @Nullable [] value) {
     try {
       if (value == null) {
         batch.delete(family, key);

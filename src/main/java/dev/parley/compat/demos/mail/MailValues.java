@@ -2,11 +2,13 @@ package dev.parley.compat.demos.mail;
 
 import static dev.parley.compat.demos.mail.MailColumn.VALUES;
 import static dev.parley.compat.demos.mail.MailColumn.VALUES_BY_AGE;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.compat.demos.bus.MailChange;
 import dev.parley.compat.demos.mail.MailBatch.Counted;
 import dev.parley.compat.demos.mail.MailBatch.Counter;
 import dev.parley.node.store.rows.Keys;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -44,7 +46,8 @@ final class MailValues {
     }
   }
 
-  private void set(byte[] realm, byte[] box, byte[] old, byte[] value) throws RocksDBException {
+  private void set(byte[] realm, byte[] box, byte @Nullable [] old, byte[] value)
+      throws RocksDBException {
     if (old != null) {
       batch.delete(VALUES_BY_AGE, MailKeys.at(realm, Keys.longAt(old, 0)));
     }
@@ -66,13 +69,13 @@ final class MailValues {
         remove(realm, box);
         return;
       }
-      byte[] row = batch.get(VALUES, MailKeys.value(realm, box));
+      byte[] row = requireNonNull(batch.get(VALUES, MailKeys.value(realm, box)));
       set(realm, box, row, Keys.slice(row, Long.BYTES, row.length - Long.BYTES));
     }
-    remove(realm, oldest);
+    remove(realm, requireNonNull(oldest));
   }
 
-  private byte[] oldest(byte[] realm) throws RocksDBException {
+  private byte @Nullable [] oldest(byte[] realm) throws RocksDBException {
     Counter known = batch.counter(Counted.VALUES, realm);
     try (RocksIterator rows = batch.scan(VALUES_BY_AGE)) {
       rows.seek(MailKeys.at(realm, known.mark()));
@@ -86,7 +89,7 @@ final class MailValues {
 
   private void remove(byte[] realm, byte[] box) throws RocksDBException {
     byte[] key = MailKeys.value(realm, box);
-    byte[] row = batch.get(VALUES, key);
+    byte[] row = requireNonNull(batch.get(VALUES, key));
     batch.delete(VALUES, key);
     batch.delete(VALUES_BY_AGE, MailKeys.at(realm, Keys.longAt(row, 0)));
     batch.counter(Counted.VALUES, realm, batch.counter(Counted.VALUES, realm).plus(-1));

@@ -3,6 +3,7 @@ package dev.parley.compat.demos.mail;
 import static dev.parley.compat.demos.mail.MailColumn.CONVERSATIONS;
 import static dev.parley.compat.demos.mail.MailColumn.LETTERS;
 import static dev.parley.compat.demos.mail.MailColumn.REPEATS;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.MailChange;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -108,13 +110,14 @@ final class MailWrites implements AutoCloseable {
     return refusal == null ? keep(letter, post.away(), content) : PostResult.refused(refusal);
   }
 
-  private PostResult repeated(Letter letter) throws RocksDBException {
+  private @Nullable PostResult repeated(Letter letter) throws RocksDBException {
     byte[] known = batch.get(REPEATS, MailKeys.repeat(letter));
     if (known == null) {
       return null;
     }
     long sequence = Keys.longAt(known, 0);
-    LetterRow row = LetterRow.decode(batch.get(LETTERS, MailKeys.sequence(sequence)));
+    LetterRow row =
+        LetterRow.decode(requireNonNull(batch.get(LETTERS, MailKeys.sequence(sequence))));
     return new PostResult(Kind.REPEATED, row.idText(), sequence, row.timeMs(), row.wasAway());
   }
 
@@ -190,7 +193,7 @@ final class MailWrites implements AutoCloseable {
     }
     for (long sequence : oldest) {
       byte[] key = MailKeys.sequence(sequence);
-      remove(sequence, LetterRow.decode(batch.get(LETTERS, key)));
+      remove(sequence, LetterRow.decode(requireNonNull(batch.get(LETTERS, key))));
     }
   }
 

@@ -5,4 +5,7 @@
  * <p>In the code, such a message is a <b>letter</b>, and a <b>realm</b> is a namespace of user
  * names.
  */
+@NullMarked
 package dev.parley.compat.demos.mail;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,4 +2,7 @@
  * The signatures and the message encryption of the Demos messaging clients (specification A.4, B.10
  * and C.1). Post-quantum algorithms are slow, so don't call them on event loops.
  */
+@NullMarked
 package dev.parley.compat.demos.proof;
+
+import org.jspecify.annotations.NullMarked;

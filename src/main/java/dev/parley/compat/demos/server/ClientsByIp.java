@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Counts sockets, messages and buffered bytes by IP address. */
 final class ClientsByIp {
@@ -44,7 +45,7 @@ final class ClientsByIp {
   }
 
   /** Adds a socket; null if the address has too many. */
-  Visitor enter(String ip, long now) {
+  @Nullable Visitor enter(String ip, long now) {
     Object key = ip.indexOf(':') < 0 ? ip : network(ip);
     Visitor visitor =
         visitors.computeIfAbsent(

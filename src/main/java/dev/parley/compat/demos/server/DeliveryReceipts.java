@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which messages have arrived at a client: by the pong to a ping sent after them, or by
@@ -22,8 +23,8 @@ public final class DeliveryReceipts {
   private final Map<String, Promise<Void>> awaited = new HashMap<>();
   private boolean acknowledged;
   private long unproven;
-  private Future<Void> ping;
-  private Future<Void> nextPing;
+  private @Nullable Future<Void> ping;
+  private @Nullable Future<Void> nextPing;
 
   public DeliveryReceipts(Socket socket, PushQueue pushes) {
     this.socket = socket;
@@ -48,7 +49,7 @@ public final class DeliveryReceipts {
   }
 
   /** The id with which the client acknowledges a message; null if it doesn't. */
-  public String idOf(long sequence) {
+  public @Nullable String idOf(long sequence) {
     return acknowledged ? Long.toString(sequence) : null;
   }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the first free port from a given one, also among the servers of this process. */
 final class DemosPort {
@@ -63,7 +64,7 @@ final class DemosPort {
     return Future.succeededFuture();
   }
 
-  private static Void requireFree(String host, int port) throws IOException {
+  private static @Nullable Void requireFree(String host, int port) throws IOException {
     new ServerSocket(port, 1, InetAddress.getByName(host)).close();
     return null;
   }

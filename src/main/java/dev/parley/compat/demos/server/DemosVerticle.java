@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.SocketServer.PlainAnswer;
 import dev.parley.node.bus.Addresses;
@@ -9,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +28,7 @@ public abstract class DemosVerticle extends VerticleBase {
   private final String node;
   private final SocketCounters counters = new SocketCounters();
   private WorkerExecutor workers;
-  private SocketServer sockets;
+  private @Nullable SocketServer sockets;
 
   /**
    * @param name the server's name in metrics and in the log
@@ -49,7 +52,7 @@ public abstract class DemosVerticle extends VerticleBase {
 
   /** The port; a later one if the requested one was taken. */
   public final int port() {
-    return sockets.port();
+    return requireNonNull(sockets).port();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.server;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
@@ -167,13 +169,13 @@ public final class Json {
    * The members of an object with these ASCII names, {@link #ABSENT} if missing. Of duplicate names
    * the last one counts, as in JavaScript.
    */
-  public Map<String, Json> members(String... names) {
+  public Members members(String... names) {
     Map<String, Json> found = new HashMap<>();
     for (String name : names) {
       found.put(name, ABSENT);
     }
     if (!isObject()) {
-      return found;
+      return new Members(found);
     }
     try (JsonParser parser = parser()) {
       parser.nextToken();
@@ -183,7 +185,16 @@ public final class Json {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return found;
+    return new Members(found);
+  }
+
+  /** The members that were requested from an object. */
+  public record Members(Map<String, Json> byName) {
+
+    /** Returns a requested member, or {@link Json#ABSENT} if the object lacks it. */
+    public Json get(String name) {
+      return requireNonNull(byName.get(name), name);
+    }
   }
 
   private byte first() {

@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the replies to one client in the order of its messages, although these are stored in
@@ -13,7 +14,7 @@ import java.util.function.Supplier;
 public final class OrderedReplies {
 
   private final Deque<Place> places = new ArrayDeque<>(0);
-  private Promise<Void> empty;
+  private @Nullable Promise<Void> empty;
 
   /** The place of one message in the order. */
   public final class Place {

@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.server;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.TokenBucket;
 import dev.parley.compat.demos.server.ClientsByIp.Visitor;
 import dev.parley.compat.demos.server.SocketCounters.Reason;
@@ -52,7 +53,7 @@ public final class Socket {
   private final AttemptWindow registrations = new AttemptWindow(Duration.ofSeconds(10));
 
   /** The channel context for writing and closing, below the handlers of Vert.x. */
-  private ChannelHandlerContext place;
+  @LateInit private ChannelHandlerContext place;
 
   private int halfArrived;
   private int gathered;

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.server;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,11 +46,11 @@ public final class SocketCounters {
   }
 
   void cut(Reason reason) {
-    cut.get(reason).increment();
+    requireNonNull(cut.get(reason)).increment();
   }
 
   long cutFor(Reason reason) {
-    return cut.get(reason).sum();
+    return requireNonNull(cut.get(reason)).sum();
   }
 
   void holding(long arrivingBytes, long unsentBytes) {

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads WebSocket frames in the Netty pipeline, before Vert.x. Vert.x would queue pongs and
@@ -28,7 +29,7 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
 
   private final Socket socket;
   private final int messageBytes;
-  private ByteArrayOutputStream fragments;
+  private @Nullable ByteArrayOutputStream fragments;
 
   private SocketFrames(Socket socket, int messageBytes) {
     this.socket = socket;

@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.server;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
 import dev.parley.base.netty.NettyContext;
 import dev.parley.compat.demos.server.ClientsByIp.Visitor;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,8 +67,8 @@ public final class SocketServer {
   private int connections;
   private boolean stopping;
   private long looking;
-  private HttpServer server;
-  private DemosPort port;
+  @LateInit private HttpServer server;
+  @LateInit private DemosPort port;
 
   private SocketServer(
       Vertx vertx,
@@ -320,7 +322,7 @@ public final class SocketServer {
     return ip(socket.remoteAddress());
   }
 
-  private static String ip(SocketAddress remote) {
+  private static String ip(@Nullable SocketAddress remote) {
     return remote == null || remote.hostAddress() == null ? "" : remote.hostAddress();
   }
 }

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.records.SignedRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change that concerns one user: a message, a membership op, a read position or an identity.
@@ -19,12 +20,17 @@ import dev.parley.protocol.records.SignedRecord;
 public record Event(
     String cursor,
     SignedRecord record,
-    ChatKind kind,
-    Address peer,
-    Role standing,
+    @Nullable ChatKind kind,
+    @Nullable Address peer,
+    @Nullable Role standing,
     boolean isSilent) {
 
-  public Event(String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {
+  public Event(
+      String cursor,
+      SignedRecord record,
+      @Nullable ChatKind kind,
+      @Nullable Address peer,
+      @Nullable Role standing) {
     this(cursor, record, kind, peer, standing, false);
   }
 }

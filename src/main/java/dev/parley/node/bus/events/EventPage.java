@@ -2,6 +2,7 @@ package dev.parley.node.bus.events;
 
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A page of the events that a stream has missed, in the order of their arrival.
@@ -14,7 +15,7 @@ import java.util.Locale;
  *     listener must read all of them again
  */
 public record EventPage(
-    List<Event> events, String cursor, boolean live, Resync resync, long session) {
+    List<Event> events, String cursor, boolean live, @Nullable Resync resync, long session) {
 
   /** Why a stream cannot be resumed, so that the client must read its lists again. */
   public enum Resync {

@@ -3,6 +3,7 @@ package dev.parley.node.bus.events;
 import dev.parley.node.bus.Refusal;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.signal.Signal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to the event feed of the store.
@@ -30,7 +31,13 @@ public sealed interface EventQuery
    * @param maxMissed with more missed records than this, the client wants to read its lists
    * @param maxBytes the approximate size at which the page ends
    */
-  record Read(String listener, long stream, Address user, String after, int maxMissed, int maxBytes)
+  record Read(
+      String listener,
+      long stream,
+      Address user,
+      @Nullable String after,
+      int maxMissed,
+      int maxBytes)
       implements EventQuery {}
 
   /** Ends a stream. There is no answer. */
@@ -67,7 +74,7 @@ public sealed interface EventQuery
    *
    * @param stampMs no record up to there has a later stamp
    */
-  record Position(String cursor, long stampMs) {
+  record Position(@Nullable String cursor, long stampMs) {
     public static final Position NONE = new Position(null, 0);
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.bus.events;
 
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.StoreTimeout;
 import dev.parley.protocol.Address;
@@ -10,6 +11,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Client of the store's event feed, for many streams. For use on one context only. */
 public final class EventsClient {
@@ -21,7 +23,7 @@ public final class EventsClient {
   private final DeliveryOptions timeout;
   private final String feed;
   private final String listener;
-  private MessageConsumer<LiveEvents> consumer;
+  @LateInit private MessageConsumer<LiveEvents> consumer;
 
   public EventsClient(Vertx vertx, Addresses addresses) {
     this.vertx = vertx;
@@ -51,7 +53,7 @@ public final class EventsClient {
   }
 
   /** See {@link EventQuery.Read}. */
-  public Future<EventPage> read(long stream, Address user, String after, int maxMissed) {
+  public Future<EventPage> read(long stream, Address user, @Nullable String after, int maxMissed) {
     return ask(new EventQuery.Read(listener, stream, user, after, maxMissed, PAGE_BYTES));
   }
 

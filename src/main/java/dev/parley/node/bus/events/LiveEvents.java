@@ -2,6 +2,7 @@ package dev.parley.node.bus.events;
 
 import dev.parley.protocol.signal.Signal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * New events for the live streams of one HTTP event loop, in the order of their arrival. The
@@ -16,7 +17,7 @@ import java.util.List;
 public record LiveEvents(long number, List<Delivery> deliveries, List<Long> evicted) {
 
   /** An event or a signal, and the streams that get it. The other of the two is null. */
-  public record Delivery(Event event, Signal signal, List<Long> streams) {
+  public record Delivery(@Nullable Event event, @Nullable Signal signal, List<Long> streams) {
 
     public Delivery(Event event, List<Long> streams) {
       this(event, null, streams);

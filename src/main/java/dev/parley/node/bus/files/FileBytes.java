@@ -1,6 +1,7 @@
 package dev.parley.node.bus.files;
 
 import dev.parley.protocol.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /** A piece or a list; null if the node lacks it. */
-public record FileBytes(Bytes bytes) {}
+public record FileBytes(@Nullable Bytes bytes) {}

@@ -3,6 +3,7 @@ package dev.parley.node.bus.files;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import org.jspecify.annotations.Nullable;
 
 /** A request for the verticle that keeps the bytes of files. See {@link FilesClient}. */
 public sealed interface FileRequest {
@@ -21,7 +22,7 @@ public sealed interface FileRequest {
    *
    * @param hash the hash of the bytes if a client has sent them; null if a peer has
    */
-  record Write(LiveFile file, int index, Bytes bytes, Hash hash) implements FileRequest {}
+  record Write(LiveFile file, int index, Bytes bytes, @Nullable Hash hash) implements FileRequest {}
 
   /**
    * Publishes {@link FileWanted}, and waits a few seconds for the piece or the list. Answered by

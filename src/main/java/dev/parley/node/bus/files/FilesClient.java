@@ -13,6 +13,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client for the bytes of files. For use on one context only. The caller has asked the store
@@ -54,12 +55,12 @@ public final class FilesClient {
   }
 
   /** The list, null if the node lacks it. */
-  public Future<Bytes> list(LiveFile file) {
+  public Future<@Nullable Bytes> list(LiveFile file) {
     return piece(file, FileRequest.LIST);
   }
 
   /** A piece, null if the node lacks it or the file has no such index. */
-  public Future<Bytes> piece(LiveFile file, int index) {
+  public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);
   }
 
@@ -88,7 +89,7 @@ public final class FilesClient {
   }
 
   /** Reads a piece or the list. If the node lacks it, it asks its peers and waits a few seconds. */
-  public Future<Bytes> await(LiveFile file, int index) {
+  public Future<@Nullable Bytes> await(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Await(file, index)).map(FileBytes::bytes);
   }
 

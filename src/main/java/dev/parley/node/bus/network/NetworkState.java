@@ -2,6 +2,7 @@ package dev.parley.node.bus.network;
 
 import dev.parley.node.bus.Warning;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network as a node sees it, for operators. Times are milliseconds since 1970, 0 for never.
@@ -85,7 +86,7 @@ public record NetworkState(
       boolean outbound,
       String agent,
       long roundTripMs,
-      Long clockMs,
+      @Nullable Long clockMs,
       double score,
       List<String> mesh,
       long silentMs,

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client of the peer-to-peer verticles on the event bus. For use on one context only.
@@ -38,9 +39,9 @@ public final class P2pClient {
   private final Addresses addresses;
   private final LongSupplier nanoTime;
   private final Map<List<Hash>, Future<Boolean>> fetches = new HashMap<>();
-  private NetworkState known;
+  private @Nullable NetworkState known;
   private long knownAt;
-  private Future<NetworkState> asking;
+  private @Nullable Future<NetworkState> asking;
 
   public P2pClient(Vertx vertx, Addresses addresses, LongSupplier nanoTime) {
     this.vertx = vertx;

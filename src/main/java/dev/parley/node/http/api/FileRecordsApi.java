@@ -17,6 +17,7 @@ import dev.parley.protocol.records.Pieces;
 import dev.parley.protocol.records.Signed;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The endpoints that announce a file in a chat, or withdraw it. */
 public final class FileRecordsApi {
@@ -83,7 +84,7 @@ public final class FileRecordsApi {
         live -> submit(call, file, isRetry(file, live) ? 0 : file.size()));
   }
 
-  private static boolean isRetry(FileRecord file, LiveFile live) {
+  private static boolean isRetry(FileRecord file, @Nullable LiveFile live) {
     return live != null
         && live.size() == file.size()
         && file.signed().originTs() - Hlc.physicalMs(live.hlc()) < RETRY_MS;

@@ -13,13 +13,14 @@ import dev.parley.protocol.records.Identity.Version;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a request for several identities.
  *
  * @param versions for each user, the version of the identity that the client has; null for none
  */
-record IdentitiesBody(Map<Address, Version> versions) {
+record IdentitiesBody(Map<Address, @Nullable Version> versions) {
 
   static IdentitiesBody read(byte[] body) {
     Map<Address, Version> versions = new LinkedHashMap<>();

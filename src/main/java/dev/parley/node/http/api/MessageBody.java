@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.http.request.HttpError;
@@ -13,6 +15,7 @@ import dev.parley.protocol.records.Directive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON body of a request to send a message.
@@ -20,7 +23,7 @@ import java.util.function.Function;
  * @param conditions null if there are none
  */
 public record MessageBody(
-    int type, String text, Bytes control, Directive directive, Conditions conditions) {
+    int type, String text, Bytes control, Directive directive, @Nullable Conditions conditions) {
 
   /** A message is encrypted for at most two identities that a node can check: those of a dialog. */
   private static final int MAX_IDENTITIES = 2;
@@ -70,7 +73,7 @@ public record MessageBody(
     }
     return new MessageBody(
         type == null ? 0 : type.intValue(),
-        hasText ? text : "",
+        requireNonNull(hasText ? text : ""),
         control == null ? Bytes.EMPTY : control,
         new Directive(to, erases, until),
         conditions);

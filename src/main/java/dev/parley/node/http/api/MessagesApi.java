@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for messages and read positions of dialogs, groups and channels. */
 public final class MessagesApi {
@@ -91,7 +92,7 @@ public final class MessagesApi {
   }
 
   /** Submits a verified message if its conditions hold. */
-  private void submit(HttpCall call, Message message, Conditions conditions) {
+  private void submit(HttpCall call, Message message, @Nullable Conditions conditions) {
     Runnable submit = () -> submitter.submitVerified(call, message, sent(message));
     // A stale request stores nothing, and anybody who has seen the record could have sent it.
     if (conditions == null || !call.credentials().isFresh()) {
@@ -130,7 +131,7 @@ public final class MessagesApi {
     read(call, call.chatParameter(), null);
   }
 
-  private void read(HttpCall call, Hash chat, Address peer) {
+  private void read(HttpCall call, Hash chat, @Nullable Address peer) {
     MessageRange range = call.query().range();
     Address addressee = call.query().address("to");
     call.then(

@@ -1,5 +1,8 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.StoreStats;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The endpoint {@code GET /node}, which clients call before they can sign. */
 public final class NodeApi {
@@ -42,13 +46,13 @@ public final class NodeApi {
   private final Siblings siblings;
   private final P2pClient network;
   private final CachedReply<List<Warning>> warnings;
-  private final CachedReply<StoreCondition.Limits> storeLimits;
-  private NetworkState cachedState;
-  private List<Warning> cachedWarnings;
-  private StoreCondition.Limits cachedLimits;
-  private List<URI> cachedUrls;
-  private JsonWriter answer;
-  private JsonWriter answerWithoutPeers;
+  private final CachedReply<StoreCondition.@Nullable Limits> storeLimits;
+  private @Nullable NetworkState cachedState;
+  private @Nullable List<Warning> cachedWarnings;
+  private StoreCondition.@Nullable Limits cachedLimits;
+  private @Nullable List<URI> cachedUrls;
+  @LateInit private JsonWriter answer;
+  @LateInit private JsonWriter answerWithoutPeers;
 
   /**
    * @param showPeers whether everybody may see the peers' identities, and not only operators
@@ -87,7 +91,7 @@ public final class NodeApi {
   }
 
   private void describe(HttpCall call) {
-    boolean isSigned = call.credentials() != null;
+    boolean isSigned = call.isSigned();
     if (isSigned) {
       authenticator.requireRequest(call);
     }
@@ -152,7 +156,7 @@ public final class NodeApi {
   /**
    * @param kept what the store keeps; null if the store has not answered yet
    */
-  private JsonWriter basics(NetworkState state, StoreCondition.Limits kept) {
+  private JsonWriter basics(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
@@ -163,7 +167,7 @@ public final class NodeApi {
     }
     List<URI> former = node.formerUrls().toLeave();
     if (!former.isEmpty()) {
-      json.field("url", node.url().toString()).name("former_urls").array();
+      json.field("url", requireNonNull(node.url()).toString()).name("former_urls").array();
       former.forEach(url -> json.string(url.toString()));
       json.endArray();
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -13,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What became of one op of a request.
@@ -20,7 +23,7 @@ import java.util.Set;
  * @param outcome null if the store did not decide
  * @param error null if the op is accepted
  */
-public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
+public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpError error) {
 
   static OpResult rejected(MemberOp op, HttpError error) {
     return new OpResult(op, null, error);
@@ -43,11 +46,11 @@ public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
   }
 
   public boolean isNew() {
-    return error == null && outcome.status() == Outcome.Status.STORED;
+    return error == null && requireNonNull(outcome).status() == Outcome.Status.STORED;
   }
 
   private WriteStatus status(Wait wait, Set<Hash> confirmed) {
-    return WriteStatus.of(outcome, wait, confirmed.contains(op.key()));
+    return WriteStatus.of(requireNonNull(outcome), wait, confirmed.contains(op.key()));
   }
 
   /**
@@ -83,7 +86,7 @@ public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
         json.field("status", "rejected").field("code", result.error.code().toString());
         result.error.writeDetails(json);
       } else {
-        json.name("hlc").decimal(result.outcome.hlc());
+        json.name("hlc").decimal(requireNonNull(result.outcome).hlc());
         json.field("status", result.status(wait, confirmed).word());
       }
       json.end();

@@ -110,10 +110,10 @@ public final class OpsBody {
     try {
       ops.add(MemberOp.of(chat, target, type, role, kind, nonce, title, prev, terms, signed));
     } catch (Malformed malformed) {
-      if (malformed.field().equals("chat_id")) {
+      if ("chat_id".equals(malformed.field())) {
         throw HttpError.because(ErrorCode.USER_MISMATCH, "chat_id " + malformed.reason());
       }
-      throw HttpError.invalid(in.path(malformed.field()), malformed.reason());
+      throw HttpError.invalid(in.path(String.valueOf(malformed.field())), malformed.reason());
     }
   }
 

@@ -160,7 +160,7 @@ public final class PiecesApi {
 
   private static Target target(HttpCall call) {
     call.query();
-    String[] parts = call.parameter().split("/", 3);
+    String[] parts = call.requireParameter().split("/", 3);
     Address author = parse("author", parts[0], Address::parse);
     FileRef ref = new FileRef(author, parse("file_id", parts[1], Hash::parse));
     if (call.endpoint() != Endpoint.READ_PIECE && call.endpoint() != Endpoint.PUT_PIECE) {

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a client read its own writes at any sibling. The response to a write names the record in a
@@ -90,7 +91,7 @@ public final class ReadYourWrites implements AccessControl {
   private final Map<Object, Integer> waitingByIp = new HashMap<>();
   private int waiting;
   private int waitingStrangers;
-  private NetworkState countedState;
+  private @Nullable NetworkState countedState;
   private long connectedSiblings;
 
   /**

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Conversation;
 import dev.parley.node.bus.MembersPage.Member;
 import dev.parley.node.bus.Preview;
@@ -17,6 +19,7 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.signal.Signal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes records, conversations and members as JSON. */
 public final class RecordJsonWriter {
@@ -82,7 +85,7 @@ public final class RecordJsonWriter {
   }
 
   /** Writes a read position; nothing if it is null. */
-  static void read(JsonWriter json, String name, ReadPosition read) {
+  static void read(JsonWriter json, String name, @Nullable ReadPosition read) {
     if (read != null) {
       json.name(name).object().name("position").decimal(read.position());
       json.field("ts", read.ts()).end();
@@ -98,7 +101,7 @@ public final class RecordJsonWriter {
    *
    * @param standing the receiver's role after the op, null if not a member
    */
-  public static void op(JsonWriter json, MemberOp op, Role standing) {
+  public static void op(JsonWriter json, MemberOp op, @Nullable Role standing) {
     opFields(json.object().field("chat_id", op.chat()), op).name("standing");
     (standing == null ? json.nullValue() : json.string(standing.toString())).end();
   }
@@ -130,7 +133,7 @@ public final class RecordJsonWriter {
    *
    * @param peer the other user of the dialog, null in a group
    */
-  public static void read(JsonWriter json, ReadMark mark, ChatKind kind, Address peer) {
+  public static void read(JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {
     json.object().field("chat_id", mark.chat()).field("kind", kind.toString());
     if (peer != null) {
       json.field("peer", peer);
@@ -150,7 +153,7 @@ public final class RecordJsonWriter {
     if (member.rank() > 0) {
       json.name("rank").number(member.rank());
     }
-    json.field("added_by", member.by());
+    json.field("added_by", requireNonNull(member.by()));
     if (member.inviter() != null) {
       json.field("inviter", member.inviter());
     }
@@ -161,7 +164,7 @@ public final class RecordJsonWriter {
   }
 
   private static JsonWriter proof(JsonWriter json, Signed signed) {
-    json.field("origin", signed.origin().toString()).field("sig", signed.signature());
+    json.field("origin", signed.origin().toString()).field("sig", signed.requireSignature());
     return json.field("sig_version", signed.version());
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.WriterClient;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Submits verified records to the writer, and responds with the outcome. */
 public final class RecordSubmitter {
@@ -82,7 +85,7 @@ public final class RecordSubmitter {
   }
 
   /** The outcome for a record that is already stored; null if it is not stored. */
-  Future<Outcome> known(SignedRecord record) {
+  Future<@Nullable Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())
         .compose(
@@ -126,7 +129,9 @@ public final class RecordSubmitter {
       return;
     }
     List<Future<SignedRecord>> copies =
-        stored.stream().map(one -> replication.storedCopy(one.op(), one.outcome())).toList();
+        stored.stream()
+            .map(one -> replication.storedCopy(one.op(), requireNonNull(one.outcome())))
+            .toList();
     call.then(replication.await(copies), confirmed -> OpResult.answer(call, results, confirmed));
   }
 }

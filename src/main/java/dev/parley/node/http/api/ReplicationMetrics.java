@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.confirm.ConfirmResult;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,7 +38,7 @@ public final class ReplicationMetrics {
   }
 
   void answered(List<ConfirmResult> results, long nanos) {
-    results.forEach(result -> records.get(result).increment());
+    results.forEach(result -> requireNonNull(records.get(result)).increment());
     waits.record(nanos, TimeUnit.NANOSECONDS);
   }
 }

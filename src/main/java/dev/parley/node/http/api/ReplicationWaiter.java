@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until applied records are durable here and at a sibling. Both happen at the same time, so a
@@ -54,7 +55,7 @@ public final class ReplicationWaiter {
    * The copy that the store has of a client's record. That of a repeat may be signed for another
    * node, or be a newer version. It is null if the store has none.
    */
-  Future<SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
+  Future<@Nullable SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
     return outcome.status() == Outcome.Status.STORED
         ? Future.succeededFuture(written.stamped(outcome.hlc()))
         : reader.record(written.domain(), outcome.key());

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Outcome;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoint {@code POST /records}, by which a device hands back ops and messages that the node
@@ -42,7 +45,7 @@ public final class ReuploadApi {
   private record Entry(Domain domain, Hash id, byte[] json) {}
 
   /** An entry with its verified record, or else with the code of its refusal. */
-  private record Checked(Hash id, SignedRecord record, String code) {}
+  private record Checked(Hash id, @Nullable SignedRecord record, @Nullable String code) {}
 
   private final Context context;
   private final Authenticator authenticator;
@@ -143,10 +146,13 @@ public final class ReuploadApi {
       Outcome outcome = one.record() == null ? null : outcomes.next();
       if (outcome == null || outcome.refusal() != null) {
         json.field("status", "rejected");
-        json.field("code", outcome == null ? one.code() : codeOf(outcome.refusal()));
+        json.field(
+            "code",
+            requireNonNull(
+                outcome == null ? one.code() : codeOf(requireNonNull(outcome.refusal()))));
       } else {
         json.field("status", outcome.status() == Outcome.Status.STORED ? "accepted" : "known");
-        call.exchange().wrote(one.record());
+        call.exchange().wrote(requireNonNull(one.record()));
       }
       json.end();
     }

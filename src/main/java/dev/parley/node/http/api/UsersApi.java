@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the inbox and for identities. */
 public final class UsersApi {
@@ -168,7 +169,7 @@ public final class UsersApi {
   }
 
   /** Asks the peers if the identity is not here: the node may still be catching up. */
-  private Future<Identity> identityOf(Address user) {
+  private Future<@Nullable Identity> identityOf(Address user) {
     Query.IdentityOf query = new Query.IdentityOf(user);
     return reader
         .identityOf(query)

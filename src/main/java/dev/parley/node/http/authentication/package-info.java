@@ -1,2 +1,5 @@
 /** Authenticates HTTP requests: signature verification, replay protection and one-time codes. */
+@NullMarked
 package dev.parley.node.http.authentication;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.events.EventPage;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The event streams of one event loop, which share a listener at the store's event feed. */
 public final class EventStreams {
@@ -66,7 +69,7 @@ public final class EventStreams {
   private final List<ServerSentEvents> failed = new ArrayList<>();
 
   /** Null until the first stream is read. */
-  private NodeStatus status;
+  private @Nullable NodeStatus status;
 
   private long lastNumber;
   private int reads;
@@ -131,7 +134,8 @@ public final class EventStreams {
    *
    * @param cursor the client's last position; null to begin with the next event
    */
-  void open(HttpExchange exchange, Object ip, Address user, String cursor, int maxMissed) {
+  void open(
+      HttpExchange exchange, Object ip, Address user, @Nullable String cursor, int maxMissed) {
     ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
     stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
@@ -151,7 +155,7 @@ public final class EventStreams {
   }
 
   NodeStatus status() {
-    return status;
+    return requireNonNull(status);
   }
 
   private Future<NodeStatus> refreshStatus() {

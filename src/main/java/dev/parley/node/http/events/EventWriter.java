@@ -1,5 +1,7 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
@@ -37,7 +39,7 @@ final class EventWriter {
       return event(delivery.event());
     }
     JsonWriter json = new JsonWriter(RECORD_BYTES);
-    RecordJsonWriter.signal(json, delivery.signal());
+    RecordJsonWriter.signal(json, requireNonNull(delivery.signal()));
     return write(Signal.KIND, json);
   }
 
@@ -101,7 +103,9 @@ final class EventWriter {
           case MEMBERS -> () -> RecordJsonWriter.op(json, (MemberOp) record, event.standing());
           case IDENTITY -> () -> RecordJsonWriter.identity(json, (Identity) record);
           case READS ->
-              () -> RecordJsonWriter.read(json, (ReadMark) record, event.kind(), event.peer());
+              () ->
+                  RecordJsonWriter.read(
+                      json, (ReadMark) record, requireNonNull(event.kind()), event.peer());
           case FILES -> throw new IllegalArgumentException("the record of a file is no event");
         };
     write.run();

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpMethod;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The endpoint for live events. */
 public final class EventsApi {
@@ -47,7 +48,7 @@ public final class EventsApi {
   }
 
   /** The client's last position; null for a new client. */
-  private static String cursor(HttpCall call) {
+  private static @Nullable String cursor(HttpCall call) {
     String after = call.query().text("after");
     if (after != null) {
       return checked("after", after);

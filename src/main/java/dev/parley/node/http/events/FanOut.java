@@ -1,5 +1,6 @@
 package dev.parley.node.http.events;
 
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
 import io.vertx.core.Vertx;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes live events to their streams, in order. It pauses after a number of writes, so that the
@@ -21,10 +23,10 @@ final class FanOut {
   private final Vertx vertx;
   private final Map<Long, ServerSentEvents> streams;
   private final Deque<Batch> waiting = new ArrayDeque<>();
-  private Delivery delivery;
+  @LateInit private Delivery delivery;
 
   /** The text of the event, null until a stream needs it. */
-  private SharedChunk text;
+  private @Nullable SharedChunk text;
 
   private Iterator<Long> receivers = List.<Long>of().iterator();
 
@@ -75,7 +77,7 @@ final class FanOut {
     }
   }
 
-  private void write(ServerSentEvents stream) {
+  private void write(@Nullable ServerSentEvents stream) {
     // The stream may have ended, or switched back to pages under a new number.
     if (stream == null || !stream.isLive()) {
       return;

@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the event {@code node} says, so that clients need not poll {@code GET /node}.
@@ -22,7 +23,10 @@ import java.util.Objects;
  * @param replicated for each peer, the time up to which it is known to have the same messages
  */
 public record NodeStatus(
-    String version, boolean catchingUp, StoreCondition.Limits limits, List<Long> replicated) {
+    String version,
+    boolean catchingUp,
+    StoreCondition.@Nullable Limits limits,
+    List<Long> replicated) {
 
   private static final int MAX_PEERS = 100;
 
@@ -52,7 +56,7 @@ public record NodeStatus(
   public static final class Source {
     private final NodeDescription node;
     private final P2pClient network;
-    private final CachedReply<StoreCondition.Limits> limits;
+    private final CachedReply<StoreCondition.@Nullable Limits> limits;
     private final CachedReply<Long> newestMessage;
 
     public Source(NodeDescription node, ReaderClient reader, P2pClient network) {

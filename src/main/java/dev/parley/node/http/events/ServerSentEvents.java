@@ -1,5 +1,8 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
 import dev.parley.node.http.request.ErrorCode;
@@ -10,6 +13,7 @@ import dev.parley.protocol.Address;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event stream of one client. It first reads the missed events page by page, then switches to
@@ -39,15 +43,15 @@ final class ServerSentEvents {
   private final int maxMissed;
   private State state = State.READING;
   private long number;
-  private String cursor;
-  private MemoryBudget.Lease memory;
-  private StreamQuota.Slot place;
+  private @Nullable String cursor;
+  private MemoryBudget.@Nullable Lease memory;
+  @LateInit private StreamQuota.Slot place;
 
   /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
   private boolean ready;
 
   /** What the client was last told of the node, and how many ticks ago. */
-  private NodeStatus told;
+  @LateInit private NodeStatus told;
 
   private int ticksSinceTold;
 
@@ -55,7 +59,11 @@ final class ServerSentEvents {
    * @param cursor the client's last position; null to begin with the next event
    */
   ServerSentEvents(
-      EventStreams streams, HttpExchange exchange, Address user, String cursor, int maxMissed) {
+      EventStreams streams,
+      HttpExchange exchange,
+      Address user,
+      @Nullable String cursor,
+      int maxMissed) {
     this.streams = streams;
     this.exchange = exchange;
     this.response = new StreamedResponse(exchange, streams::addUnsent, this::progressed);
@@ -79,7 +87,7 @@ final class ServerSentEvents {
     return maxMissed;
   }
 
-  String cursor() {
+  @Nullable String cursor() {
     return cursor;
   }
 
@@ -153,7 +161,7 @@ final class ServerSentEvents {
     }
     state = page.live() ? State.LIVE : State.DRAINING;
     Buffer text = out.toBuffer();
-    memory.resize(text.length());
+    requireNonNull(memory).resize(text.length());
     memory.startTransfer(() -> end(End.SLOW));
     response.write(text);
     continueIfTaken();
@@ -203,7 +211,7 @@ final class ServerSentEvents {
     if (response.isStalled(maxStalled)) {
       end(End.SLOW);
     } else if (response.isQuiet(maxQuiet)) {
-      response.write(new EventWriter().heartbeat(cursor).toBuffer());
+      response.write(new EventWriter().heartbeat(requireNonNull(cursor)).toBuffer());
     }
   }
 
@@ -212,11 +220,12 @@ final class ServerSentEvents {
    *
    * @param minTicks between two such events, unless the change is urgent
    */
-  void tell(NodeStatus status, int minTicks) {
+  void tell(@Nullable NodeStatus status, int minTicks) {
     ticksSinceTold = Math.min(ticksSinceTold + 1, minTicks);
     if (isLive()
         && response.isFlushed()
-        && (status.isUrgentAfter(told) || ticksSinceTold == minTicks && !status.equals(told))) {
+        && (requireNonNull(status).isUrgentAfter(told)
+            || ticksSinceTold == minTicks && !status.equals(told))) {
       told = status;
       ticksSinceTold = 0;
       response.write(new EventWriter().node(status).toBuffer());
@@ -249,7 +258,7 @@ final class ServerSentEvents {
           });
       return;
     }
-    streams.end(response, new EventWriter().end(cursor, reason).toBuffer());
+    streams.end(response, new EventWriter().end(requireNonNull(cursor), reason).toBuffer());
   }
 
   private void leave() {

@@ -1,5 +1,7 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.events.EventPage.Resync;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -61,10 +63,10 @@ public final class StreamMetrics {
   }
 
   void ended(End reason) {
-    ends.get(reason).increment();
+    requireNonNull(ends.get(reason)).increment();
   }
 
   void resync(Resync reason) {
-    resyncs.get(reason).increment();
+    requireNonNull(resyncs.get(reason)).increment();
   }
 }

@@ -12,6 +12,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A long-lived streamed response, with backpressure. */
 final class StreamedResponse {
@@ -22,7 +23,7 @@ final class StreamedResponse {
   private final HttpExchange exchange;
   private final LongConsumer unsentBytes;
   private final Runnable onProgress;
-  private ChannelOutboundInvoker socket;
+  private @Nullable ChannelOutboundInvoker socket;
   private boolean chunked;
   private boolean begun;
   private int unsent;

@@ -3,6 +3,7 @@ package dev.parley.node.http.membership;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.http.server.PeerAcceptor;
 import dev.parley.node.pool.Pool;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the HTTP server needs from the rest of the node.
@@ -12,7 +13,7 @@ import dev.parley.node.pool.Pool;
  * @param pool the other nodes behind the same load balancer
  */
 public record AccessControlOptions(
-    SigningKey key, JoinListener joins, PeerAcceptor peers, Pool pool) {
+    @Nullable SigningKey key, JoinListener joins, PeerAcceptor peers, Pool pool) {
 
   /** For a node that is not private, and has no peers. */
   public static final AccessControlOptions NONE =

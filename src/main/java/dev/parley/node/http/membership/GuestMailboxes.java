@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.pool.Pool;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.records.Domain;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mailboxes in which two devices of a member meet to transfer the keys. Their messages are
@@ -77,7 +80,7 @@ public final class GuestMailboxes {
   }
 
   /** The messages of a mailbox, the oldest first; null if there is no such mailbox. */
-  synchronized List<Message> messages(Address address) {
+  synchronized @Nullable List<Message> messages(Address address) {
     Mailbox mailbox = mailboxes.get(address);
     return mailbox == null || mailbox.expires() <= clock.millis()
         ? null
@@ -127,7 +130,7 @@ public final class GuestMailboxes {
     }
     List<Address> own =
         mailboxes.keySet().stream()
-            .filter(other -> mailboxes.get(other).member().equals(member))
+            .filter(other -> requireNonNull(mailboxes.get(other)).member().equals(member))
             .toList();
     if (own.size() >= MAX_MAILBOXES_A_MEMBER) {
       mailboxes.remove(own.get(0));
@@ -150,7 +153,7 @@ public final class GuestMailboxes {
     int bytes = message.contentBytes() + held.stream().mapToInt(Message::contentBytes).sum();
     return held.size() < MAX_MESSAGES
         && bytes <= MAX_MAILBOX_BYTES
-        && mailboxes.get(address).messages().add(message);
+        && requireNonNull(mailboxes.get(address)).messages().add(message);
   }
 
   private void publish(Address address, JsonObject change) {

@@ -74,7 +74,7 @@ public final class GuestsApi {
     }
     Address peer;
     try {
-      peer = Address.parse(call.parameter());
+      peer = Address.parse(call.requireParameter());
     } catch (Malformed malformed) {
       return false;
     }

@@ -1,5 +1,8 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.Contract;
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.Destination;
 import dev.parley.node.bus.Invitation.Offer;
@@ -24,6 +27,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows links: one to its holder, and those of a chat to their makers and its admins. */
 public final class InvitationsApi {
@@ -58,7 +62,7 @@ public final class InvitationsApi {
     call.then(reader.invitationOf(query), offer -> show(call, offer));
   }
 
-  private static Bytes lead(HttpCall call) {
+  private static @Nullable Bytes lead(HttpCall call) {
     String hex = call.query().text("group");
     if (hex != null && !LEAD.matcher(hex).matches()) {
       throw HttpError.invalid("group", "must be the first 16 to 32 bytes of a group's id, in hex");
@@ -76,7 +80,7 @@ public final class InvitationsApi {
     if (live == null) {
       Invitation link = known.get(0).invitation();
       LinkRefusal reason = LinkRefusal.of(link.state().refusal());
-      call.then(inviters.of(link), inviter -> reason.refuse(call, inviter));
+      call.then(inviters.of(link), inviter -> requireNonNull(reason).refuse(call, inviter));
       return;
     }
     call.then(
@@ -106,11 +110,12 @@ public final class InvitationsApi {
     }
   }
 
-  private static boolean isLive(Destination to) {
+  @Contract("null -> false")
+  private static boolean isLive(@Nullable Destination to) {
     return to != null && to.invitation().state() == Invitation.State.LIVE;
   }
 
-  private static void destination(JsonWriter json, Destination to) {
+  private static void destination(JsonWriter json, @Nullable Destination to) {
     if (!isLive(to)) {
       json.nullValue();
       return;

@@ -9,6 +9,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Identity;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the holder of a link who made it, and so whom to ask for a new one. */
 record Inviters(ReaderClient reader, Members members) {
@@ -24,7 +25,7 @@ record Inviters(ReaderClient reader, Members members) {
         .map(identity -> json -> write(json, maker, identity));
   }
 
-  private static void write(JsonWriter json, Address maker, Identity identity) {
+  private static void write(JsonWriter json, Address maker, @Nullable Identity identity) {
     json.name("inviter").object().field("address", maker).name("identity");
     if (identity == null) {
       json.nullValue();

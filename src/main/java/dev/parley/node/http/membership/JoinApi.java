@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.Destination;
 import dev.parley.node.bus.Invitation.Offer;
@@ -23,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoint {@code POST /join}. The writer decides whether a link is live. This class keeps the
@@ -88,7 +91,7 @@ public final class JoinApi {
       requireInvitation(body.roster(), offer.network());
       requireInvitation(body.group(), offer.group());
       if (body.roster() != null) {
-        submit(body.roster(), offer.network(), this::checkStanding);
+        submit(body.roster(), requireNonNull(offer.network()), this::checkStanding);
       } else if (isPrivate) {
         checkStanding();
       } else {
@@ -96,12 +99,14 @@ public final class JoinApi {
       }
     }
 
-    private static void requireInvitation(MemberOp op, Destination to) {
+    private static void requireInvitation(@Nullable MemberOp op, @Nullable Destination to) {
       if (op == null) {
         return;
       }
-      boolean isThere = to != null && to.chat().equals(op.chat()) && to.kind() == op.kind();
-      if (!isThere || !op.prev().contains(to.invitation().op())) {
+      if (to == null
+          || !to.chat().equals(op.chat())
+          || to.kind() != op.kind()
+          || !op.prev().contains(to.invitation().op())) {
         throw HttpError.by(Refusal.NOT_INVITED);
       }
     }
@@ -134,7 +139,7 @@ public final class JoinApi {
                 ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
         throw standing == RosterStatus.FORMER ? error.withReason("removed") : error;
       }
-      Invitation link = offer.group().invitation();
+      Invitation link = requireNonNull(offer.group()).invitation();
       LinkRefusal ended = LinkRefusal.of(link.state().refusal());
       refuse(ended == null ? LinkRefusal.MEMBERS_ONLY : ended, link);
     }
@@ -143,7 +148,7 @@ public final class JoinApi {
       if (body.group() == null) {
         answer();
       } else {
-        submit(body.group(), offer.group(), this::answer);
+        submit(body.group(), requireNonNull(offer.group()), this::answer);
       }
     }
 

@@ -17,6 +17,7 @@ import dev.parley.protocol.records.SigningString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The body of {@code POST /join}. The signatures of its ops are not verified yet.
@@ -48,12 +49,12 @@ record JoinBody(Address link, List<MemberOp> ops) {
   }
 
   /** The op for the roster; null if there is none. */
-  MemberOp roster() {
+  @Nullable MemberOp roster() {
     return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
   }
 
   /** The op for a group or channel; null if there is none. */
-  MemberOp group() {
+  @Nullable MemberOp group() {
     return ops.stream().filter(op -> op.kind() != ChatKind.NETWORK).findAny().orElse(null);
   }
 

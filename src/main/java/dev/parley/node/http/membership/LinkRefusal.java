@@ -8,6 +8,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Why a known link does not let somebody in: the {@code reason} of {@code invitation_ended}. */
 enum LinkRefusal {
@@ -21,14 +22,14 @@ enum LinkRefusal {
   TOO_MANY_WAITING(Refusal.TOO_MANY_WAITING),
   MEMBERS_ONLY(null);
 
-  private final Refusal refusal;
+  private final @Nullable Refusal refusal;
 
-  LinkRefusal(Refusal refusal) {
+  LinkRefusal(@Nullable Refusal refusal) {
     this.refusal = refusal;
   }
 
   /** Null if there is no refusal, or it is not about the link. */
-  static LinkRefusal of(Refusal refusal) {
+  static @Nullable LinkRefusal of(@Nullable Refusal refusal) {
     return Stream.of(values())
         .filter(reason -> refusal != null && reason.refusal == refusal)
         .findAny()

@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.crypto.ListedGroupOps;
 import dev.parley.crypto.SigningKey;
@@ -29,6 +31,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, creates and joins listed groups. The node signs these ops for its client, and the writer
@@ -39,7 +42,7 @@ public final class ListedGroupsApi {
   private final Authenticator authenticator;
   private final ReaderClient reader;
   private final GroupOpsApi ops;
-  private final SigningKey key;
+  private final @Nullable SigningKey key;
   private final ListedGroupOps signer;
   private final InstantSource clock;
 
@@ -50,7 +53,7 @@ public final class ListedGroupsApi {
       Authenticator authenticator,
       ReaderClient reader,
       GroupOpsApi ops,
-      SigningKey key,
+      @Nullable SigningKey key,
       NodeId id,
       InstantSource clock) {
     this.authenticator = authenticator;
@@ -141,7 +144,7 @@ public final class ListedGroupsApi {
               in.required(nonce, "nonce"),
               in.required(title, "title"),
               terms);
-      return signer.create(key, draft, call.credentials().user(), clock.millis());
+      return signer.create(requireNonNull(key), draft, call.credentials().user(), clock.millis());
     } catch (Malformed malformed) {
       throw HttpError.invalid(malformed);
     }
@@ -193,7 +196,7 @@ public final class ListedGroupsApi {
         });
   }
 
-  private static ListedGroup existing(ListedGroup group) {
+  private static ListedGroup existing(@Nullable ListedGroup group) {
     if (group == null) {
       throw HttpError.because(ErrorCode.NOT_FOUND, "there is no such listed group");
     }

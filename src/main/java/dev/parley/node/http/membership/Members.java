@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who is in the network, for all event loops. It caches only people who are in: so a newcomer is
@@ -23,7 +24,7 @@ public final class Members {
   private final Cache<Address, Long> found =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
-  private final Address node;
+  private final @Nullable Address node;
   private final Siblings siblings;
 
   private record State(RosterSummary roster, boolean hasNode) {}
@@ -34,7 +35,7 @@ public final class Members {
    * @param node the address of this node
    * @param siblings is kept equal to the nodes of the roster
    */
-  public Members(Address node, Siblings siblings) {
+  public Members(@Nullable Address node, Siblings siblings) {
     this.siblings = siblings;
     this.node = node;
   }

@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
@@ -74,8 +76,8 @@ public final class NetworkApi {
 
   private static JsonWriter json(RosterSummary roster) {
     JsonWriter json = new JsonWriter(512 + 384 * roster.nodes().size()).object();
-    json.field("id", roster.id()).field("name", roster.name());
-    json.field("root", roster.root()).field("people", roster.people());
+    json.field("id", requireNonNull(roster.id())).field("name", roster.name());
+    json.field("root", requireNonNull(roster.root())).field("people", roster.people());
     json.name("waiting").array();
     roster.waiting().forEach(json::address);
     json.endArray();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the nodes of the network, with what their identities say.
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
  * @param self the address of this node
  */
 public record NodeDirectory(
-    ReaderClient reader, P2pClient network, Address self, InstantSource clock) {
+    ReaderClient reader, P2pClient network, @Nullable Address self, InstantSource clock) {
 
   /** Returns what adds the field {@code nodes}. */
   Future<Consumer<JsonWriter>> of(RosterSummary roster) {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The origins of the network's nodes, whose pages may call this node. Thread-safe. */
 public final class NodeOrigins {
@@ -75,7 +76,7 @@ public final class NodeOrigins {
     }
   }
 
-  private static String urlOf(SignedRecord identity) {
+  private static @Nullable String urlOf(SignedRecord identity) {
     return NodeIdentity.decode(((Identity) identity).blob()).url();
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
@@ -41,6 +43,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets in the key that a leave names as its successor, and lists such leaves. The writer decides
@@ -51,7 +54,7 @@ public final class SuccessorsApi implements Successors {
   private final ReaderClient reader;
   private final WriterClient writer;
   private final ReplayWaiter replays;
-  private final SigningKey key;
+  private final @Nullable SigningKey key;
   private final NodeId id;
   private final InstantSource clock;
 
@@ -63,7 +66,7 @@ public final class SuccessorsApi implements Successors {
       ReaderClient reader,
       WriterClient writer,
       ReplayWaiter replays,
-      SigningKey key,
+      @Nullable SigningKey key,
       NodeId id,
       InstantSource clock) {
     this.authenticator = authenticator;
@@ -149,7 +152,7 @@ public final class SuccessorsApi implements Successors {
 
   @Override
   public Future<Void> admit(MemberOp leave) {
-    Address successor = GroupOp.of(leave).successor();
+    Address successor = requireNonNull(GroupOp.of(leave).successor());
     return standingOf(successor)
         .compose(
             standing ->
@@ -163,7 +166,7 @@ public final class SuccessorsApi implements Successors {
     if (!leave.chat().equals(roster.id())) {
       return Future.succeededFuture();
     }
-    RosterSummary.Node self = roster.node(key.address());
+    RosterSummary.Node self = roster.node(requireNonNull(key).address());
     if (self == null) {
       return Future.failedFuture(
           Refusal.UNAVAILABLE.toException("the roster does not list this node"));
@@ -189,7 +192,7 @@ public final class SuccessorsApi implements Successors {
     Signed unsigned = new Signed(author.address(), ts, id, version, null, 0);
     MemberOp add =
         MemberOp.of(
-            roster.id(),
+            requireNonNull(roster.id()),
             target,
             OpType.ADD,
             role,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +27,10 @@ public final class BlockedUsers {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockedUsers.class);
 
-  private final Path file;
+  private final @Nullable Path file;
   private volatile Set<Address> users;
 
-  private BlockedUsers(Path file, Set<Address> users) {
+  private BlockedUsers(@Nullable Path file, Set<Address> users) {
     this.file = file;
     this.users = users;
   }
@@ -39,7 +40,7 @@ public final class BlockedUsers {
    *
    * @param file null to keep the users in memory only
    */
-  public static BlockedUsers load(Path file) {
+  public static BlockedUsers load(@Nullable Path file) {
     Set<Address> users = new HashSet<>();
     if (file != null && Files.exists(file)) {
       try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {

@@ -1,5 +1,7 @@
 package dev.parley.node.http.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -12,12 +14,13 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for operators: blocking users at a node that is not private. */
 public final class BlockedUsersApi {
 
   private final Vertx vertx;
-  private final BlockedUsers blocked;
+  private final @Nullable BlockedUsers blocked;
   private final Operators operators;
   private final OperatorAccess access;
   private final Consumer<Address> disconnect;
@@ -28,7 +31,7 @@ public final class BlockedUsersApi {
    */
   public BlockedUsersApi(
       Vertx vertx,
-      BlockedUsers blocked,
+      @Nullable BlockedUsers blocked,
       Operators operators,
       OperatorAccess access,
       Consumer<Address> disconnect) {
@@ -83,7 +86,7 @@ public final class BlockedUsersApi {
         .onComplete(saved -> call.run(() -> answer(call, user, saved.cause(), saved.result())));
   }
 
-  private void answer(HttpCall call, Address user, Throwable failure, Boolean hasRoom) {
+  private void answer(HttpCall call, Address user, @Nullable Throwable failure, Boolean hasRoom) {
     if (failure != null) {
       throw HttpError.because(
           ErrorCode.UNAVAILABLE,
@@ -100,7 +103,7 @@ public final class BlockedUsersApi {
   }
 
   private void disconnectIfBlocked(Address user) {
-    if (blocked.contains(user)) {
+    if (requireNonNull(blocked).contains(user)) {
       disconnect.accept(user);
     }
   }

@@ -1,27 +1,30 @@
 package dev.parley.node.http.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the log level temporarily. Thread-safe. */
 public final class LogLevel {
 
   private final Vertx vertx;
-  private final LogControl control;
-  private final String usual;
+  private final @Nullable LogControl control;
+  private final @Nullable String usual;
   private long timer = -1;
   private long untilMs;
 
   /**
    * @param control null if the level cannot be changed
    */
-  public LogLevel(Vertx vertx, LogControl control) {
+  public LogLevel(Vertx vertx, @Nullable LogControl control) {
     this.vertx = vertx;
     this.control = control;
     this.usual = control == null ? null : control.level();
   }
 
   /** The current level; null if it cannot be changed. */
-  String level() {
+  @Nullable String level() {
     return control == null ? null : control.level();
   }
 
@@ -34,7 +37,7 @@ public final class LogLevel {
     if (timer >= 0) {
       vertx.cancelTimer(timer);
     }
-    control.level(level);
+    requireNonNull(control).level(level);
     untilMs = nowMs + durationMs;
     timer = vertx.setTimer(durationMs, done -> restore());
   }
@@ -43,7 +46,7 @@ public final class LogLevel {
   public synchronized void restore() {
     if (timer >= 0) {
       vertx.cancelTimer(timer);
-      control.level(usual);
+      requireNonNull(control).level(requireNonNull(usual));
       timer = -1;
       untilMs = 0;
     }

@@ -17,6 +17,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.Domain;
 import java.math.BigDecimal;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the state of the node for its operators. */
 final class OperatorJson {
@@ -84,7 +85,7 @@ final class OperatorJson {
     time("time", fact.timeMs()).field("help", fact.topic().help()).end();
   }
 
-  private void optionalText(String name, Object text) {
+  private void optionalText(String name, @Nullable Object text) {
     json.name(name);
     if (text == null) {
       json.nullValue();
@@ -107,7 +108,7 @@ final class OperatorJson {
     json.end();
   }
 
-  private void certificate(CertifiedKey served) {
+  private void certificate(@Nullable CertifiedKey served) {
     if (served != null) {
       json.name("certificate").object().field("issuer", served.issuer());
       json.field("expires", served.certificate().getNotAfter().getTime()).end();
@@ -196,7 +197,7 @@ final class OperatorJson {
     return optional(name, ms == 0 ? null : ms);
   }
 
-  private JsonWriter optional(String name, Long value) {
+  private JsonWriter optional(String name, @Nullable Long value) {
     json.name(name);
     return value == null ? json.nullValue() : json.number(value);
   }

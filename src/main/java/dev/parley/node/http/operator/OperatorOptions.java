@@ -3,6 +3,7 @@ package dev.parley.node.http.operator;
 import dev.parley.protocol.Address;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may operate a node over HTTP.
@@ -15,7 +16,11 @@ import java.util.List;
  * @param blockedFile where the blocked users are saved; null to keep them in memory only
  */
 public record OperatorOptions(
-    List<Address> named, Path file, Address machine, LogControl log, Path blockedFile) {
+    List<Address> named,
+    @Nullable Path file,
+    @Nullable Address machine,
+    @Nullable LogControl log,
+    @Nullable Path blockedFile) {
 
   /** No operators. */
   public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
@@ -24,7 +29,11 @@ public record OperatorOptions(
     named = List.copyOf(named);
   }
 
-  public OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
+  public OperatorOptions(
+      List<Address> named,
+      @Nullable Path file,
+      @Nullable Address machine,
+      @Nullable LogControl log) {
     this(named, file, machine, log, null);
   }
 

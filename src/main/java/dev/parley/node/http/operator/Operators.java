@@ -1,5 +1,7 @@
 package dev.parley.node.http.operator;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +44,7 @@ public final class Operators {
   private final Set<Address> operators = new HashSet<>();
   private final Map<Object, Integer> attempts = new BoundedMap<>(MAX_ATTEMPTS_OF_ALL);
   private int attemptsOfAll;
-  private OneTimeCode code;
+  private @Nullable OneTimeCode code;
 
   private Operators(OperatorOptions options) {
     this.options = options;
@@ -94,11 +97,11 @@ public final class Operators {
   }
 
   /** The one-time code; null if there already is an operator. */
-  public synchronized String code() {
+  public synchronized @Nullable String code() {
     return code == null ? null : code.toString();
   }
 
-  LogControl log() {
+  @Nullable LogControl log() {
     return options.log();
   }
 
@@ -138,7 +141,8 @@ public final class Operators {
 
   /** Makes a user the operator permanently. Blocks on the disk, without a lock. */
   void save(Address user) throws IOException {
-    SecretFile.create(options.file(), (user + "\n").getBytes(StandardCharsets.UTF_8));
+    SecretFile.create(
+        requireNonNull(options.file()), (user + "\n").getBytes(StandardCharsets.UTF_8));
     synchronized (this) {
       operators.add(user);
     }

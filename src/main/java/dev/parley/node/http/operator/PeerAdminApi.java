@@ -18,6 +18,7 @@ import io.vertx.core.eventbus.ReplyFailure;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for operators: comparing with peers, adding and blocking them. */
 public final class PeerAdminApi {
@@ -46,7 +47,7 @@ public final class PeerAdminApi {
   /**
    * @param field the field of the body that names the peer; null if the path does
    */
-  private Consumer<HttpCall> change(String field, Function<String, PeerCommand> command) {
+  private Consumer<HttpCall> change(@Nullable String field, Function<String, PeerCommand> command) {
     return call -> {
       if (access.admitsOnce(call)) {
         String peer = field == null ? call.parameter() : SmallBody.text(call, field);
@@ -91,7 +92,7 @@ public final class PeerAdminApi {
       case RECIPIENT_FAILURE ->
           HttpError.because(
               code(Refused.values()[((ReplyException) failure).failureCode()]),
-              failure.getMessage());
+              String.valueOf(failure.getMessage()));
       case NO_HANDLERS ->
           HttpError.because(ErrorCode.UNAVAILABLE, "no process with the role p2p is running");
       default -> HttpError.because(ErrorCode.PEER_FAILED, "the request timed out");

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows admins and operators who stores how much, and admins the groups that nobody uses. */
 public final class StorageApi {
@@ -98,7 +99,7 @@ public final class StorageApi {
     }
   }
 
-  private static RosterStatus standing(String name) {
+  private static @Nullable RosterStatus standing(@Nullable String name) {
     if (name == null) {
       return null;
     }

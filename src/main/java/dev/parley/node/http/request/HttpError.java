@@ -1,5 +1,7 @@
 package dev.parley.node.http.request;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
@@ -8,6 +10,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 public final class HttpError extends RuntimeException {
@@ -15,29 +18,29 @@ public final class HttpError extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final ErrorCode code;
-  private final String field;
+  private final @Nullable String field;
   private final int retryAfterSeconds;
 
   /** The name of a further field of the answer, and its entries; none if they are empty. */
-  private final String listName;
+  private final @Nullable String listName;
 
   private final transient List<String> list;
 
   /** Tells the cases of a code apart; null if there is nothing more to say. */
-  private final String reason;
+  private final @Nullable String reason;
 
-  private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
+  private HttpError(ErrorCode code, @Nullable String field, String detail, int retryAfterSeconds) {
     this(code, field, detail, retryAfterSeconds, null, List.of(), null);
   }
 
   private HttpError(
       ErrorCode code,
-      String field,
+      @Nullable String field,
       String detail,
       int retryAfterSeconds,
-      String listName,
+      @Nullable String listName,
       List<String> list,
-      String reason) {
+      @Nullable String reason) {
     super(detail, null, false, false);
     this.code = code;
     this.field = field;
@@ -66,7 +69,7 @@ public final class HttpError extends RuntimeException {
   /**
    * @param message continues a sentence that begins with the name of the invalid field
    */
-  public static HttpError invalid(String field, String message) {
+  public static HttpError invalid(@Nullable String field, String message) {
     return new HttpError(ErrorCode.VALIDATION, field, message, 0);
   }
 
@@ -98,7 +101,7 @@ public final class HttpError extends RuntimeException {
   /** The error for a record that the store has refused. */
   public static HttpError by(Outcome refused) {
     if (refused.unseen().isEmpty()) {
-      return by(refused.refusal());
+      return by(requireNonNull(refused.refusal()));
     }
     String detail =
         "the op would undo ops that are not its ancestors: reference those in unseen too";
@@ -261,7 +264,7 @@ public final class HttpError extends RuntimeException {
   }
 
   /** The error for a failed request to the store; null if the failure is unexpected. */
-  public static HttpError ofStore(Throwable failure) {
+  public static @Nullable HttpError ofStore(Throwable failure) {
     if (!(failure instanceof ReplyException reply)) {
       return null;
     }
@@ -276,10 +279,10 @@ public final class HttpError extends RuntimeException {
     };
   }
 
-  private static HttpError refused(ReplyException reply) {
+  private static @Nullable HttpError refused(ReplyException reply) {
     Refusal refusal = Refusal.of(reply);
     if (refusal == Refusal.UNAVAILABLE) {
-      return because(ErrorCode.UNAVAILABLE, reply.getMessage());
+      return because(ErrorCode.UNAVAILABLE, String.valueOf(reply.getMessage()));
     }
     return refusal == null ? null : by(refusal);
   }
@@ -317,10 +320,15 @@ public final class HttpError extends RuntimeException {
       json.field("reason", reason);
     }
     if (!list.isEmpty()) {
-      json.name(listName).array();
+      json.name(requireNonNull(listName)).array();
       list.forEach(json::string);
       json.endArray();
     }
     return json;
+  }
+
+  @Override
+  public String getMessage() {
+    return requireNonNull(super.getMessage());
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import dev.parley.base.Contract;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
@@ -14,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a JSON object from a request body, field by field. Refuses unknown and repeated fields,
@@ -61,7 +63,7 @@ public final class JsonReader implements AutoCloseable {
   }
 
   /** The name of the next field, null at the end of the object. */
-  public String nextField() {
+  public @Nullable String nextField() {
     JsonToken token = next();
     if (token == JsonToken.FIELD_NAME) {
       name = currentName();
@@ -237,7 +239,8 @@ public final class JsonReader implements AutoCloseable {
   }
 
   /** Returns the value of a required field, or throws if it is null. */
-  public <T> T required(T value, String field) {
+  @Contract("null, _ -> fail")
+  public <T> T required(@Nullable T value, String field) {
     if (value == null) {
       throw HttpError.invalid(prefix + field, "is required");
     }
@@ -258,7 +261,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  private JsonToken next() {
+  private @Nullable JsonToken next() {
     try {
       return parser.nextToken();
     } catch (IOException e) {
@@ -274,7 +277,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  private void expect(JsonToken token, JsonToken expected, String message) {
+  private void expect(@Nullable JsonToken token, JsonToken expected, String message) {
     if (token != expected) {
       throw invalid(message);
     }

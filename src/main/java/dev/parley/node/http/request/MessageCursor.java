@@ -6,6 +6,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.clock.Hlc;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats and parses cursors for messages: the hlc and the first 8 digits of the id, such as {@code
@@ -27,7 +28,7 @@ public final class MessageCursor {
    *
    * @param ascending whether an hlc alone means the end of its messages, and not their beginning
    */
-  public static Bytes parse(String field, String text, boolean ascending) {
+  public static @Nullable Bytes parse(String field, @Nullable String text, boolean ascending) {
     if (text == null) {
       return null;
     }

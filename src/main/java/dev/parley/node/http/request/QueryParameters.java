@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parses a query string. Refuses unknown and repeated parameters. */
 public final class QueryParameters {
@@ -28,8 +29,11 @@ public final class QueryParameters {
   /**
    * @param query what follows the question mark, null if there is none
    */
-  public QueryParameters(String query, Set<String> known) {
-    int at = query == null || query.isEmpty() ? -1 : 0;
+  public QueryParameters(@Nullable String query, Set<String> known) {
+    if (query == null || query.isEmpty()) {
+      return;
+    }
+    int at = 0;
     while (at >= 0) {
       int ampersand = query.indexOf('&', at);
       int end = ampersand < 0 ? query.length() : ampersand;
@@ -45,7 +49,7 @@ public final class QueryParameters {
    *
    * @param query null for none
    */
-  public static void requireValidEscapes(String query) {
+  public static void requireValidEscapes(@Nullable String query) {
     if (query == null || query.indexOf('%') < 0) {
       return;
     }
@@ -114,12 +118,12 @@ public final class QueryParameters {
   }
 
   /** The raw value, null if absent. */
-  public String text(String name) {
+  public @Nullable String text(String name) {
     return values.get(name);
   }
 
   /** An address; null if it is absent. */
-  public Address address(String name) {
+  public @Nullable Address address(String name) {
     String text = text(name);
     try {
       return text == null ? null : Address.parse(text);
@@ -129,12 +133,12 @@ public final class QueryParameters {
   }
 
   /** The cursor of the previous page, null if absent. */
-  public Bytes cursor(String name, int bytes) {
+  public @Nullable Bytes cursor(String name, int bytes) {
     return cursor(name, bytes, 1);
   }
 
   /** The same for a cursor of several parts, each of this size. */
-  public Bytes cursor(String name, int bytes, int maxParts) {
+  public @Nullable Bytes cursor(String name, int bytes, int maxParts) {
     String text = values.get(name);
     return text == null ? null : parseCursor(name, text, bytes, maxParts);
   }

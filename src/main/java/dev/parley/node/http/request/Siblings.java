@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The other nodes whose requests this node accepts, so that a load balancer may send any request to
@@ -26,7 +27,7 @@ public final class Siblings {
   private record State(Set<Address> addresses, Map<String, NodeId> ids) {}
 
   private final NodeId self;
-  private final Address ownAddress;
+  private final @Nullable Address ownAddress;
   private volatile State state;
 
   /**
@@ -63,7 +64,7 @@ public final class Siblings {
   }
 
   /** This node or the sibling with this peer id; null for any other text. */
-  public NodeId find(String peerId) {
+  public @Nullable NodeId find(String peerId) {
     if (peerId.equals(self.toString())) {
       return self;
     }
@@ -74,14 +75,14 @@ public final class Siblings {
     }
     NodeId node = parse(peerId);
     Address address = node == null ? null : Signatures.addressOf(node);
-    if (address == null || !now.addresses().contains(address)) {
+    if (node == null || address == null || !now.addresses().contains(address)) {
       return null;
     }
     now.ids().put(node.toString(), node);
     return node;
   }
 
-  private static NodeId parse(String peerId) {
+  private static @Nullable NodeId parse(String peerId) {
     try {
       return NodeId.parse(peerId);
     } catch (Malformed notAPeerId) {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads request bodies up to a size limit. {@link RequestTimeoutHandler} limits how long a body may
@@ -137,7 +138,7 @@ public final class BodyReader {
     return HttpError.because(ErrorCode.TOO_LARGE, "a body may have at most " + maxBytes + " bytes");
   }
 
-  private static boolean isJson(String contentType) {
+  private static boolean isJson(@Nullable String contentType) {
     if (contentType == null) {
       return false;
     }
@@ -158,10 +159,10 @@ public final class BodyReader {
     private final int maxBytes;
 
     /** Where a piece or a list is collected; null for JSON. */
-    private byte[] binary;
+    private byte @Nullable [] binary;
 
     private long timer = -1;
-    private Buffer content;
+    private @Nullable Buffer content;
     private int size;
     private int chunks;
     private int progress;

@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The rate limit key of a client: its IPv4 address, or its IPv6 network. */
 public final class ClientIp {
@@ -34,7 +35,7 @@ public final class ClientIp {
     return key(address(remote));
   }
 
-  private static String address(SocketAddress remote) {
+  private static String address(@Nullable SocketAddress remote) {
     return remote == null || remote.hostAddress() == null ? "" : remote.hostAddress();
   }
 
@@ -43,7 +44,7 @@ public final class ClientIp {
   }
 
   /** The address that the nearest proxy appended. A client can forge everything before it. */
-  private static String forwarded(HttpServerRequest request) {
+  private static @Nullable String forwarded(HttpServerRequest request) {
     List<String> values = request.headers().getAll("x-forwarded-for");
     if (values.isEmpty()) {
       return null;

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the CORS headers. vertx-web's handler does not fit: it refuses requests from origins that
@@ -57,7 +58,7 @@ public final class Cors {
   }
 
   /** The origin of a URL, as browsers write it; null if it is no URL of HTTP or HTTPS. */
-  public static String originOf(String url) {
+  public static @Nullable String originOf(String url) {
     URI uri;
     try {
       uri = new URI(url.toLowerCase(Locale.ROOT));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a vertx-web router from {@link Endpoint}s. The router passes every request to one handler,
@@ -86,7 +87,7 @@ public final class EndpointRouter {
                         routing, isMounted, endpoints, parameter(routing, names), null)));
   }
 
-  private static String parameter(RoutingContext routing, List<String> names) {
+  private static @Nullable String parameter(RoutingContext routing, List<String> names) {
     String joined = null;
     for (String name : names) {
       String value = routing.pathParam(name);

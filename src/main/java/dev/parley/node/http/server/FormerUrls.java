@@ -1,6 +1,7 @@
 package dev.parley.node.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +36,12 @@ public final class FormerUrls {
   private static final String FILE = "public-urls";
   private static final int MAX_FILE_BYTES = 16_384;
 
-  private final Path file;
-  private final URI present;
+  private final @Nullable Path file;
+  private final @Nullable URI present;
   private final Promise<Void> confirmed = Promise.promise();
   private volatile List<URI> worked;
 
-  private FormerUrls(Path file, URI present, List<URI> worked) {
+  private FormerUrls(@Nullable Path file, @Nullable URI present, List<URI> worked) {
     this.file = file;
     this.present = present;
     this.worked = worked;
@@ -55,7 +57,7 @@ public final class FormerUrls {
    *
    * @param url the node's URL; null if it has none
    */
-  public static FormerUrls read(Path data, URI url) {
+  public static FormerUrls read(Path data, @Nullable URI url) {
     URI present = url == null ? null : publicUrl(url.toString());
     if (present == null || !Files.isDirectory(data)) {
       return none();
@@ -81,7 +83,7 @@ public final class FormerUrls {
   }
 
   /** The URL as browsers write it, without a final slash; null unless it is public and HTTPS. */
-  private static URI publicUrl(String text) {
+  private static @Nullable URI publicUrl(String text) {
     String origin = Cors.originOf(text);
     if (origin == null || !origin.startsWith("https:")) {
       return null;
@@ -129,7 +131,7 @@ public final class FormerUrls {
     worked = urls;
     try {
       String text = urls.stream().map(url -> url + "\n").collect(Collectors.joining());
-      SecretFile.replace(file, text.getBytes(UTF_8));
+      SecretFile.replace(requireNonNull(file), text.getBytes(UTF_8));
     } catch (IOException e) {
       LOG.warn("cannot write {}: {}", file, e.toString());
     }

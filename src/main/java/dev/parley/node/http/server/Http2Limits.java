@@ -1,5 +1,6 @@
 package dev.parley.node.http.server;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.TokenBucket;
 import dev.parley.base.netty.Channels;
 import io.netty.buffer.ByteBuf;
@@ -20,6 +21,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of one HTTP/2 connection to the node's own server. The times of single requests are
@@ -59,8 +61,8 @@ public final class Http2Limits implements ConnectionActivity {
   private long lastEnd = lastStart;
   private long unsentAtCheck;
   private boolean isClosing;
-  private Future<?> check;
-  private Http2Heads heads;
+  @LateInit private Future<?> check;
+  @LateInit private Http2Heads heads;
 
   private Http2Limits(ChannelHandlerContext context, Object ip, HttpLimits limits) {
     this.context = context;
@@ -97,7 +99,7 @@ public final class Http2Limits implements ConnectionActivity {
   }
 
   /** The limits of a request's connection; null on the server of an application. */
-  static Http2Limits of(HttpServerRequest request) {
+  static @Nullable Http2Limits of(HttpServerRequest request) {
     return Channels.of(request.connection()).attr(KEY).get();
   }
 

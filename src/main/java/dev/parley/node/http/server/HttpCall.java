@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.netty.Buffers;
 import dev.parley.node.http.request.Credentials;
@@ -20,18 +22,19 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that {@link RequestPipeline} has admitted, with its whole body. Immutable.
  *
  * @param parameter the decoded parameter of the path, null if it has none
- * @param credentials what the client claims, not yet verified; null if the request is not signed
+ * @param claimed what the client claims, not yet verified; null if the request is not signed
  */
 public record HttpCall(
     HttpExchange exchange,
     Endpoint endpoint,
-    String parameter,
-    Credentials credentials,
+    @Nullable String parameter,
+    @Nullable Credentials claimed,
     byte[] body) {
 
   private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
@@ -40,6 +43,19 @@ public record HttpCall(
 
   /** Shorter responses fit into a few packets anyway. */
   private static final int MIN_GZIP_BYTES = 4_096;
+
+  public boolean isSigned() {
+    return claimed != null;
+  }
+
+  /** Returns the unverified credentials of the request, which must be signed. */
+  public Credentials credentials() {
+    return requireNonNull(claimed, "the request is not signed");
+  }
+
+  public String requireParameter() {
+    return requireNonNull(parameter, "the path has no parameter");
+  }
 
   public HttpServerRequest request() {
     return exchange.request();
@@ -132,7 +148,7 @@ public record HttpCall(
   }
 
   /** Responds with a body, null for none. The caller has already set the headers. */
-  public void end(int status, Buffer content) {
+  public void end(int status, @Nullable Buffer content) {
     exchange.end(status, content);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.http.authentication.Authenticator;
@@ -15,6 +17,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,18 +35,18 @@ public final class HttpExchange {
   public static final CharSequence NO_STORE = HttpHeaders.createOptimized("no-store");
 
   private final HttpServerRequest request;
-  private final RoutedRequest routed;
+  private final @Nullable RoutedRequest routed;
   private final ResponseWriter writer;
   private final HttpMetrics metrics;
   private final MissingStoreLog missingStore;
   private final long startedNanos = System.nanoTime();
-  private String id;
-  private Endpoint endpoint;
-  private MemoryBudget.Lease memory;
-  private Runnable onEnd;
-  private Consumer<ErrorCode> onError;
+  private @Nullable String id;
+  private @Nullable Endpoint endpoint;
+  private MemoryBudget.@Nullable Lease memory;
+  private @Nullable Runnable onEnd;
+  private @Nullable Consumer<ErrorCode> onError;
   private Consumer<SignedRecord> onWrite = record -> {};
-  private Hash bodyHash;
+  private @Nullable Hash bodyHash;
   private boolean verifiesOnly;
   private boolean isOfOperator;
   private boolean ended;
@@ -61,7 +64,7 @@ public final class HttpExchange {
    */
   HttpExchange(
       HttpServerRequest request,
-      RoutedRequest routed,
+      @Nullable RoutedRequest routed,
       ResponseWriter writer,
       HttpMetrics metrics,
       MissingStoreLog missingStore) {
@@ -81,7 +84,7 @@ public final class HttpExchange {
   }
 
   public RoutedRequest routed() {
-    return routed;
+    return requireNonNull(routed);
   }
 
   /** See {@link RoutedRequest#ownsConnection}. */
@@ -96,7 +99,7 @@ public final class HttpExchange {
 
   /** Runs an action when the response has ended, or the client has disconnected. */
   public void onClose(Runnable action) {
-    routed.routing().addEndHandler(closed -> action.run());
+    routed().routing().addEndHandler(closed -> action.run());
   }
 
   /** Ends a streamed response. */
@@ -125,7 +128,7 @@ public final class HttpExchange {
   }
 
   public MemoryBudget.Lease memory() {
-    return memory;
+    return requireNonNull(memory);
   }
 
   /** Sets the action that runs just before the response is sent. */
@@ -149,7 +152,7 @@ public final class HttpExchange {
   }
 
   /** The hash of a long body, which a worker has computed; null for any other. */
-  Hash bodyHash() {
+  @Nullable Hash bodyHash() {
     return bodyHash;
   }
 
@@ -177,8 +180,8 @@ public final class HttpExchange {
 
   /** Frees the memory and the in-flight slot of a request that may wait for a long time. */
   public void free() {
-    memory.release();
-    onEnd.run();
+    memory().release();
+    requireNonNull(onEnd).run();
     onEnd = null;
   }
 
@@ -258,7 +261,7 @@ public final class HttpExchange {
    *
    * @param content null for none
    */
-  public void end(int status, Buffer content) {
+  public void end(int status, @Nullable Buffer content) {
     if (isAnsweredByApplication()) {
       abandon();
     } else if (!ended) {
@@ -279,7 +282,7 @@ public final class HttpExchange {
   void switchProtocols() {
     response().setStatusCode(101);
     settle(101);
-    memory.release();
+    memory().release();
   }
 
   private void settle(int status) {

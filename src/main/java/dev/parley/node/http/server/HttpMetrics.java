@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Metrics of the HTTP server, shared by all event loops. Every label has a fixed set of values, so
@@ -84,7 +85,7 @@ public final class HttpMetrics {
     storeGauges();
   }
 
-  public void answered(Endpoint endpoint, int status, long nanos) {
+  public void answered(@Nullable Endpoint endpoint, int status, long nanos) {
     int row = endpoint == null ? timers.length - 1 : endpoint.ordinal();
     timers[row].record(nanos, TimeUnit.NANOSECONDS);
     int at = row * STATUSES + Math.min(status, STATUSES - 1);

@@ -3,6 +3,7 @@ package dev.parley.node.http.server;
 import io.netty.util.NetUtil;
 import io.vertx.core.net.SocketAddress;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The loopback host names and addresses. */
 public final class LocalMachine {
@@ -17,7 +18,7 @@ public final class LocalMachine {
   }
 
   /** Whether a connection was made to a loopback address, which other machines cannot reach. */
-  public static boolean isAddress(SocketAddress local) {
+  public static boolean isAddress(@Nullable SocketAddress local) {
     return local != null
         && local.hostAddress() != null
         && (isHost(local.hostAddress()) || IPV6.equals(local.hostAddress()));

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory that requests and responses of one event loop use together. Requests that get
@@ -97,7 +100,7 @@ public final class MemoryBudget {
    *     slow senders cannot starve readers
    * @return null if there is not enough, or it must wait behind other requests of this user
    */
-  Lease take(Object ip, Object user, long bytes, boolean body) {
+  @Nullable Lease take(Object ip, @Nullable Object user, long bytes, boolean body) {
     User owner = user(ip, user);
     Lease lease = new Lease(owner, bytes, body, null, null);
     if (owner.placeOf(lease) == 0 && fits(lease)) {
@@ -115,7 +118,12 @@ public final class MemoryBudget {
    * @param refused run if there is not enough in time, or too many requests wait
    */
   Lease queue(
-      Object ip, Object user, long bytes, boolean body, Runnable granted, Runnable refused) {
+      Object ip,
+      @Nullable Object user,
+      long bytes,
+      boolean body,
+      Runnable granted,
+      Runnable refused) {
     User owner = user(ip, user);
     Lease lease = new Lease(owner, bytes, body, granted, refused);
     if (waiting < maxWaiting || makesRoom(owner)) {
@@ -126,7 +134,7 @@ public final class MemoryBudget {
     return lease;
   }
 
-  private User user(Object ip, Object user) {
+  private User user(Object ip, @Nullable Object user) {
     Address address = addresses.computeIfAbsent(ip, Address::new);
     return address.users.computeIfAbsent(user, key -> new User(address, key));
   }
@@ -274,7 +282,7 @@ public final class MemoryBudget {
         if (slow == null) {
           break;
         }
-        Runnable disconnect = slow.stalled;
+        Runnable disconnect = requireNonNull(slow.stalled);
         slow.endTransfer();
         disconnect.run();
       }
@@ -291,7 +299,7 @@ public final class MemoryBudget {
    * A slow body of the address with the most, if that address has {@code kept} bytes of other
    * bodies; otherwise null. So two addresses never displace each other in turn.
    */
-  private Lease slowBodyAbove(long kept, long now) {
+  private @Nullable Lease slowBodyAbove(long kept, long now) {
     Lease found = null;
     for (Lease lease : transfers) {
       long ofAddress = lease.user.address.arriving;
@@ -352,17 +360,22 @@ public final class MemoryBudget {
     /** Among the requests of a user, the lowest rank is served first. */
     private final int rank;
 
-    private Runnable granted;
-    private Runnable refused;
+    private @Nullable Runnable granted;
+    private @Nullable Runnable refused;
     private long bytes;
     private boolean waits;
     private boolean holds;
     private boolean arriving;
     private long since;
     private long began;
-    private Runnable stalled;
+    private @Nullable Runnable stalled;
 
-    private Lease(User user, long bytes, boolean body, Runnable granted, Runnable refused) {
+    private Lease(
+        User user,
+        long bytes,
+        boolean body,
+        @Nullable Runnable granted,
+        @Nullable Runnable refused) {
       user.leases++;
       this.user = user;
       this.bytes = Math.max(minBytes, bytes);
@@ -434,7 +447,7 @@ public final class MemoryBudget {
     }
 
     /** Takes memory for another response to the same client; null if there is not enough. */
-    public Lease again() {
+    public @Nullable Lease again() {
       return MemoryBudget.this.take(user.address.key, user.key, 0, false);
     }
 
@@ -457,13 +470,13 @@ public final class MemoryBudget {
 
     private void grant() {
       hold();
-      decide(granted);
+      decide(requireNonNull(granted));
     }
 
     private void refuse() {
       gauges.refused.incrementAndGet();
       leave();
-      decide(refused);
+      decide(requireNonNull(refused));
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.Channels;
 import dev.parley.protocol.Address;
 import io.netty.util.AttributeKey;
@@ -8,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the open connections of one event loop, in total and per IP address. At the limit, a new
@@ -58,7 +61,7 @@ public final class OpenConnections {
     }
 
     void leaveOwner() {
-      Set<Client> same = byOwner.get(owner);
+      Set<Client> same = requireNonNull(byOwner.get(owner));
       same.remove(this);
       if (same.isEmpty()) {
         byOwner.remove(owner);
@@ -138,7 +141,7 @@ public final class OpenConnections {
   }
 
   /** Finds the connection that was idle for longest among the oldest ones; null if all are busy. */
-  private static Client idle(Set<Client> clients) {
+  private static @Nullable Client idle(Set<Client> clients) {
     Client longest = null;
     int left = MAX_SEARCHED;
     for (Client client : clients) {

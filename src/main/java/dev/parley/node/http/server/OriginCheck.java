@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
@@ -58,7 +59,7 @@ public final class OriginCheck {
    *
    * @param endpoint null if the request matches no endpoint of the node
    */
-  public void refuse(HttpServerRequest request, Endpoint endpoint) {
+  public void refuse(HttpServerRequest request, @Nullable Endpoint endpoint) {
     if (!isLocal.test(request)) {
       return;
     }
@@ -79,7 +80,7 @@ public final class OriginCheck {
     }
   }
 
-  private boolean admits(HttpServerRequest request, Endpoint endpoint) {
+  private boolean admits(HttpServerRequest request, @Nullable Endpoint endpoint) {
     String origin = request.getHeader(ORIGIN);
     return origin == null
         || cors.allows(origin, request)
@@ -111,7 +112,8 @@ public final class OriginCheck {
   }
 
   /** Checks the page code. Preflights cannot carry it, and static files do not need it. */
-  private boolean isOwnSandbox(HttpServerRequest request, String origin, Endpoint endpoint) {
+  private boolean isOwnSandbox(
+      HttpServerRequest request, String origin, @Nullable Endpoint endpoint) {
     return origin.equals(Cors.SANDBOX)
         && (endpoint != null && endpoint.access() == Access.PAGE
             || Cors.isPreflight(request)

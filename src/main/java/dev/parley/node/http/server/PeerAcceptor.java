@@ -5,6 +5,7 @@ import dev.parley.node.http.request.HttpError;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the connections on which other nodes ask for a WebSocket. Any event loop may call it. */
 public interface PeerAcceptor {
@@ -20,7 +21,7 @@ public interface PeerAcceptor {
    *
    * @param isDirect whether the peer is on this machine, and no proxy is in between
    */
-  HttpError refusal(boolean isDirect);
+  @Nullable HttpError refusal(boolean isDirect);
 
   /**
    * Answers the upgrade, and owns the connection from then on.

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.Channels;
 import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
@@ -51,7 +53,7 @@ public final class PeerUpgrades {
           if (isUpgrade(call.exchange().request())) {
             upgrade(call.exchange());
           } else {
-            page.accept(call);
+            requireNonNull(page).accept(call);
           }
         });
   }

@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.Alarm;
 import dev.parley.node.http.request.Credentials;
 import dev.parley.node.http.request.Endpoint;
@@ -20,6 +22,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admits the requests of one event loop and calls their endpoints. Each step is cheaper than the
@@ -181,7 +184,7 @@ public final class RequestPipeline {
     }
     HttpCall call = new HttpCall(exchange, endpoint, routed.parameter(), null, NO_BODY);
     if (endpoint.isHealth()) {
-      actions.get(endpoint).accept(call);
+      requireNonNull(actions.get(endpoint)).accept(call);
     } else {
       withMemory(
           exchange,
@@ -189,7 +192,7 @@ public final class RequestPipeline {
           ip,
           null,
           SHORT_RESPONSE_BYTES,
-          () -> actions.get(endpoint).accept(call));
+          () -> requireNonNull(actions.get(endpoint)).accept(call));
     }
   }
 
@@ -213,7 +216,8 @@ public final class RequestPipeline {
     throw HttpError.because(ErrorCode.METHOD_NOT_ALLOWED, "this path takes " + allow);
   }
 
-  private void admitSigned(HttpExchange exchange, Endpoint endpoint, String parameter, Object ip) {
+  private void admitSigned(
+      HttpExchange exchange, Endpoint endpoint, @Nullable String parameter, Object ip) {
     HttpServerRequest request = exchange.request();
     Credentials claimed = Credentials.of(request.headers(), siblings, clock.millis());
     if (claimed.isForSibling() && endpoint.isForOperators()) {
@@ -301,7 +305,7 @@ public final class RequestPipeline {
       HttpExchange exchange,
       Endpoint endpoint,
       Object ip,
-      Address user,
+      @Nullable Address user,
       long bytes,
       Runnable next) {
     ticks.within(MEMORY_TICK_MS);
@@ -388,7 +392,7 @@ public final class RequestPipeline {
           inFlight++;
           metrics.inFlight().incrementAndGet();
           exchange.onEnd(this::release);
-          accessControl.enter(call, actions.get(call.endpoint()));
+          accessControl.enter(call, requireNonNull(actions.get(call.endpoint())));
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.node.http.server;
 
+import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -19,6 +20,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.vertx.core.http.HttpConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the time that a request may take to arrive, from its first byte to its last. An idle
@@ -35,8 +37,8 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
 
   private final long limitNanos;
   private final Runnable onTimeout;
-  private ChannelHandlerContext bytes;
-  private ScheduledFuture<?> check;
+  @LateInit private ChannelHandlerContext bytes;
+  private @Nullable ScheduledFuture<?> check;
   private long lastStart = System.nanoTime();
   private boolean receiving;
   private int unanswered;

@@ -1,5 +1,8 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
 import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Future;
@@ -15,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes every response of one event loop, with the headers that all of them have. Closes the
@@ -51,7 +55,7 @@ public final class ResponseWriter {
   private final long idleMs;
   private final InstantSource clock;
   private long dateSecond = -1;
-  private CharSequence date;
+  @LateInit private CharSequence date;
 
   public ResponseWriter(Vertx vertx, Cors cors, HttpLimits limits, InstantSource clock) {
     this.vertx = vertx;
@@ -66,7 +70,11 @@ public final class ResponseWriter {
    * @param content null for none
    * @param memory released when the client has received the response, null for none
    */
-  void write(HttpServerRequest request, int status, Buffer content, MemoryBudget.Lease memory) {
+  void write(
+      HttpServerRequest request,
+      int status,
+      @Nullable Buffer content,
+      MemoryBudget.@Nullable Lease memory) {
     HttpServerResponse response = request.response();
     if (response.ended() || response.closed()) {
       release(memory);
@@ -106,7 +114,8 @@ public final class ResponseWriter {
     cors.allow(request, response);
   }
 
-  private void send(HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
+  private void send(
+      HttpServerRequest request, @Nullable Buffer content, MemoryBudget.@Nullable Lease memory) {
     HttpServerResponse response = request.response();
     Future<Void> sent;
     if (content == null) {
@@ -129,7 +138,8 @@ public final class ResponseWriter {
     finish(request, sent, memory);
   }
 
-  private void finish(HttpServerRequest request, Future<Void> sent, MemoryBudget.Lease memory) {
+  private void finish(
+      HttpServerRequest request, Future<Void> sent, MemoryBudget.@Nullable Lease memory) {
     if (memory != null) {
       sent.onComplete(taken -> memory.release());
     }
@@ -152,7 +162,8 @@ public final class ResponseWriter {
     if (!request.isEnded() && !request.response().closed()) {
       Http2Limits connection = Http2Limits.of(request);
       long timer =
-          vertx.setTimer(LINGER_MS, late -> connection.reset(request, Http2Error.NO_ERROR));
+          vertx.setTimer(
+              LINGER_MS, late -> requireNonNull(connection).reset(request, Http2Error.NO_ERROR));
       request.endHandler(end -> vertx.cancelTimer(timer));
     }
   }
@@ -175,14 +186,14 @@ public final class ResponseWriter {
     if (BodyReader.isHttp1(request)) {
       Channels.abort(request.connection());
     } else if (isOwnHttp2(request)) {
-      Http2Limits.of(request).reset(request, Http2Error.CANCEL);
+      requireNonNull(Http2Limits.of(request)).reset(request, Http2Error.CANCEL);
     } else {
       request.response().reset(Http2Error.CANCEL.code());
     }
   }
 
   private void sendFrom(
-      int start, HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
+      int start, HttpServerRequest request, Buffer content, MemoryBudget.@Nullable Lease memory) {
     int end = start + PIECE_BYTES;
     if (end >= content.length()) {
       finish(request, end(request, content.slice(start, content.length())), memory);
@@ -202,7 +213,7 @@ public final class ResponseWriter {
             });
   }
 
-  private static void release(MemoryBudget.Lease memory) {
+  private static void release(MemoryBudget.@Nullable Lease memory) {
     if (memory != null) {
       memory.release();
     }

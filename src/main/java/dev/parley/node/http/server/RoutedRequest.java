@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request, with what the router has found at its path.
@@ -21,8 +22,8 @@ public record RoutedRequest(
     RoutingContext routing,
     boolean isMounted,
     List<Endpoint> endpoints,
-    String parameter,
-    HttpError error) {
+    @Nullable String parameter,
+    @Nullable HttpError error) {
 
   public HttpServerRequest request() {
     return routing.request();
@@ -60,7 +61,7 @@ public record RoutedRequest(
   }
 
   /** The endpoint for the request's method, null if there is none. HEAD is GET without a body. */
-  public Endpoint endpoint() {
+  public @Nullable Endpoint endpoint() {
     HttpMethod method = request().method();
     HttpMethod effective = HttpMethod.HEAD.equals(method) ? HttpMethod.GET : method;
     for (Endpoint endpoint : endpoints) {

@@ -3,6 +3,7 @@ package dev.parley.node.http.tls;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates of the HTTPS listener. Each handshake reads them, so a new one needs no restart
@@ -17,8 +18,8 @@ public final class Certificates {
   public static final String NO_NAME = "";
 
   private final Promise<Void> first = Promise.promise();
-  private volatile CertifiedKey current;
-  private volatile CertifiedKey challenge;
+  private volatile @Nullable CertifiedKey current;
+  private volatile @Nullable CertifiedKey challenge;
   private volatile Map<String, Certificates> former = Map.of();
 
   /** Uses a certificate for all new connections. */
@@ -28,7 +29,7 @@ public final class Certificates {
   }
 
   /** Null until the first one is set. */
-  public CertifiedKey current() {
+  public @Nullable CertifiedKey current() {
     return current;
   }
 
@@ -38,7 +39,7 @@ public final class Certificates {
   }
 
   /** The certificate for the name that a client asks for (SNI); null if there is none yet. */
-  CertifiedKey forName(String name) {
+  @Nullable CertifiedKey forName(String name) {
     CertifiedKey own = former.getOrDefault(name, this).current;
     return own == null ? current : own;
   }
@@ -58,7 +59,7 @@ public final class Certificates {
   }
 
   /** Null unless a challenge is open. */
-  CertifiedKey challenge() {
+  @Nullable CertifiedKey challenge() {
     return challenge;
   }
 }

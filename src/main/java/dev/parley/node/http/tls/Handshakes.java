@@ -1,5 +1,7 @@
 package dev.parley.node.http.tls;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.http.server.ClientIp;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
@@ -18,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the connections that are accepted but not yet ready for requests: their rate, their number
@@ -96,7 +99,7 @@ final class Handshakes {
     Pending ended = pending.remove(channel);
     if (ended != null) {
       ended.timeout.cancel(false);
-      Set<Channel> same = byIp.get(ended.ip);
+      Set<Channel> same = requireNonNull(byIp.get(ended.ip));
       same.remove(channel);
       if (same.isEmpty()) {
         byIp.remove(ended.ip);
@@ -105,7 +108,7 @@ final class Handshakes {
   }
 
   /** Returns the connection that must go, if any: the oldest of the address that has the most. */
-  private synchronized Channel add(Channel channel, Pending added) {
+  private synchronized @Nullable Channel add(Channel channel, Pending added) {
     pending.put(channel, added);
     byIp.computeIfAbsent(added.ip, first -> new LinkedHashSet<>()).add(channel);
     if (pending.size() <= max) {

@@ -1,8 +1,11 @@
 package dev.parley.node.http.tls;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.util.NetUtil;
 import java.net.URI;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of the HTTPS listener. Immutable; start from {@link #OFF}.
@@ -19,14 +22,14 @@ import java.nio.file.Path;
  * @param email the operator's address for the authority; empty for none
  */
 public record HttpsOptions(
-    String domain,
+    @Nullable String domain,
     String host,
     int port,
     int redirectPort,
-    Path certificate,
-    Path key,
+    @Nullable Path certificate,
+    @Nullable Path key,
     URI acmeUrl,
-    Path acmeRoot,
+    @Nullable Path acmeRoot,
     String email) {
 
   private static final int STANDARD_PORT = 443;
@@ -61,12 +64,12 @@ public record HttpsOptions(
    * of the name, so a node on another port leaves it to the server on the standard one.
    */
   public boolean isStrict() {
-    return port == STANDARD_PORT && !isIpAddress() && !domain.equals("localhost");
+    return port == STANDARD_PORT && !isIpAddress() && !requireNonNull(domain).equals("localhost");
   }
 
   /** Where people reach the node if it listens on this port. */
   public URI url(int actualPort) {
-    String name = domain.contains(":") ? "[" + domain + "]" : domain;
+    String name = requireNonNull(domain).contains(":") ? "[" + domain + "]" : domain;
     return URI.create("https://" + name + (actualPort == STANDARD_PORT ? "" : ":" + actualPort));
   }
 

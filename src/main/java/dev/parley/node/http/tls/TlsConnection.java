@@ -1,5 +1,6 @@
 package dev.parley.node.http.tls;
 
+import dev.parley.base.LateInit;
 import dev.parley.node.http.server.ConnectionSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +13,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS of one connection. Vert.x reports a connection only after its handshake, so the limits
@@ -57,7 +59,7 @@ final class TlsConnection extends SslHandler {
   }
 
   @Override
-  public String applicationProtocol() {
+  public @Nullable String applicationProtocol() {
     String protocol = engine().getApplicationProtocol();
     return protocol == null || protocol.isEmpty() ? null : protocol;
   }
@@ -104,8 +106,8 @@ final class TlsConnection extends SslHandler {
   private static final class Steps implements Executor {
 
     private final Handshakes handshakes;
-    private ChannelHandlerContext context;
-    private volatile Runnable last;
+    @LateInit private ChannelHandlerContext context;
+    private volatile @Nullable Runnable last;
 
     Steps(Handshakes handshakes) {
       this.handshakes = handshakes;

@@ -7,6 +7,7 @@ import dev.parley.protocol.records.SignedRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The wire format: a request is a row of records, and its answer has one byte for each. */
 final class ConfirmProtocol {
@@ -45,7 +46,7 @@ final class ConfirmProtocol {
   }
 
   /** The records of a request, with null for each of a domain that this version lacks. */
-  static List<SignedRecord> decode(byte[] request) {
+  static List<@Nullable SignedRecord> decode(byte[] request) {
     ByteBuffer in = ByteBuffer.wrap(request);
     List<SignedRecord> records = new ArrayList<>();
     while (in.hasRemaining()) {

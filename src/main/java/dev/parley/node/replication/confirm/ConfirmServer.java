@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the records that siblings send, and confirms them. For the loop of the host only. */
 public final class ConfirmServer {
@@ -80,7 +81,7 @@ public final class ConfirmServer {
         .map(FramedStream::wrap);
   }
 
-  private Verified verify(SignedRecord record) {
+  private Verified verify(@Nullable SignedRecord record) {
     return record == null
         ? new Verified(null, Verdict.UNTIMELY, false)
         : verifier.verifyAheadOfGossip(record);

@@ -1,5 +1,7 @@
 package dev.parley.node.replication.confirm;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.request.RequestChannel;
@@ -10,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends records to one sibling, in pipelined requests on one stream. The records of one turn of the
@@ -23,7 +26,7 @@ final class SiblingLink {
   private final Connection connection;
   private final Loop loop;
   private final Set<Unconfirmed> queue = new LinkedHashSet<>();
-  private RequestChannel channel;
+  private @Nullable RequestChannel channel;
   private int inFlight;
   private boolean isFlushScheduled;
 
@@ -104,13 +107,13 @@ final class SiblingLink {
   /**
    * @param answers null if the stream broke
    */
-  private void answered(List<Unconfirmed> batch, byte[] answers) {
+  private void answered(List<Unconfirmed> batch, byte @Nullable [] answers) {
     inFlight--;
     silentSince = loop.now();
     boolean fits = answers != null && answers.length == batch.size();
     for (int i = 0; i < batch.size(); i++) {
       Unconfirmed record = batch.get(i);
-      switch (fits ? answers[i] : ConfirmProtocol.REFUSED) {
+      switch (fits ? requireNonNull(answers)[i] : ConfirmProtocol.REFUSED) {
         case ConfirmProtocol.CONFIRMED -> record.confirmed();
         case ConfirmProtocol.LACKS_OPS -> loop.schedule(LACKS_OPS_PAUSE_MILLIS, () -> send(record));
         default -> record.refused();

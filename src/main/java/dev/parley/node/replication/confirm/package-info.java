@@ -2,4 +2,7 @@
  * Synchronous replication for {@code ?wait=replicated}: sends records to siblings, and waits for
  * the first acknowledgement.
  */
+@NullMarked
 package dev.parley.node.replication.confirm;
+
+import org.jspecify.annotations.NullMarked;

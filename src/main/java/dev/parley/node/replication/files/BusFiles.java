@@ -12,6 +12,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.FileRef;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches the node's files over the event bus. For use on one context only. */
 public final class BusFiles implements LocalFiles {
@@ -33,7 +34,7 @@ public final class BusFiles implements LocalFiles {
   }
 
   @Override
-  public Future<LiveFile.Page> page(FileRef after, int limit) {
+  public Future<LiveFile.Page> page(@Nullable FileRef after, int limit) {
     return reader.liveFiles(new Query.LiveFiles(after, limit));
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node.replication.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.files.FileRequest;
 import dev.parley.node.bus.files.FileState;
@@ -65,7 +67,7 @@ final class Download {
 
   /** Whether the peer has anything that is still missing. */
   boolean needs(PeerDownloader source) {
-    return !hasList || offers.get(source).intersects(missing);
+    return !hasList || requireNonNull(offers.get(source)).intersects(missing);
   }
 
   /** Whether the peer has this piece or list, and it is still missing. */
@@ -73,7 +75,7 @@ final class Download {
     if (index == FileRequest.LIST) {
       return !hasList;
     }
-    return missing.get(index) && offers.get(source).get(index);
+    return missing.get(index) && requireNonNull(offers.get(source)).get(index);
   }
 
   /** What the peer should send next, the list first; or {@link #NONE}. */
@@ -81,7 +83,7 @@ final class Download {
     if (!hasList) {
       return claims.containsKey(FileRequest.LIST) ? NONE : FileRequest.LIST;
     }
-    BitSet free = (BitSet) offers.get(source).clone();
+    BitSet free = (BitSet) requireNonNull(offers.get(source)).clone();
     free.and(missing);
     claims.keySet().stream().filter(index -> index >= 0).forEach(free::clear);
     int ahead = free.nextSetBit(position);

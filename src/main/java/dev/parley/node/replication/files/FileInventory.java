@@ -1,5 +1,7 @@
 package dev.parley.node.replication.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.LiveFile;
@@ -9,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +114,7 @@ final class FileInventory {
   }
 
   /** Looks at one file. The result is null unless it is live and incomplete. */
-  Future<LiveFile> check(FileRef ref) {
+  Future<@Nullable LiveFile> check(FileRef ref) {
     return files
         .find(ref)
         .compose(
@@ -121,7 +124,7 @@ final class FileInventory {
                     : missingBytes(file).map(bytes -> track(ref, file, bytes)));
   }
 
-  private LiveFile track(FileRef ref, LiveFile file, long missingBytes) {
+  private @Nullable LiveFile track(FileRef ref, @Nullable LiveFile file, long missingBytes) {
     if (missingBytes == 0) {
       tracked.remove(ref);
       return null;
@@ -131,7 +134,7 @@ final class FileInventory {
       scanDue = true;
       askAfterScan = true;
     }
-    tracked.put(file, missingBytes);
+    tracked.put(requireNonNull(file), missingBytes);
     wake.run();
     return file;
   }
@@ -163,7 +166,7 @@ final class FileInventory {
     }
   }
 
-  private void scan(FileRef after, Count left) {
+  private void scan(@Nullable FileRef after, Count left) {
     files
         .page(after, TransferCodec.MAX_FILES)
         .compose(page -> AsyncLoop.map(page.files(), file -> count(file, left)).map(page))
@@ -221,7 +224,7 @@ final class FileInventory {
   }
 
   /** The next incomplete files. A page may be empty and still have a next one. */
-  Future<LiveFile.Page> page(FileRef after) {
+  Future<LiveFile.Page> page(@Nullable FileRef after) {
     if (untracked.files == 0) {
       return Future.succeededFuture(tracked.page(after, TransferCodec.MAX_FILES));
     }
@@ -234,7 +237,7 @@ final class FileInventory {
                     .map(incomplete -> new LiveFile.Page(incomplete, page.next())));
   }
 
-  private Future<LiveFile> unlessComplete(LiveFile file) {
+  private Future<@Nullable LiveFile> unlessComplete(LiveFile file) {
     return missingBytes(file).map(bytes -> bytes == 0 ? null : file).otherwiseEmpty();
   }
 

@@ -17,6 +17,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the requests of peers for lists and pieces. They take turns in one queue, in which each
@@ -102,14 +103,14 @@ final class FileServer {
         .onSuccess(bytes -> servedBytes += bytes.length);
   }
 
-  private Future<BitSet> held(FileRef ref) {
+  private Future<@Nullable BitSet> held(FileRef ref) {
     return files
         .find(ref)
         .compose(file -> file == null ? Future.succeededFuture() : held(file))
         .otherwiseEmpty();
   }
 
-  private Future<BitSet> held(LiveFile file) {
+  private Future<@Nullable BitSet> held(LiveFile file) {
     return files
         .state(file)
         .map(state -> state.hasList() ? BitSet.valueOf(state.stored().view()) : null);

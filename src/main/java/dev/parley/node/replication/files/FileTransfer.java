@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the bytes of the node's live files in the background, and serves them to its peers. It
@@ -43,7 +44,7 @@ public final class FileTransfer implements PeerListener {
   private final Alarm ticks;
 
   /** Null unless it runs. */
-  private Loop.Timer diskChecks;
+  private Loop.@Nullable Timer diskChecks;
 
   private boolean checking;
   private boolean asksAll;

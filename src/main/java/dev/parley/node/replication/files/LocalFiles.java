@@ -7,6 +7,7 @@ import dev.parley.node.bus.files.FilesClient;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.FileRef;
 import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of this node: which are live, and their bytes. The index {@link FileRequest#LIST} means
@@ -15,15 +16,15 @@ import io.vertx.core.Future;
 public interface LocalFiles {
 
   /** The file; null if it is not live. */
-  Future<LiveFile> find(FileRef ref);
+  Future<@Nullable LiveFile> find(FileRef ref);
 
   /** The live files after a ref, or from the first one if it is null. */
-  Future<LiveFile.Page> page(FileRef after, int limit);
+  Future<LiveFile.Page> page(@Nullable FileRef after, int limit);
 
   Future<FileState> state(LiveFile file);
 
   /** A piece; null if the node lacks it. */
-  Future<Bytes> read(LiveFile file, int index);
+  Future<@Nullable Bytes> read(LiveFile file, int index);
 
   /** Checks a piece and stores it. Fails with the refusals of {@link FilesClient}. */
   Future<?> write(LiveFile file, int index, Bytes bytes);

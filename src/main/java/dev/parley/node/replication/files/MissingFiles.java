@@ -1,5 +1,6 @@
 package dev.parley.node.replication.files;
 
+import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.files.FileState;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The incomplete files that the node tracks in memory, and when it asks for each. It waits half as
@@ -29,7 +31,7 @@ final class MissingFiles {
   record Due(FileRef ref, boolean isActive) {}
 
   private static final class Entry {
-    private LiveFile file;
+    @LateInit private LiveFile file;
     private long missingBytes;
     private long updatedAt;
     private long progressAt;
@@ -134,7 +136,7 @@ final class MissingFiles {
   }
 
   /** Takes the next due file and schedules it again; null if none is due. */
-  Due nextDue() {
+  @Nullable Due nextDue() {
     if (schedule.isEmpty() || schedule.first().dueAt > loop.now()) {
       return null;
     }
@@ -152,7 +154,7 @@ final class MissingFiles {
     schedule.add(entry);
   }
 
-  LiveFile.Page page(FileRef after, int limit) {
+  LiveFile.Page page(@Nullable FileRef after, int limit) {
     List<LiveFile> files =
         (after == null ? entries : entries.tailMap(after, false))
             .values().stream().limit(limit).map(entry -> entry.file).toList();

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +55,8 @@ final class PeerDownloader {
   /** The one that has waited longest comes first. */
   private final Map<FileRef, Download> downloads = new LinkedHashMap<>();
 
-  private RequestChannel channel;
-  private Loop.Timer alarm;
+  private @Nullable RequestChannel channel;
+  private Loop.@Nullable Timer alarm;
   private int window = FIRST_WINDOW;
   private int inFlight;
   private long pausedUntil;

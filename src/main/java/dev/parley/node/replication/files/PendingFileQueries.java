@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files about which one peer is still to be asked. Those that readers wait for come first. Due
@@ -23,7 +24,7 @@ final class PendingFileQueries {
   private boolean isSweepNext;
 
   /** Where the running sweep continues; null if none runs. */
-  private FileRef position;
+  private @Nullable FileRef position;
 
   PendingFileQueries(FileInventory inventory) {
     this.inventory = inventory;

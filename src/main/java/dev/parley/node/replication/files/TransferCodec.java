@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of the file protocol. The answer to a {@code Get} is just the bytes, or empty. */
 final class TransferCodec {
@@ -93,7 +94,7 @@ final class TransferCodec {
    *
    * @param held for each file the indexes of the stored pieces; null without its list
    */
-  static byte[] encodeHeld(List<BitSet> held) {
+  static byte[] encodeHeld(List<@Nullable BitSet> held) {
     List<byte[]> bits = held.stream().map(one -> one == null ? null : one.toByteArray()).toList();
     int length = bits.stream().mapToInt(one -> one == null ? 1 : 3 + one.length).sum();
     ByteBuffer out = ByteBuffer.allocate(length);
@@ -107,7 +108,7 @@ final class TransferCodec {
     return out.array();
   }
 
-  static List<BitSet> decodeHeld(byte[] encoded, int files) {
+  static List<@Nullable BitSet> decodeHeld(byte[] encoded, int files) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     List<BitSet> held = new ArrayList<>();
     try {
@@ -121,7 +122,7 @@ final class TransferCodec {
     return held;
   }
 
-  private static BitSet held(ByteBuffer in) {
+  private static @Nullable BitSet held(ByteBuffer in) {
     byte hasList = in.get();
     if (hasList == 0) {
       return null;

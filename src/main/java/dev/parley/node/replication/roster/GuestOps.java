@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ops that one guest has shown. It stores only those of the roster's present admins, with their
@@ -37,7 +38,7 @@ final class GuestOps {
   private static final int MAX_WAITING = 1_024;
 
   private final Hash network;
-  private final Address guest;
+  private final @Nullable Address guest;
   private final RosterStore store;
   private final RecordVerifier verifier;
 
@@ -47,7 +48,7 @@ final class GuestOps {
   /**
    * @param guest null if its key cannot be a node's
    */
-  GuestOps(Hash network, Address guest, RosterStore store, RecordVerifier verifier) {
+  GuestOps(Hash network, @Nullable Address guest, RosterStore store, RecordVerifier verifier) {
     this.network = network;
     this.guest = guest;
     this.store = store;

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +52,7 @@ final class JoinSessions implements JoinSession.Shared {
   }
 
   /** Null if the connection is admitted or closed. */
-  JoinSession of(Connection connection) {
+  @Nullable JoinSession of(Connection connection) {
     return visits.get(connection);
   }
 

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -43,7 +44,7 @@ final class NodeDialer implements PeerListener {
     private int dials;
 
     private long dialledAt;
-    private String logged;
+    private @Nullable String logged;
 
     private Target(Host host) {
       dialer = new Redialer(host);
@@ -116,7 +117,7 @@ final class NodeDialer implements PeerListener {
     return failure instanceof Libp2pException known && known.reason() == Reason.DENIED;
   }
 
-  private void dialled(PeerId peer, Target target, Throwable failure) {
+  private void dialled(PeerId peer, Target target, @Nullable Throwable failure) {
     dials--;
     if (failure == null) {
       return;

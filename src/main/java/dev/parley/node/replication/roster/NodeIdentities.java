@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,7 +120,7 @@ final class NodeIdentities {
     }
   }
 
-  private Future<?> publish(Identity stored) {
+  private Future<?> publish(@Nullable Identity stored) {
     List<String> addresses = own.published().stream().map(Multiaddr::toString).toList();
     String url = Objects.toString(own.publishedUrl(), null);
     Bytes blob = new NodeIdentity(own.options().name(), url, addresses).encode();

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which addresses a node publishes, and which published ones it dials. A local address
@@ -36,7 +37,7 @@ record OwnAddresses(Host host, RosterOptions options) {
   }
 
   /** The URL for the list of nodes; null if it is not known, or of no use to the others. */
-  URI publishedUrl() {
+  @Nullable URI publishedUrl() {
     return atUrl(1).filter(address -> !isPublished(address)).isPresent() ? null : url();
   }
 
@@ -58,7 +59,7 @@ record OwnAddresses(Host host, RosterOptions options) {
     return spansMachines ? Reach.SAME_NETWORK : Reach.SAME_MACHINE;
   }
 
-  private URI url() {
+  private @Nullable URI url() {
     return options.url().result();
   }
 

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -193,7 +194,7 @@ public final class PrivatePeers implements AdmissionPolicy {
   }
 
   @Override
-  public String whyNotDial() {
+  public @Nullable String whyNotDial() {
     return removed && host.loop().now() >= windowEnd
         ? "this node was removed from its network, and dials only once an hour"
         : null;

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Which peers are nodes of the network, by the roster that this node has. For the loop only. */
 final class RosterNodes {
@@ -28,7 +29,7 @@ final class RosterNodes {
   private static final int MAX_ADDRESSES = 1_024;
 
   private final RosterStore store;
-  private final Address self;
+  private final @Nullable Address self;
   private final Runnable onChange;
   private final Map<PeerId, Optional<Address>> addresses = new BoundedMap<>(MAX_ADDRESSES);
 
@@ -36,10 +37,10 @@ final class RosterNodes {
   private final Set<Address> introducers = new LinkedHashSet<>();
 
   private Map<Address, Hash> adds = new LinkedHashMap<>();
-  private RosterSummary roster;
+  private @Nullable RosterSummary roster;
 
   /** Whether this node had no add when it started; null until the store has said so. */
-  private Boolean isNew;
+  private @Nullable Boolean isNew;
 
   private boolean hasAdd;
   private boolean hasCompared;
@@ -58,7 +59,7 @@ final class RosterNodes {
   }
 
   /** The address by which a peer would be in the roster; null if its key is of another kind. */
-  Address addressOf(PeerId peer) {
+  @Nullable Address addressOf(PeerId peer) {
     return addresses.computeIfAbsent(peer, RosterNodes::derive).orElse(null);
   }
 
@@ -119,7 +120,7 @@ final class RosterNodes {
    * The store may answer that a key is a node before the roster with that node arrives here. Until
    * then the key is not known, or it would look like a removed node.
    */
-  private boolean isKnown(Address key, RosterStatus standing) {
+  private boolean isKnown(@Nullable Address key, RosterStatus standing) {
     return standing == RosterStatus.NODE
         ? adds.containsKey(key)
         : standing != RosterStatus.STRANGER;
@@ -151,7 +152,7 @@ final class RosterNodes {
     return hasAdd && !isIn();
   }
 
-  Address self() {
+  @Nullable Address self() {
     return self;
   }
 

@@ -5,6 +5,7 @@ import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of {@link PrivatePeers}.
@@ -21,7 +22,7 @@ public record RosterOptions(
     Hash network,
     List<Multiaddr> introducers,
     String name,
-    Future<URI> url,
+    Future<@Nullable URI> url,
     boolean announced,
     boolean shareLocalAddresses) {
 

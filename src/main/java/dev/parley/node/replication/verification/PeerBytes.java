@@ -1,5 +1,7 @@
 package dev.parley.node.replication.verification;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the bytes of the new records that each peer has brought in the last day, so that an admin
@@ -71,7 +74,7 @@ public final class PeerBytes {
   private final LongSupplier nowMs;
   private final Map<String, Day> days = new BoundedMap<>(MAX_PEERS);
   private final Map<Sender, Long> unchecked = new LinkedHashMap<>();
-  private Function<List<Address>, Future<List<RosterStatus>>> standings;
+  private @Nullable Function<List<Address>, Future<List<RosterStatus>>> standings;
   private boolean checking;
 
   PeerBytes(LongSupplier nowMs) {
@@ -100,14 +103,14 @@ public final class PeerBytes {
     }
     checking = true;
     List<Sender> senders = unchecked.keySet().stream().limit(AUTHORS_AT_ONCE).toList();
-    standings
+    requireNonNull(standings)
         .apply(senders.stream().map(Sender::author).toList())
         .onComplete(found -> checked(senders, found), failure -> checking = false);
   }
 
   private void checked(List<Sender> senders, List<RosterStatus> found) {
     for (int i = 0; i < senders.size(); i++) {
-      long bytes = unchecked.remove(senders.get(i));
+      long bytes = requireNonNull(unchecked.remove(senders.get(i)));
       Day day = days.get(senders.get(i).peer());
       if (day != null && found.get(i) == RosterStatus.STRANGER) {
         long[] sums = senders.get(i).isJoin() ? day.joinBytes : day.strangerBytes;

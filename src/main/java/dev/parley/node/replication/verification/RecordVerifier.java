@@ -1,5 +1,7 @@
 package dev.parley.node.replication.verification;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the records of other nodes and submits the valid ones to the store. Gossip and sync
@@ -69,9 +72,9 @@ public final class RecordVerifier implements Replica {
    * @param record null if it could not be decoded
    * @param isNew whether it is valid and its signature was not verified before, under any stamp
    */
-  public record Verified(SignedRecord record, Verdict verdict, boolean isNew) {
+  public record Verified(@Nullable SignedRecord record, Verdict verdict, boolean isNew) {
 
-    private Verified(SignedRecord record, Verdict verdict) {
+    private Verified(@Nullable SignedRecord record, Verdict verdict) {
       this(record, verdict, false);
     }
   }
@@ -190,7 +193,7 @@ public final class RecordVerifier implements Replica {
     Iterator<Outcome> outcome = outcomes.iterator();
     for (Verified one : records) {
       if (one.verdict() == Verdict.VALID && outcome.next().status() == Outcome.Status.STORED) {
-        long size = one.record().contentBytes() + rest / records.size();
+        long size = requireNonNull(one.record()).contentBytes() + rest / records.size();
         // Admins see the file too. The limit leaves it out, or it would hold up the peer's
         // messages.
         long named = one.record() instanceof FileRecord file ? file.size() : 0;

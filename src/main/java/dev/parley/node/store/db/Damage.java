@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +38,7 @@ public final class Damage {
   private final Map<String, String> tables = new LinkedHashMap<>();
 
   /** The number of missing acknowledged records: 0 if unknown, null if none is missing. */
-  private Long missing;
+  private @Nullable Long missing;
 
   private final boolean readOnly;
   private TableCheck check = TableCheck.NONE;

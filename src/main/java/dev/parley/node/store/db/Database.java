@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.db.HighWaterMark.Mark;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -57,7 +60,7 @@ public final class Database implements AutoCloseable {
   private final DatabaseLayout layout;
   private final Path directory;
   private final Damage damage;
-  private final LogRecovery recovery;
+  private final @Nullable LogRecovery recovery;
   private final RocksDB rocks;
   private final TableDamage tableDamage;
   private final ReadOptions point;
@@ -67,7 +70,7 @@ public final class Database implements AutoCloseable {
   private final WriteOptions write;
 
   /** Null if the database is read-only. */
-  private HighWaterMark mark;
+  private @Nullable HighWaterMark mark;
 
   private boolean lacksWrites;
   private int epoch;
@@ -77,7 +80,10 @@ public final class Database implements AutoCloseable {
    * @param adjust changes RocksDB's options before the database is opened
    */
   private Database(
-      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, Consumer<DBOptions> adjust)
+      StoreOptions options,
+      DatabaseLayout layout,
+      @Nullable LogRecovery recovery,
+      Consumer<DBOptions> adjust)
       throws RocksDBException {
     this.options = options;
     this.layout = layout;
@@ -151,7 +157,7 @@ public final class Database implements AutoCloseable {
   /** Detects and records lost writes, then replaces the high-water mark that reveals them. */
   private void opened() {
     damage.retainTables(tables().keySet());
-    lacksWrites = newest() < recovery.acknowledged().sequence();
+    lacksWrites = newest() < requireNonNull(recovery).acknowledged().sequence();
     if (lacksWrites) {
       damage.setMissing(0);
     }
@@ -161,7 +167,7 @@ public final class Database implements AutoCloseable {
 
   /** Stores the number of records. */
   public void setRecordCount(long records) {
-    mark.written(new Mark(newest(), records));
+    writableMark().written(new Mark(newest(), records));
   }
 
   /** Opens a snapshot of an existing database for reading, also while the node is running. */
@@ -184,7 +190,7 @@ public final class Database implements AutoCloseable {
   private static Database checked(
       StoreOptions options,
       DatabaseLayout layout,
-      LogRecovery recovery,
+      @Nullable LogRecovery recovery,
       Consumer<DBOptions> adjust) {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     Database database;
@@ -244,7 +250,7 @@ public final class Database implements AutoCloseable {
 
   /** The logs of the last process. */
   public LogRecovery recovery() {
-    return recovery;
+    return requireNonNull(recovery);
   }
 
   /** Whether acknowledged writes of the last process are missing. */
@@ -258,7 +264,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** The column family with this number; null for RocksDB's default one. */
-  public Family family(int number) {
+  public @Nullable Family family(int number) {
     for (Family family : layout.families()) {
       if (handle(family).getID() == number) {
         return family;
@@ -282,7 +288,7 @@ public final class Database implements AutoCloseable {
     return tables;
   }
 
-  public byte[] get(Family family, byte[] key) {
+  public byte @Nullable [] get(Family family, byte[] key) {
     try {
       return rocks.get(handle(family), point, key);
     } catch (RocksDBException e) {
@@ -302,7 +308,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** The values of several keys, null for missing ones. */
-  public List<byte[]> getAll(Family family, List<byte[]> keys) {
+  public List<byte @Nullable []> getAll(Family family, List<byte[]> keys) {
     List<byte[]> values = new ArrayList<>(getReadable(family, keys));
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i) == null) {
@@ -314,7 +320,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** The same, with null also for values that cannot be read. */
-  public List<byte[]> getReadable(Family family, List<byte[]> keys) {
+  public List<byte @Nullable []> getReadable(Family family, List<byte[]> keys) {
     if (keys.isEmpty()) {
       return List.of();
     }
@@ -362,7 +368,7 @@ public final class Database implements AutoCloseable {
       tableDamage.check(e);
       throw e;
     }
-    mark.written(new Mark(newest(), records));
+    writableMark().written(new Mark(newest(), records));
   }
 
   /**
@@ -396,16 +402,17 @@ public final class Database implements AutoCloseable {
       tableDamage.check(e);
       throw e;
     }
-    mark.written(new Mark(newest(), 0));
+    writableMark().written(new Mark(newest(), 0));
   }
 
   /** The value of a key, including the rows of a batch. */
-  public byte[] get(WriteBatchWithIndex batch, Family family, byte[] key) throws RocksDBException {
+  public byte @Nullable [] get(WriteBatchWithIndex batch, Family family, byte[] key)
+      throws RocksDBException {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
   }
 
   /** Reads a value about the database itself; null if there is none with this name. */
-  public byte[] metadata(byte[] name) {
+  public byte @Nullable [] metadata(byte[] name) {
     try {
       return rocks.get(name);
     } catch (RocksDBException e) {
@@ -444,7 +451,7 @@ public final class Database implements AutoCloseable {
   void syncLog() throws RocksDBException {
     long newest = newest();
     rocks.syncWal();
-    mark.synced(newest);
+    writableMark().synced(newest);
   }
 
   /** Flushes the write buffers to tables. */
@@ -521,5 +528,9 @@ public final class Database implements AutoCloseable {
     handles.forEach(ColumnFamilyHandle::close);
     rocks.close();
     settings.close();
+  }
+
+  private HighWaterMark writableMark() {
+    return requireNonNull(mark, "the database is read-only");
   }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -81,7 +82,7 @@ final class DatabaseCheck {
     }
   }
 
-  void requireFormat(byte[] found) {
+  void requireFormat(byte @Nullable [] found) {
     if (found == null || !isOwnFormat(found)) {
       throw otherFormat(found);
     }
@@ -92,7 +93,7 @@ final class DatabaseCheck {
   }
 
   /** The format that the database names; null if it names none or cannot be read. */
-  byte[] storedFormat() {
+  byte @Nullable [] storedFormat() {
     try (Options plain = new Options();
         RocksDB rocks = RocksDB.openReadOnly(plain, directory.toString())) {
       return rocks.get(Database.FORMAT_KEY);
@@ -117,14 +118,14 @@ final class DatabaseCheck {
     return new DatabaseLayout(format, families);
   }
 
-  private StoreException otherFormat(byte[] found) {
+  private StoreException otherFormat(byte @Nullable [] found) {
     String has = found == null ? "none" : new BigInteger(1, found).toString();
     return new StoreException(
         "the database in %s has format %s, and this version uses format %d. %s"
             .formatted(directory, has, layout.format(), advice(found)));
   }
 
-  private String advice(byte[] found) {
+  private String advice(byte @Nullable [] found) {
     if (found == null) {
       return "It belongs to another program";
     }

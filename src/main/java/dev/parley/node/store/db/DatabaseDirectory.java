@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +18,7 @@ public final class DatabaseDirectory {
 
   /** Throws unless there is a database, or remains of one. */
   public static void requireDatabase(Path directory) {
-    Path data = directory.toAbsolutePath().getParent();
+    Path data = requireNonNull(directory.toAbsolutePath().getParent());
     if (Files.isDirectory(data) && !Files.isExecutable(data)) {
       throw new StoreException("cannot read " + data + ": run this as the user of the node");
     }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the files of a database before RocksDB opens it. If the file CURRENT is missing, RocksDB
@@ -78,7 +79,7 @@ final class DatabaseFiles {
   }
 
   /** The reason why RocksDB would not find its tables, or null. */
-  static String defect(Path directory) {
+  static @Nullable String defect(Path directory) {
     Path current = directory.resolve(CURRENT);
     if (!Files.exists(current, LinkOption.NOFOLLOW_LINKS)) {
       return hasRemains(directory) ? "its file CURRENT is missing" : null;

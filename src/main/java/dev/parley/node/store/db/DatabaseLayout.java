@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of one kind of database.
@@ -56,7 +57,7 @@ public record DatabaseLayout(
   }
 
   /** The migrations that a stored format needs; none if it is the newest, or cannot be upgraded. */
-  List<Migration> migrationsFrom(byte[] stored) {
+  List<Migration> migrationsFrom(byte @Nullable [] stored) {
     boolean isNumber = stored != null && stored.length == Integer.BYTES;
     return migrations.stream()
         .dropWhile(one -> !isNumber || one.from() != ByteBuffer.wrap(stored).getInt())
@@ -64,7 +65,7 @@ public record DatabaseLayout(
   }
 
   /** The column family with this name, or null. */
-  Family family(String columnName) {
+  @Nullable Family family(String columnName) {
     return families.stream()
         .filter(family -> family.columnName().equals(columnName))
         .findAny()

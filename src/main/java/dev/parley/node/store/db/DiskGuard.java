@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.base.async.Alarm;
 import io.vertx.core.Vertx;
@@ -10,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +33,12 @@ public final class DiskGuard {
   private final StoreOptions options;
   private final Database database;
   private final StoreHealth health;
-  private final Object lock;
+  private final @Nullable Object lock;
 
   /** Both are null before the start. */
-  private Alarm checks;
+  private @Nullable Alarm checks;
 
-  private Alarm syncs;
+  private @Nullable Alarm syncs;
   private long checkedAt = System.nanoTime();
   private boolean unsynced;
   private long failedAt;
@@ -48,7 +51,7 @@ public final class DiskGuard {
   }
 
   /** The identity (inode) of the lock file; null if it is missing or the system has none. */
-  private Object identityOfLock() {
+  private @Nullable Object identityOfLock() {
     try {
       Path file = database.directory().resolve("LOCK");
       return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
@@ -68,7 +71,7 @@ public final class DiskGuard {
     try {
       check();
     } finally {
-      checks.within(health.isWritable() ? IDLE_CHECK_MS : CHECK_MS);
+      requireNonNull(checks).within(health.isWritable() ? IDLE_CHECK_MS : CHECK_MS);
     }
   }
 

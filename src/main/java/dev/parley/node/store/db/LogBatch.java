@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of changes in RocksDB's write-ahead log.
@@ -19,7 +20,7 @@ public record LogBatch(long sequence, int count, ByteBuffer changes) {
      * @param column the number of the column family
      * @param value null if the row is deleted
      */
-    void row(int column, byte[] key, byte[] value);
+    void row(int column, byte[] key, byte @Nullable [] value);
   }
 
   private static final int HEADER = 12;

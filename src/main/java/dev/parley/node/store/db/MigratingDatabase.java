@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -88,7 +91,7 @@ public final class MigratingDatabase implements AutoCloseable {
   }
 
   /** Null if there is no such row. */
-  public byte[] get(String column, byte[] key) throws RocksDBException {
+  public byte @Nullable [] get(String column, byte[] key) throws RocksDBException {
     return rocks.get(handle(column), key);
   }
 
@@ -103,7 +106,7 @@ public final class MigratingDatabase implements AutoCloseable {
   /** Deletes a column family with all its rows, at no cost however many they are. */
   public void drop(String column) throws RocksDBException {
     rocks.dropColumnFamily(handle(column));
-    handles.remove(column).close();
+    requireNonNull(handles.remove(column)).close();
   }
 
   /** The sequence number of the newest write. */

@@ -2,6 +2,7 @@ package dev.parley.node.store.db;
 
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Fills a new database with rows from the files of a damaged one. For one thread. */
 public interface Salvage extends AutoCloseable {
@@ -17,7 +18,7 @@ public interface Salvage extends AutoCloseable {
    *
    * @param value null for a deletion
    */
-  void change(Family family, byte[] key, byte[] value);
+  void change(Family family, byte[] key, byte @Nullable [] value);
 
   /** Takes a batch of a log. */
   default void batch(LogBatch batch, IntFunction<Family> families) {

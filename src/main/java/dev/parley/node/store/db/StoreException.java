@@ -1,18 +1,20 @@
 package dev.parley.node.store.db;
 
+import org.jspecify.annotations.Nullable;
+
 /** The database can't be opened or used. The message is for the operator. */
 public final class StoreException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
   /** The damage, without the advice in the message; null if there is none. */
-  private final String defect;
+  private final @Nullable String defect;
 
   public StoreException(String message) {
     this(message, (String) null);
   }
 
-  StoreException(String message, String defect) {
+  StoreException(String message, @Nullable String defect) {
     super(message);
     this.defect = defect;
   }
@@ -22,7 +24,7 @@ public final class StoreException extends RuntimeException {
     defect = null;
   }
 
-  String defect() {
+  @Nullable String defect() {
     return defect;
   }
 }

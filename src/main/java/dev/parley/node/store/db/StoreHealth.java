@@ -6,6 +6,7 @@ import dev.parley.node.bus.StoreCondition.TableCheck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,9 +25,9 @@ public final class StoreHealth {
   private volatile Supplier<RecoveryState.Saved> saved = () -> RecoveryState.Saved.NOTHING;
   private volatile long purgedBytes;
   private final AtomicLong undoVersion = new AtomicLong();
-  private volatile String failure;
-  private volatile String fullDisk;
-  private volatile String missingFiles;
+  private volatile @Nullable String failure;
+  private volatile @Nullable String fullDisk;
+  private volatile @Nullable String missingFiles;
 
   public boolean isWritable() {
     return failure == null && fullDisk == null && missingFiles == null;

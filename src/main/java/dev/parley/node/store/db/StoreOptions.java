@@ -6,6 +6,7 @@ import dev.parley.protocol.records.NetworkSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a store.
@@ -35,7 +36,7 @@ public record StoreOptions(
     Duration retention,
     Files files,
     long maxReplayBytes,
-    Hash network) {
+    @Nullable Hash network) {
 
   public static final Durability DEFAULT_DURABILITY = Durability.INTERVAL;
   public static final Duration DEFAULT_FLUSH_INTERVAL = Duration.ofMillis(100);
@@ -94,7 +95,7 @@ public record StoreOptions(
     return with(copy -> copy.files = files);
   }
 
-  public StoreOptions withNetwork(Hash network) {
+  public StoreOptions withNetwork(@Nullable Hash network) {
     return with(copy -> copy.network = network);
   }
 
@@ -117,7 +118,7 @@ public record StoreOptions(
     Duration retention = retention();
     Files files = files();
     long maxReplayBytes = maxReplayBytes();
-    Hash network = network();
+    @Nullable Hash network = network();
 
     StoreOptions toOptions() {
       return new StoreOptions(

@@ -32,7 +32,7 @@ final class TableDamage {
     }
     Matcher name = TABLE.matcher(String.valueOf(failure.getMessage()));
     if (TableFile.isDamage(failure) && name.find()) {
-      found(name.group(1), failure.getMessage());
+      found(name.group(1), String.valueOf(failure.getMessage()));
     }
   }
 

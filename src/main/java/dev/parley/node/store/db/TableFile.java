@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -101,7 +102,7 @@ public final class TableFile implements AutoCloseable {
   }
 
   /** The damage at the iterator's position, or null. */
-  private static String damage(SstFileReaderIterator rows) {
+  private static @Nullable String damage(SstFileReaderIterator rows) {
     try {
       rows.status();
       return null;
@@ -116,7 +117,8 @@ public final class TableFile implements AutoCloseable {
    *
    * @return the first possible key after it, null if the damage reaches to the end
    */
-  private static byte[] skipDamage(SstFileReaderIterator rows, byte[] last, String damage) {
+  private static byte @Nullable [] skipDamage(
+      SstFileReaderIterator rows, byte[] last, String damage) {
     int width = Math.max(last.length, KEY);
     BigInteger from = new BigInteger(1, Arrays.copyOf(last, width));
     BigInteger most = BigInteger.ONE.shiftLeft(8 * width).subtract(BigInteger.ONE).subtract(from);

@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import io.vertx.core.Context;
 import io.vertx.core.eventbus.Message;
@@ -113,8 +115,8 @@ public final class WriteQueue<T> {
     Map<Boolean, List<Message<T>>> byUrgency =
         requests.stream()
             .collect(Collectors.partitioningBy(one -> hasReserve && isUrgent.test(one.body())));
-    refuseAll(byUrgency.get(false));
-    return byUrgency.get(true);
+    refuseAll(requireNonNull(byUrgency.get(false)));
+    return requireNonNull(byUrgency.get(true));
   }
 
   /** Writes the waiting requests, and refuses later ones. */

@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cursors of event streams. A cursor has a part for this node and one for each sibling, such as
@@ -91,7 +92,7 @@ final class EventCursors {
   }
 
   /** This node's {@link Arrival#cursor} in a client's cursor; null if it has none. */
-  String positionIn(String cursor) {
+  @Nullable String positionIn(String cursor) {
     return split(cursor)
         .filter(this::isOwn)
         .map(part -> mixed(part.replace(tag, "")))

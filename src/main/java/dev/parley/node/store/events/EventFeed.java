@@ -1,5 +1,7 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.events.Event;
@@ -36,6 +38,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,7 +118,7 @@ final class EventFeed {
     index = new ArrivalIndex(random.nextLong());
     registry = new SubscriberRegistry(wire, random, maxMemberships);
     missed = new MissedEvents(database, index, reads);
-    newest = ArrivalLog.last(database);
+    newest = requireNonNull(ArrivalLog.last(database));
     try {
       ArrivalLog.after(database, -1, Integer.MAX_VALUE, this::follow);
     } catch (StoreException e) {
@@ -138,7 +141,7 @@ final class EventFeed {
     if (resync != null) {
       return live(query, listener, subscriber, List.of(), resync);
     }
-    long number = Arrival.numberIn(position);
+    long number = Arrival.numberIn(requireNonNull(position));
     Set<Address> coMembers =
         newestIdentity > number ? coMemberLookup.inGroups(query.user()) : Set.of();
     MissedEvents.Page page =
@@ -146,12 +149,16 @@ final class EventFeed {
     if (page == null) {
       return live(query, listener, subscriber, List.of(), Resync.TOO_MUCH);
     }
-    UnaryOperator<String> behind = own -> cursors.behind(own, query.after());
+    UnaryOperator<String> behind = own -> cursors.behind(own, requireNonNull(query.after()));
     List<Event> events = page.events().stream().map(event -> withCursor(event, behind)).toList();
     return page.complete()
         ? live(query, listener, subscriber, events, null)
         : new EventPage(
-            events, behind.apply(page.last().cursor()), false, null, listener.session());
+            events,
+            behind.apply(requireNonNull(page.last()).cursor()),
+            false,
+            null,
+            listener.session());
   }
 
   /** Turns the position of an event in the arrival log into a cursor for clients. */
@@ -162,7 +169,7 @@ final class EventFeed {
   }
 
   /** Why a stream cannot be resumed at a cursor, null if it can. */
-  private Resync resync(String cursor) {
+  private @Nullable Resync resync(String cursor) {
     long number = Arrival.numberIn(cursor);
     if (number >= 0 && number < Math.max(oldest, newest.number() - ArrivalLog.KEPT)) {
       return Resync.EXPIRED;
@@ -176,7 +183,7 @@ final class EventFeed {
       Listener listener,
       Subscriber subscriber,
       List<Event> events,
-      Resync resync) {
+      @Nullable Resync resync) {
     registry.open(listener, query.stream(), subscriber);
     return new EventPage(events, cursors.live(newest.cursor()), true, resync, listener.session());
   }

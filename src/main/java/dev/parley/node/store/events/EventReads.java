@@ -31,6 +31,7 @@ import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Builds the event for an arrival from the stored record. */
@@ -62,7 +63,7 @@ final class EventReads {
    * The event of an arrival, without the receiver's role. Null if the record has expired, was
    * replaced by a later one, or is not visible to members.
    */
-  Event event(Arrival arrival) {
+  @Nullable Event event(Arrival arrival) {
     byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
     if (seen == null) {
       return null;
@@ -87,7 +88,7 @@ final class EventReads {
    *
    * @param coMembers the user's fellow members by groups
    */
-  Event event(Arrival arrival, Subscriber subscriber, Set<Address> coMembers) {
+  @Nullable Event event(Arrival arrival, Subscriber subscriber, Set<Address> coMembers) {
     Event event = event(arrival);
     boolean isOfCoMember =
         event != null && event.record() instanceof Identity it && coMembers.contains(it.author());
@@ -138,18 +139,18 @@ final class EventReads {
   }
 
   /** The user's current role in the group of an op; null for non-members and for other events. */
-  Role roleOf(Event event, Subscriber subscriber) {
+  @Nullable Role roleOf(Event event, Subscriber subscriber) {
     return event.record() instanceof MemberOp op ? groups.role(op.chat(), subscriber.user()) : null;
   }
 
-  static Event withRole(Event event, Role role) {
+  static Event withRole(Event event, @Nullable Role role) {
     return role == null
         ? event
         : new Event(
             event.cursor(), event.record(), event.kind(), event.peer(), role, event.isSilent());
   }
 
-  private Event message(Arrival arrival, IndexEntry entry) {
+  private @Nullable Event message(Arrival arrival, IndexEntry entry) {
     byte[] key = MessageKeys.of(arrival.key(), entry);
     byte[] value = database.get(Column.MESSAGES, key);
     if (value == null) {
@@ -174,7 +175,7 @@ final class EventReads {
     return Visibility.isVisible(database, message);
   }
 
-  private Event read(Arrival arrival, IndexEntry entry) {
+  private @Nullable Event read(Arrival arrival, IndexEntry entry) {
     byte[] encoded = database.get(Column.READS, entry.place());
     if (encoded == null) {
       return null;
@@ -193,7 +194,7 @@ final class EventReads {
         : null;
   }
 
-  private Address peer(ReadMark mark) {
+  private @Nullable Address peer(ReadMark mark) {
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
       return DialogRows.seekLatest(rows, mark.chat())
           ? DialogRows.Latest.of(rows.key(), rows.value()).other(mark.author())
@@ -201,7 +202,7 @@ final class EventReads {
     }
   }
 
-  private Event identity(Arrival arrival, IndexEntry entry) {
+  private @Nullable Event identity(Arrival arrival, IndexEntry entry) {
     byte[] encoded = database.get(Column.IDENTITY, entry.place());
     if (encoded == null) {
       return null;

@@ -17,6 +17,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class EventVerticle extends VerticleBase {
   private final RecentPositions positions;
 
   /** Null while nobody listens. */
-  private EventFeed feed;
+  private @Nullable EventFeed feed;
 
   private MessageConsumer<EventQuery> queries;
   private MessageConsumer<Object> arrivals;

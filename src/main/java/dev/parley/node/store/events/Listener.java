@@ -1,5 +1,7 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
@@ -78,7 +80,8 @@ final class Listener {
   /** Adds an event to the next message. */
   void add(Delivery delivery) {
     collected.add(delivery);
-    collectedBytes += bytes(delivery.event()) + (long) STREAM_BYTES * delivery.streams().size();
+    collectedBytes +=
+        bytes(requireNonNull(delivery.event())) + (long) STREAM_BYTES * delivery.streams().size();
     if (collectedBytes >= MAX_MESSAGE_BYTES) {
       send();
     }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the events that a stream has missed since its cursor, page by page. */
 final class MissedEvents {
@@ -29,7 +30,7 @@ final class MissedEvents {
    * @param last the last arrival that was looked at, null for none
    * @param complete whether the stream has caught up
    */
-  record Page(List<Event> events, Arrival last, boolean complete) {}
+  record Page(List<Event> events, @Nullable Arrival last, boolean complete) {}
 
   private final Database database;
   private final ArrivalIndex index;
@@ -48,7 +49,7 @@ final class MissedEvents {
    *
    * @param coMembers the fellow members whose identities the subscriber may have missed
    */
-  Page after(
+  @Nullable Page after(
       long number, Subscriber subscriber, Set<Address> coMembers, int maxMissed, int maxBytes) {
     long[] missed = find(number, subscriber, coMembers);
     if (missed == null || missed.length > maxMissed) {
@@ -80,7 +81,7 @@ final class MissedEvents {
    * The numbers of arrivals that may concern a user, in order; null if there are too many. An
    * arrival that matches two tags appears twice.
    */
-  private long[] find(long after, Subscriber subscriber, Set<Address> coMembers) {
+  private long @Nullable [] find(long after, Subscriber subscriber, Set<Address> coMembers) {
     Numbers found = new Numbers();
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);
     for (Hash chat : subscriber.groups()) {
@@ -109,7 +110,7 @@ final class MissedEvents {
       numbers[count++] = number;
     }
 
-    long[] inOrder() {
+    long @Nullable [] inOrder() {
       if (count > MAX_MISSED) {
         return null;
       }

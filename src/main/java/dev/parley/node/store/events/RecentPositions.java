@@ -1,5 +1,7 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Arrival;
@@ -36,7 +38,8 @@ final class RecentPositions {
     // Read second: the clock has seen the stamp of every record that has arrived.
     long stampMs = Hlc.physicalMs(clock.last());
     String cursor = last == null ? null : cursors.mixed(last.cursor());
-    if (cursor == null || !samples.isEmpty() && samples.peekFirst().cursor().equals(cursor)) {
+    if (cursor == null
+        || !samples.isEmpty() && requireNonNull(samples.peekFirst().cursor()).equals(cursor)) {
       return;
     }
     samples.addFirst(new EventQuery.Position(cursor, stampMs));

@@ -1,5 +1,7 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.RefusedQuery;
@@ -42,7 +44,7 @@ final class SignalRules {
       throw new RefusedQuery(
           groups.notMember(signal.chat(), signal.author()), "the author is not a member");
     }
-    if (!group.mayWrite(role)) {
+    if (!requireNonNull(group).mayWrite(role)) {
       throw new RefusedQuery(Refusal.NOT_ADMIN, "only admins write in a channel");
     }
   }

@@ -8,6 +8,7 @@ import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A user who receives events. */
 final class Subscriber {
@@ -18,9 +19,9 @@ final class Subscriber {
   private final Address user;
   private final Set<Hash> groups;
   private final List<Stream> streams = new ArrayList<>();
-  private Hash lastOp;
+  private @Nullable Hash lastOp;
   private long lastHlc;
-  private Role lastRole;
+  private @Nullable Role lastRole;
 
   /**
    * @param groups the groups of which the user is a member, and the roster
@@ -43,7 +44,7 @@ final class Subscriber {
   }
 
   /** Filters duplicates: false if the user has just received the same op with the same role. */
-  boolean isFirstDelivery(Event event, Role role) {
+  boolean isFirstDelivery(Event event, @Nullable Role role) {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }

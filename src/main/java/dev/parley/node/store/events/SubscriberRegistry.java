@@ -1,5 +1,7 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.events.Event;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The registry of live streams, indexed by listener, by user and by tag. */
 final class SubscriberRegistry {
@@ -66,7 +69,7 @@ final class SubscriberRegistry {
   }
 
   /** A user with live streams, null if there is none. */
-  Subscriber user(Address user) {
+  @Nullable Subscriber user(Address user) {
     return users.get(user);
   }
 
@@ -143,7 +146,7 @@ final class SubscriberRegistry {
   }
 
   private void remove(long tag, Subscriber subscriber) {
-    Map<Subscriber, Integer> found = byTag.get(tag);
+    Map<Subscriber, Integer> found = requireNonNull(byTag.get(tag));
     found.compute(subscriber, (same, count) -> count == 1 ? null : count - 1);
     if (found.isEmpty()) {
       byTag.remove(tag);

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
@@ -25,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Collects what one op changes in a group, and writes nothing before all of it is known. */
@@ -52,7 +55,7 @@ final class GroupChange {
   }
 
   /** A user's membership with the changes so far; null if it has too many grants for a row. */
-  Membership membership(Address user) {
+  @Nullable Membership membership(Address user) {
     return members.containsKey(user) ? members.get(user) : rows.member(chat, user).membership();
   }
 
@@ -92,7 +95,7 @@ final class GroupChange {
       MemberRow before = rows.member(chat, user.getKey());
       MemberRow after = MemberRow.of(user.getValue());
       replace(
-          GroupRows.rowsOf(chat, user.getKey(), before.membership()),
+          GroupRows.rowsOf(chat, user.getKey(), requireNonNull(before.membership())),
           GroupRows.rowsOf(chat, user.getKey(), user.getValue()));
       if (group.group().kind() != ChatKind.NETWORK) {
         inbox.member(chat, user.getKey(), before.since(), after.since());

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRow;
@@ -20,6 +22,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the node accepts an op of a member or admin from its own client. It accepts only
@@ -42,7 +45,7 @@ final class GroupPermissions {
   private boolean lacksCovered;
 
   /** Null if it is not known what the op has seen; then it is taken to have seen everything. */
-  private OpAncestors past;
+  private @Nullable OpAncestors past;
 
   /**
    * @param undo whether the client deliberately undoes ops of other users
@@ -57,7 +60,7 @@ final class GroupPermissions {
   }
 
   /** The outcome if the op is refused, otherwise null. */
-  Outcome check() {
+  @Nullable Outcome check() {
     Refusal refusal = refusal();
     if (refusal == Refusal.STALE_PREV) {
       return Outcome.lacks(op.id(), List.copyOf(lacking));
@@ -65,7 +68,7 @@ final class GroupPermissions {
     return refusal == null ? null : Outcome.refused(op.id(), refusal);
   }
 
-  private Refusal refusal() {
+  private @Nullable Refusal refusal() {
     GroupRow group = rows.row(chat);
     if (op.isCreate()) {
       return group == null ? null : Refusal.EXISTS;
@@ -114,7 +117,7 @@ final class GroupPermissions {
     return past == null || past.contains(id);
   }
 
-  private Refusal refusal(MemberRow author, MemberRow target) {
+  private @Nullable Refusal refusal(MemberRow author, MemberRow target) {
     if (op.type() == OpType.REMOVE
         && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
       return Refusal.NOT_FOUND;
@@ -124,7 +127,7 @@ final class GroupPermissions {
         op.makesAdmin()
             || op.isRevoking() && target.isAdmin()
             || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
-    if (needsAllHeads && !undo && past != null && !past.unseen().isEmpty()) {
+    if (needsAllHeads && !undo && past != null && !requireNonNull(past.unseen()).isEmpty()) {
       return Refusal.STALE_PREV;
     }
     Seniority power = null;
@@ -140,7 +143,7 @@ final class GroupPermissions {
       return Refusal.NOT_FOUND;
     }
     if (removesPerson && target.isMember() && target.membership() == null) {
-      requireJoins(target.by());
+      requireJoins(requireNonNull(target.by()));
     }
     for (Grant grant : open(target.membership())) {
       // An undo makes the op void by which the admin has stepped down.
@@ -228,14 +231,14 @@ final class GroupPermissions {
     if (isSeen(id)) {
       return;
     }
-    if (past.isCovered(id)) {
+    if (requireNonNull(past).isCovered(id)) {
       lacksCovered = true;
     } else {
       lacking.add(id);
     }
   }
 
-  private Seniority seenPower(Membership author) {
+  private @Nullable Seniority seenPower(Membership author) {
     return open(author).stream()
         .filter(Grant::isAdmin)
         .map(Grant::place)
@@ -244,7 +247,7 @@ final class GroupPermissions {
         .orElse(null);
   }
 
-  private static List<Grant> open(Membership membership) {
+  private static List<Grant> open(@Nullable Membership membership) {
     return membership == null
         ? List.of()
         : membership.grants().stream().filter(Grant::isOpen).toList();

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.Column;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -43,7 +46,7 @@ import org.rocksdb.RocksIterator;
 public final class GroupReplay {
 
   /** A row that is to be written, or deleted if the value is null. */
-  public record Change(Column column, byte[] key, byte[] value) {
+  public record Change(Column column, byte[] key, byte @Nullable [] value) {
 
     /** Whether the row only says what an op waits for. That depends on the order of arrival. */
     public boolean isAboutWaiting() {
@@ -124,7 +127,7 @@ public final class GroupReplay {
       byAdmins.set(index, !isLimited);
       wanted.putAll(
           GroupRows.rowsOf(
-              chat, state.group().kind(), graph.op(index), graph.place(index), isLimited));
+              chat, state.requireGroup().kind(), graph.op(index), graph.place(index), isLimited));
     }
     BitSet covered = graph.withAncestors(byAdmins);
     Map<Hash, OpPosition> trunk = new LinkedHashMap<>();
@@ -138,7 +141,7 @@ public final class GroupReplay {
     for (Hash id : new TreeSet<>(state.leaves())) {
       if (!trunk.containsKey(id)) {
         outside.add(id);
-        GroupOp leave = GroupOp.of(rows.op(chat, id));
+        GroupOp leave = GroupOp.of(requireNonNull(rows.op(chat, id)));
         List<OpPosition> named =
             leave.prev().stream().map(trunk::get).filter(Objects::nonNull).toList();
         place(id, OpPosition.after(named, leave, Part.LEAVE));
@@ -236,9 +239,9 @@ public final class GroupReplay {
     List<Hash> heads = hasMoreHeads ? offered(new HashSet<>(state.heads())) : state.heads();
     int members = (int) state.users().values().stream().filter(Membership::isMember).count();
     return new GroupRow(
-        state.group(),
+        state.requireGroup(),
         graph.op(0).id(),
-        state.titled(),
+        requireNonNull(state.titled()),
         heads,
         members,
         hasMoreHeads || hasAdminLeftOutsideTrunk());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,7 +133,7 @@ public final class GroupReplayQueue {
     private final long maxBytes;
     private final Deque<Hash> waiting = new ArrayDeque<>();
     private Future<?> running = Future.succeededFuture();
-    private volatile Thread thread;
+    private volatile @Nullable Thread thread;
     private boolean busy;
 
     Lane(String name, long maxBytes) {

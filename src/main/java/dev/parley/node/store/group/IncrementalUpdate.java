@@ -1,5 +1,8 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -45,9 +49,9 @@ final class IncrementalUpdate {
   private final GroupChange change;
   private final Hash chat;
   private final GroupOp op;
-  private GroupRow group;
-  private OpAncestors past;
-  private OpPosition place;
+  private @Nullable GroupRow group;
+  @LateInit private OpAncestors past;
+  @LateInit private OpPosition place;
   private boolean empowers;
 
   IncrementalUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
@@ -77,7 +81,7 @@ final class IncrementalUpdate {
       if (known != null || isInDoubt(author.membership())) {
         return false;
       }
-      Grant power = powerOf(author.membership());
+      Grant power = powerOf(requireNonNull(author.membership()));
       if (power != null) {
         return adminsOp(power);
       }
@@ -109,19 +113,21 @@ final class IncrementalUpdate {
 
   /** Adds an op that counts to the trunk, gives its target the role, and writes all changes. */
   private boolean count(GroupRow next, boolean isLimitedOp) throws RocksDBException {
-    ChatKind kind = group.group().kind();
+    ChatKind kind = existingGroup().group().kind();
     LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), place.time());
     if (isNamedByLeave(op) || op.isAdd() && change.membership(op.target()) == null) {
       return false;
     }
     // Whether an Add lifts a ban, or is revoked by it, depends on ancestry.
-    if (op.isAdd() && (isLimitedOp || group.group().isListed()) && rows.hasBan(chat, op.target())) {
+    if (op.isAdd()
+        && (isLimitedOp || existingGroup().group().isListed())
+        && rows.hasBan(chat, op.target())) {
       return false;
     }
     if (limited != null) {
       change.limited(limited);
     } else if (op.isAdd()) {
-      List<Grant> grants = new ArrayList<>(change.membership(op.target()).grants());
+      List<Grant> grants = new ArrayList<>(requireNonNull(change.membership(op.target())).grants());
       grants.add(Grant.of(seniority(), op, place.time()));
       grants.sort(Comparator.comparing(Grant::place));
       change.membership(op.target(), grants);
@@ -144,7 +150,7 @@ final class IncrementalUpdate {
   // Ops of invitations and nodes.
 
   /** The Add by which an op counts as a limited op, null if there is none. */
-  private LimitedAdd permitOf(GroupOp it) {
+  private @Nullable LimitedAdd permitOf(GroupOp it) {
     LimitedAdd add =
         it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
     // An end is after all ops that it keeps, so they are in the trunk already.
@@ -154,7 +160,7 @@ final class IncrementalUpdate {
   private boolean limitedOp(LimitedAdd permit) throws RocksDBException {
     place = OpPosition.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
     change.limited(permit.usedAt(place.time()));
-    return count(group, true);
+    return count(existingGroup(), true);
   }
 
   // Ops that do not count.
@@ -169,7 +175,7 @@ final class IncrementalUpdate {
     if (named.isEmpty() || membership == null) {
       return named.isEmpty();
     }
-    past = new OpAncestors(rows, chat, group.heads(), named);
+    past = new OpAncestors(rows, chat, existingGroup().heads(), named);
     place = past.placeOf(op, Part.LEAVE);
     List<Grant> grants =
         membership.grants().stream()
@@ -202,7 +208,7 @@ final class IncrementalUpdate {
     seenAdds.forEach(add -> change.limited(add.revokedAt(place.time(), false)));
     change.place(op.id(), place);
     change.list(op);
-    change.write(group, op.id());
+    change.write(existingGroup(), op.id());
     return true;
   }
 
@@ -214,8 +220,11 @@ final class IncrementalUpdate {
   // Ops of admins.
 
   /** Whether the rows cannot tell if the op counts, or if its ancestors do. */
-  private boolean isInDoubt(Membership author) {
-    if (author == null || group.needsReplay() || past.isTooLarge() || past.unseen() == null) {
+  private boolean isInDoubt(@Nullable Membership author) {
+    if (author == null
+        || existingGroup().needsReplay()
+        || past.isTooLarge()
+        || past.unseen() == null) {
       return true;
     }
     // An author who has left may not have seen that.
@@ -229,7 +238,7 @@ final class IncrementalUpdate {
   }
 
   /** The oldest Add by which the op counts, null if it does not. */
-  private Grant powerOf(Membership author) {
+  private @Nullable Grant powerOf(Membership author) {
     return author.grants().stream()
         .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))
         .findFirst()
@@ -262,8 +271,8 @@ final class IncrementalUpdate {
    * this op revokes it, or because that author gave it up and this op has seen that.
    */
   private boolean mayInvalidateUnseen() {
-    return past.unseen().stream()
-        .map(id -> rows.op(chat, id).author())
+    return requireNonNull(past.unseen()).stream()
+        .map(id -> requireNonNull(rows.op(chat, id)).author())
         .distinct()
         .anyMatch(
             user -> {
@@ -282,7 +291,9 @@ final class IncrementalUpdate {
     List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();
     for (Address user : left) {
       Membership membership = change.membership(user);
-      if (!past.unseen().isEmpty() || membership == null || left.size() > MAX_CHANGED) {
+      if (!requireNonNull(past.unseen()).isEmpty()
+          || membership == null
+          || left.size() > MAX_CHANGED) {
         return false;
       }
       change.membership(
@@ -323,12 +334,12 @@ final class IncrementalUpdate {
 
   private boolean recordBan() {
     // A purge may have deleted the create.
-    MemberOp create = op.type() == OpType.REMOVE ? rows.op(chat, group.created()) : null;
+    MemberOp create = op.type() == OpType.REMOVE ? rows.op(chat, existingGroup().created()) : null;
     if (create == null || !op.isBanIn(GroupOp.of(create))) {
       return true;
     }
     change.rows(GroupRows.rowsOfBan(chat, op));
-    return change.membership(op.target()).grants().stream()
+    return requireNonNull(change.membership(op.target())).grants().stream()
         .allMatch(
             grant -> isSeen(grant) || grant.until() < op.hlc() || rows.linkOf(chat, grant) == null);
   }
@@ -358,17 +369,22 @@ final class IncrementalUpdate {
   }
 
   private GroupRow next() {
-    List<Hash> heads = new ArrayList<>(group.heads());
+    GroupRow before = existingGroup();
+    List<Hash> heads = new ArrayList<>(before.heads());
     heads.retainAll(past.unseen());
     heads.add(op.id());
     heads.sort(null);
-    boolean titles = op.type() == OpType.SET_TITLE && group.titled().isOlderThan(seniority());
+    boolean titles = op.type() == OpType.SET_TITLE && before.titled().isOlderThan(seniority());
     return new GroupRow(
-        titles ? group.group().withTitle(op.title()) : group.group(),
-        group.created(),
-        titles ? seniority() : group.titled(),
+        titles ? before.group().withTitle(op.title()) : before.group(),
+        before.created(),
+        titles ? seniority() : before.titled(),
         heads,
-        group.members(),
+        before.members(),
         false);
+  }
+
+  private GroupRow existingGroup() {
+    return requireNonNull(group);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Query;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads invitations, and decides whether they are live. That depends on this node's clock. */
 public final class Invitations {
@@ -62,7 +65,9 @@ public final class Invitations {
 
   /** Whether all members can compute the key of a link. Such a key must not end its link. */
   static boolean hasPublicKey(GroupRows rows, RosterRows roster, Hash chat, LimitedAdd link) {
-    return chat.equals(roster.id()) ? roster.needsApproval(link.id()) : rows.group(chat).isListed();
+    return chat.equals(roster.id())
+        ? roster.needsApproval(link.id())
+        : requireNonNull(rows.group(chat)).isListed();
   }
 
   State state(Hash chat, LimitedAdd add) {
@@ -102,7 +107,7 @@ public final class Invitations {
 
   /** The status of a roster's invitation in the group that its link leads to. */
   private Status inGroup(LimitedAdd add) {
-    Group group = rows.group(add.group());
+    Group group = rows.group(requireNonNull(add.group()));
     LimitedAdd there =
         group == null || group.kind() == ChatKind.NETWORK ? null : best(add.group(), add.key());
     // Otherwise any admin of the group could make the link live again.
@@ -116,7 +121,7 @@ public final class Invitations {
   }
 
   /** The oldest live invitation with this key, or else the oldest; null if there is none. */
-  LimitedAdd best(Hash chat, Address key) {
+  @Nullable LimitedAdd best(Hash chat, Address key) {
     List<LimitedAdd> adds =
         rows.limited(chat, key)
             .filter(add -> add.role() == Role.INVITATION)
@@ -130,7 +135,7 @@ public final class Invitations {
   }
 
   /** Who made the link by which a user has the current role; null if it was no link. */
-  public Address makerOfLink(Hash chat, MemberRow member) {
+  public @Nullable Address makerOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
     LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
     return link == null ? null : link.maker();
@@ -180,21 +185,19 @@ public final class Invitations {
     Hash network = roster.current().id();
     Hash group = asked.group() == null ? null : rows.groupStartingWith(asked.group());
     // Anybody can compute the key of a listed group's link, so that key opens nothing here.
-    boolean isGroup =
-        group != null
-            && rows.group(group).kind() != ChatKind.NETWORK
-            && !rows.group(group).isListed();
+    Group found = group == null ? null : requireNonNull(rows.group(group));
+    boolean isGroup = found != null && found.kind() != ChatKind.NETWORK && !found.isListed();
     return new Invitation.Offer(
         network == null ? null : destination(network, asked.key()),
-        isGroup ? destination(group, asked.key()) : null);
+        isGroup ? destination(requireNonNull(group), asked.key()) : null);
   }
 
-  private Invitation.Destination destination(Hash chat, Address key) {
+  private Invitation.@Nullable Destination destination(Hash chat, Address key) {
     LimitedAdd add = best(chat, key);
     if (add == null) {
       return null;
     }
-    GroupRow row = rows.row(chat);
+    GroupRow row = requireNonNull(rows.row(chat));
     ChatKind kind = row.group().kind();
     int members = kind == ChatKind.NETWORK ? roster.current().people() : row.members();
     return new Invitation.Destination(

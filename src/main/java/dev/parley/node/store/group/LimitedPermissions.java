@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -15,6 +17,7 @@ import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
@@ -38,7 +41,7 @@ final class LimitedPermissions {
   }
 
   /** The Add of the op's author in a limited role that the op names, null if there is none. */
-  static LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
+  static @Nullable LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
     return op.prev().stream()
         .map(id -> rows.limited(chat, op.author(), id))
         .filter(Objects::nonNull)
@@ -53,7 +56,7 @@ final class LimitedPermissions {
   }
 
   /** The outcome if the op is not to be stored, otherwise null. */
-  Outcome check(LimitedAdd add) {
+  @Nullable Outcome check(LimitedAdd add) {
     if (add.isRemovedBy(op) && !Invitations.hasPublicKey(rows, roster, chat, add)) {
       return add.isOpen() ? null : Outcome.known(op.id(), add.until());
     }
@@ -68,7 +71,7 @@ final class LimitedPermissions {
       return Outcome.known(op.id(), op.hlc());
     }
     Refusal refusal;
-    if (rows.group(chat).isListed()) {
+    if (requireNonNull(rows.group(chat)).isListed()) {
       ListedRules rules = ListedRules.of(rows, roster, chat);
       refusal = rules == null ? Refusal.NOT_INVITED : rules.joinRefusal(add, op);
     } else {
@@ -84,20 +87,20 @@ final class LimitedPermissions {
         && !roster.needsApproval(link.id());
   }
 
-  private Refusal joinRefusal(LimitedAdd link) {
+  private @Nullable Refusal joinRefusal(LimitedAdd link) {
     Address old = link.inviter();
     boolean isForSuccessor =
         old != null
             && link.isOpen()
             && chat.equals(roster.id())
             && invitations.isNode(chat, link.author())
-            && old.equals(GroupOp.of(rows.op(chat, link.id())).replaces());
+            && old.equals(GroupOp.of(requireNonNull(rows.op(chat, link.id()))).replaces());
     return isForSuccessor
-        ? new SuccessorPermissions(rows, roster).joinRefusal(old, op)
+        ? new SuccessorPermissions(rows, roster).joinRefusal(requireNonNull(old), op)
         : joinRefusal(chat, link);
   }
 
-  private Refusal joinRefusal(Hash where, LimitedAdd link) {
+  private @Nullable Refusal joinRefusal(Hash where, LimitedAdd link) {
     State state = invitations.state(where, link);
     if (state != State.LIVE) {
       return state.refusal();
@@ -105,7 +108,7 @@ final class LimitedPermissions {
     if (isRemoved(where, link)) {
       return invitesBack(where, link) ? Refusal.NEW_KEY_NEEDED : Refusal.NEWCOMER_REMOVED;
     }
-    if (!hasRoom(rows.row(where), 1)) {
+    if (!hasRoom(requireNonNull(rows.row(where)), 1)) {
       return Refusal.GROUP_FULL;
     }
     if (where.equals(roster.id())
@@ -115,8 +118,9 @@ final class LimitedPermissions {
     }
     // Who cannot get into the link's group does not get into the network by it either.
     Hash next = link.group();
-    boolean isLast = next == null || rows.role(next, op.target()) != null;
-    return isLast ? null : joinRefusal(next, invitations.best(next, link.key()));
+    return next == null || rows.role(next, op.target()) != null
+        ? null
+        : joinRefusal(next, requireNonNull(invitations.best(next, link.key())));
   }
 
   /** A newer link brings a removed user back into a group, but no link into the network. */
@@ -156,7 +160,7 @@ final class LimitedPermissions {
   }
 
   /** A node invites only successors. */
-  private Refusal invitationRefusal(LimitedAdd node) {
+  private @Nullable Refusal invitationRefusal(LimitedAdd node) {
     return node.isOpen() && op.replaces() != null && chat.equals(roster.id())
         ? new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op)
         : Refusal.NOT_ADMIN;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Task;
 import dev.parley.node.bus.Query;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the queries about listed groups. A node is a member of the groups that it has created, so
@@ -85,7 +88,7 @@ public final class ListedGroups {
     return new InboxChats(database).acceptedGroups(node, InboxChats.MAX_GROUPS);
   }
 
-  private ListedRules rulesOf(Hash chat) {
+  private @Nullable ListedRules rulesOf(Hash chat) {
     return isPurged.test(chat) ? null : ListedRules.of(rows, roster, chat);
   }
 
@@ -116,7 +119,9 @@ public final class ListedGroups {
         continue;
       }
       boolean isComplete =
-          !awaitsReplay(chat) && !awaitsReplay(roster.id()) && addTasks(chat, rules, people, tasks);
+          !awaitsReplay(chat)
+              && !awaitsReplay(requireNonNull(roster.id()))
+              && addTasks(chat, rules, people, tasks);
       if (!isComplete) {
         later.add(chat);
       }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Action;
 import dev.parley.node.bus.ListedGroup.State;
@@ -27,6 +29,7 @@ import dev.parley.protocol.records.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who may be in one listed group, and in which role. The rules are in the documentation of the
@@ -61,11 +64,11 @@ final class ListedRules {
   }
 
   /** Null unless it is a listed group that a node of the network has created. */
-  static ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
+  static @Nullable ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
     GroupRow group = rows.row(chat);
     MemberOp create =
         group == null || !group.group().isListed() ? null : rows.op(chat, group.created());
-    return create == null || !roster.isOrWasNode(create.author())
+    return group == null || create == null || !roster.isOrWasNode(create.author())
         ? null
         : new ListedRules(rows, roster, chat, group, create.author());
   }
@@ -93,7 +96,7 @@ final class ListedRules {
   }
 
   /** The add of the open link; null if it has none. Only an admin can end it, not its own key. */
-  private Hash link() {
+  private @Nullable Hash link() {
     return rows.madeBy(chat, node)
         .filter(add -> !add.ended())
         .map(LimitedAdd::id)
@@ -141,7 +144,7 @@ final class ListedRules {
   }
 
   /** That of the first of these keys that was ever in the group; null if none was. */
-  private Membership lastMembership(List<Address> keys) {
+  private @Nullable Membership lastMembership(List<Address> keys) {
     return keys.stream()
         .map(key -> rows.member(chat, key).membership())
         .filter(its -> its != null && !its.grants().isEmpty())
@@ -190,7 +193,7 @@ final class ListedRules {
   }
 
   /** Why the node refuses a join of its own client; null if it does not. */
-  Refusal joinRefusal(LimitedAdd link, GroupOp join) {
+  @Nullable Refusal joinRefusal(LimitedAdd link, GroupOp join) {
     Address newcomer = join.target();
     if (!link.author().equals(node) || !roster.standing(newcomer).isPerson()) {
       return Refusal.NOT_INVITED;
@@ -223,7 +226,7 @@ final class ListedRules {
   }
 
   /** What the node must do about the group as a whole; null for nothing. */
-  Task groupTask() {
+  @Nullable Task groupTask() {
     if (link() == null) {
       return task(Action.ADD_LINK, null);
     }
@@ -243,9 +246,9 @@ final class ListedRules {
    *
    * @param keys the member's present key, and then the earlier ones
    */
-  Task taskFor(MemberRow member, RosterStatus standing, List<Address> keys) {
+  @Nullable Task taskFor(MemberRow member, RosterStatus standing, List<Address> keys) {
     Address key = keys.get(0);
-    boolean isSenior = member.isAdmin() && member.rank().depth() == SENIOR_DEPTH;
+    boolean isSenior = member.isAdmin() && requireNonNull(member.rank()).depth() == SENIOR_DEPTH;
     if (standing == RosterStatus.STRANGER || standing == RosterStatus.WAITING) {
       // A missing op proves nothing: it may be late, or lost in a restore.
       return standing == RosterStatus.STRANGER && hasUnauthorizedAdd(key)
@@ -274,7 +277,7 @@ final class ListedRules {
 
   /** Whether the roster has an add of a stranger that does not just wait for its ancestors. */
   private boolean hasUnauthorizedAdd(Address stranger) {
-    Hash id = roster.id();
+    Hash id = requireNonNull(roster.id());
     return rows.rosterAddsOf(id, stranger)
         .limit(MAX_CHECKED_ADDS)
         .anyMatch(add -> new OpAncestors(rows, id, List.of(), List.of(add)).missing() == null);
@@ -312,7 +315,7 @@ final class ListedRules {
     return false;
   }
 
-  private Task task(Action action, Address person) {
+  private Task task(Action action, @Nullable Address person) {
     return new Task(chat, group.group().kind(), group.created(), action, person);
   }
 }

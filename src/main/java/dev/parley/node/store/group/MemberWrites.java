@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -158,7 +161,7 @@ public final class MemberWrites {
   }
 
   /** The outcome for a client's op that is not to be stored, otherwise null. */
-  private Outcome check(Hash chat, GroupOp op, boolean undo) {
+  private @Nullable Outcome check(Hash chat, GroupOp op, boolean undo) {
     if (!ListedRules.isByNodeIfItMustBe(groups, rosterRows, chat, op)) {
       return Outcome.refused(op.id(), Refusal.INVALID);
     }
@@ -166,11 +169,12 @@ public final class MemberWrites {
     LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, op);
     boolean isLimited =
         add != null
-            && (add.permits(op) && groups.group(chat).isListed()
+            && (add.permits(op) && requireNonNull(groups.group(chat)).isListed()
                 || groups.role(chat, op.author()) != Role.ADMIN && !op.isSteppingDown());
     Outcome outcome =
         isLimited
-            ? new LimitedPermissions(groups, invitations, rosterRows, chat, op).check(add)
+            ? new LimitedPermissions(groups, invitations, rosterRows, chat, op)
+                .check(requireNonNull(add))
             : new GroupPermissions(groups, chat, op, undo, isReplaying).check();
     if (outcome == null && !isLimited && chat.equals(rosterRows.id())) {
       Refusal refusal = new SuccessorPermissions(groups, rosterRows).check(op);
@@ -232,11 +236,11 @@ public final class MemberWrites {
         target.membership() != null
             && target.membership().grants().stream()
                 .anyMatch(grant -> grant.isOpen() && grant.place().isOlderThan(removal));
-    return hasOlderGrant || groups.row(op.chat()).heads().contains(op.key());
+    return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
   /** Returns null unless the op is a join that a ban has revoked. */
-  private Refusal refusalOfBannedJoin(MemberOp op) {
+  private @Nullable Refusal refusalOfBannedJoin(MemberOp op) {
     Hash chat = op.chat();
     if (LimitedPermissions.namedAdd(groups, chat, GroupOp.of(op)) == null
         || groups.role(chat, op.target()) != null
@@ -252,13 +256,14 @@ public final class MemberWrites {
   /** The final outcome of a record, after {@link #replayAll}. */
   public Outcome afterReplays(SignedRecord record, Outcome before) throws RocksDBException {
     if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op && isStored(op)) {
-      return ifApplied(op, Outcome.stored(op.key(), groups.op(op.chat(), op.key()).hlc()));
+      return ifApplied(
+          op, Outcome.stored(op.key(), requireNonNull(groups.op(op.chat(), op.key())).hlc()));
     }
     return before;
   }
 
   /** Why the rows of a group may not reflect all its stored ops; null if they do. */
-  public Refusal lag(Hash chat) {
+  public @Nullable Refusal lag(Hash chat) {
     if (frozen.containsKey(chat)) {
       return Refusal.GROUP_FROZEN;
     }
@@ -274,7 +279,7 @@ public final class MemberWrites {
     if (op.hlc() > seen.hlc()) {
       return Outcome.known(op.key(), seen.hlc());
     }
-    MemberOp held = groups.op(op.chat(), op.key());
+    MemberOp held = requireNonNull(groups.op(op.chat(), op.key()));
     if (ConflictOrder.ORDER.compare(op, held) >= 0) {
       return Outcome.known(op.key(), seen.hlc());
     }
@@ -528,7 +533,7 @@ public final class MemberWrites {
   /** Applies the ops that arrived during the replay. Call it after all its changes are written. */
   void finishReplay(Hash chat) throws RocksDBException {
     halfWritten.remove(chat);
-    Postponed since = postponed.remove(chat);
+    Postponed since = requireNonNull(postponed.remove(chat));
     if (since.again) {
       postpone(chat);
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Hash;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The past of a new op, as far as it differs from the past of the heads. It may have more: loose
@@ -35,8 +38,8 @@ final class OpAncestors {
 
   private final List<GroupOp> outside = new ArrayList<>();
   private int visited;
-  private Hash missing;
-  private Optional<Set<Hash>> unseen;
+  private @Nullable Hash missing;
+  private @Nullable Optional<Set<Hash>> unseen;
 
   OpAncestors(GroupRows rows, Hash chat, List<Hash> heads, List<Hash> named) {
     this.rows = rows;
@@ -65,7 +68,7 @@ final class OpAncestors {
     }
     MemberOp stored = rows.op(chat, id);
     missing = stored == null ? id : rows.awaitedBy(chat, id);
-    if (missing != null || !walk(stored.prev())) {
+    if (missing != null || !walk(requireNonNull(stored).prev())) {
       return false;
     }
     GroupOp op = GroupOp.of(stored);
@@ -74,7 +77,7 @@ final class OpAncestors {
     return true;
   }
 
-  private OpPosition place(Hash id) {
+  private @Nullable OpPosition place(Hash id) {
     return covered.getOrDefault(id, uncovered.get(id));
   }
 
@@ -83,7 +86,7 @@ final class OpAncestors {
   }
 
   /** An ancestor that the node lacks, null if none was found. */
-  Hash missing() {
+  @Nullable Hash missing() {
     return missing;
   }
 
@@ -106,7 +109,7 @@ final class OpAncestors {
   }
 
   /** The covered ops that are not in this past; null if there are too many to find them. */
-  Set<Hash> unseen() {
+  @Nullable Set<Hash> unseen() {
     if (unseen == null) {
       unseen = Optional.ofNullable(UnseenOps.of(rows, chat, heads, covered.keySet()));
     }

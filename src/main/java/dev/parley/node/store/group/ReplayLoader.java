@@ -1,5 +1,8 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.protocol.Address;
@@ -26,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the ops of a group that can matter, and resolves them. Anybody can store any number of void
@@ -56,8 +60,8 @@ final class ReplayLoader {
   /** The memory that is left for the ops of admins who may turn out to have no power. */
   private long speculativeBytes;
 
-  private GroupGraph graph;
-  private GroupState state;
+  private @Nullable GroupGraph graph;
+  @LateInit private GroupState state;
 
   ReplayLoader(GroupRows rows, Hash chat, long maxBytes) {
     this.rows = rows;
@@ -82,7 +86,7 @@ final class ReplayLoader {
   }
 
   GroupGraph graph() {
-    return graph;
+    return requireNonNull(graph);
   }
 
   GroupState state() {
@@ -140,7 +144,7 @@ final class ReplayLoader {
     loadedAdds.add(add.id());
     loadAll(
         rows.signedBy(chat, add.key())
-            .filter(id -> !ops.containsKey(id) && add.permits(stored(id))));
+            .filter(id -> !ops.containsKey(id) && add.permits(requireNonNull(stored(id)))));
   }
 
   /** Resolves the leaves a part at a time, and keeps only those that revoke an Add first. */
@@ -153,7 +157,7 @@ final class ReplayLoader {
       for (Iterator<Hash> ids = rows.leavesOf(chat, key).iterator(); ids.hasNext(); ) {
         Hash id = ids.next();
         if (!ops.containsKey(id)) {
-          GroupOp leave = stored(id);
+          GroupOp leave = requireNonNull(stored(id));
           ops.put(id, leave);
           usedBytes += bytesOf(leave);
           leaves.add(id);
@@ -224,7 +228,7 @@ final class ReplayLoader {
   }
 
   /** Null if the node lacks the op. */
-  private GroupOp stored(Hash id) {
+  private @Nullable GroupOp stored(Hash id) {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException("interrupted while loading a group");
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which ops the node takes back from a device, for one request. Whoever has kept an op can
@@ -86,7 +89,7 @@ public final class ReuploadPermissions {
   }
 
   /** Why a create is refused; null if it is not. A second one could displace the first. */
-  public Refusal ofCreate(MemberOp create) {
+  public @Nullable Refusal ofCreate(MemberOp create) {
     if (rows.row(create.chat()) != null) {
       return Refusal.EXISTS;
     }
@@ -108,10 +111,10 @@ public final class ReuploadPermissions {
 
   /** Whether a limited op would be void, since an admin who had not seen it has ended its link. */
   public boolean isVoid(MemberOp op) {
-    return addOf(op).ended();
+    return requireNonNull(addOf(op)).ended();
   }
 
-  private LimitedAdd addOf(MemberOp op) {
+  private @Nullable LimitedAdd addOf(MemberOp op) {
     if (op.prev().size() != 1) {
       return null;
     }
@@ -129,7 +132,8 @@ public final class ReuploadPermissions {
     // Its place and time do not matter for what it permits.
     Seniority anywhere = new Seniority(0, op.key());
     heldAdds.put(
-        op.key(), LimitedAdd.of(GroupOp.of(op), rows.group(op.chat()).kind(), anywhere, 0));
+        op.key(),
+        LimitedAdd.of(GroupOp.of(op), requireNonNull(rows.group(op.chat())).kind(), anywhere, 0));
   }
 
   /** Call it when an op is stored. */
@@ -146,7 +150,7 @@ public final class ReuploadPermissions {
     Set<MemberOp> found = new LinkedHashSet<>();
     for (Hash id : op.prev()) {
       if (isHeld(op.chat(), id)) {
-        found.addAll(heldBefore(held.get(id)));
+        found.addAll(heldBefore(requireNonNull(held.get(id))));
         found.add(held.get(id));
       }
     }
@@ -157,7 +161,7 @@ public final class ReuploadPermissions {
    * Why these limited ops of a group are refused together; null if they are not. A void one lets
    * nobody in, and is taken because the op that names it needs its past.
    */
-  public Refusal ofLimited(Hash chat, List<MemberOp> ops) {
+  public @Nullable Refusal ofLimited(Hash chat, List<MemberOp> ops) {
     if (!ops.stream().allMatch(this::isLimited)) {
       return Refusal.STALE_PREV;
     }
@@ -166,7 +170,7 @@ public final class ReuploadPermissions {
             .filter(op -> !isVoid(op))
             .filter(op -> op.role() == Role.MEMBER && rows.role(chat, op.target()) == null)
             .count();
-    return newcomers == 0 || LimitedPermissions.hasRoom(rows.row(chat), newcomers)
+    return newcomers == 0 || LimitedPermissions.hasRoom(requireNonNull(rows.row(chat)), newcomers)
         ? null
         : Refusal.GROUP_FULL;
   }
@@ -174,7 +178,7 @@ public final class ReuploadPermissions {
   // Ops of admins, and leaves.
 
   /** The refusals for an op that is neither a create nor limited, as far as a few rows tell. */
-  public Refusal atFirstSight(MemberOp op) {
+  public @Nullable Refusal atFirstSight(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
       // After the leave, nobody could bring its author's earlier ops. A key that is out reads
@@ -204,7 +208,7 @@ public final class ReuploadPermissions {
     if (!isByAdmin(op) || author == null) {
       return false;
     }
-    GroupRow group = rows.row(op.chat());
+    GroupRow group = requireNonNull(rows.row(op.chat()));
     OpAncestors past = new OpAncestors(rows, op.chat(), group.heads(), storedPrev(op));
     return past.missing() == null
         && !past.isTooLarge()
@@ -221,12 +225,12 @@ public final class ReuploadPermissions {
     if (!GroupOp.of(op).isGivingUp() || named.isEmpty()) {
       return false;
     }
-    OpAncestors past = new OpAncestors(rows, chat, rows.row(chat).heads(), named);
+    OpAncestors past = new OpAncestors(rows, chat, requireNonNull(rows.row(chat)).heads(), named);
     return !past.isTooLarge() && revocableBy(op).anyMatch(past::contains);
   }
 
   /** A change of key is checked as if it were new. */
-  public Refusal ofKeyChange(MemberOp op) {
+  public @Nullable Refusal ofKeyChange(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     return op.chat().equals(roster.id()) && (it.successor() != null || it.replaces() != null)
         ? new SuccessorPermissions(rows, roster).check(it)

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Column;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Answers {@link RosterQuery}s. Blocks on the disk. */
@@ -41,7 +44,7 @@ public final class RosterHistory {
   private final Database database;
   private final GroupRows groups;
   private final RetiredKeys retired;
-  private final Hash id;
+  private final @Nullable Hash id;
 
   public RosterHistory(Database database) {
     this.database = database;
@@ -73,7 +76,7 @@ public final class RosterHistory {
     } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
       return new RosterQuery.Ops(joinsOfNewAdmins(roster));
     } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
-      Stream<Hash> adds = groups.ids(GroupKeys.prefix(id, GroupKeys.ADMIN));
+      Stream<Hash> adds = groups.ids(GroupKeys.prefix(rosterId(), GroupKeys.ADMIN));
       return new RosterQuery.Ops(
           adds.filter(add -> !add.equals(roster.created())).limit(1).toList());
     }
@@ -82,7 +85,7 @@ public final class RosterHistory {
 
   private List<Hash> leaves(RosterQuery.Leaves asked) {
     return Stream.iterate(retired.nextLeaver(asked.after()), Objects::nonNull, retired::nextLeaver)
-        .filter(key -> !groups.member(id, key).equals(MemberRow.STRANGER))
+        .filter(key -> !groups.member(rosterId(), key).equals(MemberRow.STRANGER))
         .limit(asked.keys())
         .flatMap(key -> retired.leavesOf(key).stream())
         .toList();
@@ -90,9 +93,10 @@ public final class RosterHistory {
 
   private List<Hash> addsOfDepartedAdmins(GroupRow roster) {
     return groups
-        .leftAfter(id, new Seniority(0, roster.created()))
+        .leftAfter(rosterId(), new Seniority(0, roster.created()))
         .distinct()
-        .flatMap(key -> groups.member(id, key).membership().grants().stream())
+        .flatMap(
+            key -> requireNonNull(groups.member(rosterId(), key).membership()).grants().stream())
         .filter(grant -> grant.power() && !grant.isOpen())
         .map(grant -> grant.place().op())
         .toList();
@@ -101,8 +105,8 @@ public final class RosterHistory {
   private List<Hash> addOfOrphanedPoster() {
     List<LimitedAdd> posters =
         groups
-            .allLimited(id, null)
-            .filter(add -> !add.forNodes() && groups.needsApproval(id, add.id()))
+            .allLimited(rosterId(), null)
+            .filter(add -> !add.forNodes() && groups.needsApproval(rosterId(), add.id()))
             .toList();
     if (posters.stream().anyMatch(LimitedAdd::isOpen)) {
       return List.of();
@@ -117,7 +121,7 @@ public final class RosterHistory {
 
   /** A resignation keeps the power of its author until a senior admin acts; a removal does not. */
   private boolean hasEndedByResignation(LimitedAdd link) {
-    Membership author = groups.member(id, link.author()).membership();
+    Membership author = groups.member(rosterId(), link.author()).membership();
     return author != null
         && author.grants().stream()
             .anyMatch(grant -> grant.power() && grant.until() == link.until());
@@ -126,24 +130,29 @@ public final class RosterHistory {
   /** A link with a second join, even a void one, appoints nobody: its holder can sign more. */
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
-        .madeBy(id, groups.op(id, roster.created()).author())
-        .filter(link -> link.used() == 1 && groups.op(id, link.id()).terms().has(Term.ADMIN))
+        .madeBy(rosterId(), requireNonNull(groups.op(rosterId(), roster.created())).author())
         .filter(
-            link -> link.inviter() == null && groups.signedBy(id, link.key()).limit(2).count() == 1)
-        .flatMap(link -> groups.addedBy(id, link.id()))
+            link ->
+                link.used() == 1
+                    && requireNonNull(groups.op(rosterId(), link.id())).terms().has(Term.ADMIN))
+        .filter(
+            link ->
+                link.inviter() == null
+                    && groups.signedBy(rosterId(), link.key()).limit(2).count() == 1)
+        .flatMap(link -> groups.addedBy(rosterId(), link.id()))
         .filter(join -> hasOnlyJoined(join.getValue()))
         .map(Map.Entry::getKey)
         .toList();
   }
 
   private boolean hasOnlyJoined(Address key) {
-    Membership its = groups.member(id, key).membership();
+    Membership its = groups.member(rosterId(), key).membership();
     return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
   }
 
   /** Null outside the trunk. */
-  private OpPosition place(Hash op) {
-    OpPosition place = groups.place(id, op);
+  private @Nullable OpPosition place(Hash op) {
+    OpPosition place = groups.place(rosterId(), op);
     return place == null || !place.isInTrunk() ? null : place;
   }
 
@@ -160,7 +169,7 @@ public final class RosterHistory {
       if (isWanted) {
         found.put(op, place);
       }
-      place.prev().forEach(named -> walk.reach(named, isWanted));
+      requireNonNull(place).prev().forEach(named -> walk.reach(named, isWanted));
     }
     return found;
   }
@@ -187,7 +196,7 @@ public final class RosterHistory {
   }
 
   private static Comparator<Hash> deepestFirst(Map<Hash, OpPosition> places) {
-    return Comparator.comparingInt((Hash op) -> -places.get(op).depth());
+    return Comparator.comparingInt((Hash op) -> -requireNonNull(places.get(op)).depth());
   }
 
   /**
@@ -198,7 +207,7 @@ public final class RosterHistory {
     Set<Hash> ordered = new LinkedHashSet<>();
     Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(places::containsKey).toList());
     while (!path.isEmpty()) {
-      places.get(path.peek()).prev().stream()
+      requireNonNull(places.get(path.peek())).prev().stream()
           .filter(named -> places.containsKey(named) && !ordered.contains(named))
           .min(deepestFirst(places))
           .ifPresentOrElse(path::push, () -> ordered.add(path.pop()));
@@ -210,19 +219,19 @@ public final class RosterHistory {
   private List<Hash> removalsOf(Address node) {
     Set<Long> times = new HashSet<>();
     groups
-        .limited(id, node)
+        .limited(rosterId(), node)
         .filter(add -> add.role() == Role.NODE && !add.isOpen())
         .forEach(add -> times.add(add.until()));
     if (times.isEmpty()) {
       return List.of();
     }
     List<Hash> removals = new ArrayList<>();
-    byte[] prefix = GroupKeys.prefix(id, GroupKeys.PLACE);
+    byte[] prefix = GroupKeys.prefix(rosterId(), GroupKeys.PLACE);
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
         Hash op = GroupKeys.opOf(rows.key());
         if (times.contains(OpPosition.of(rows.value()).time())
-            && removes(groups.op(id, op), node)) {
+            && removes(requireNonNull(groups.op(rosterId(), op)), node)) {
           removals.add(op);
         }
       }
@@ -232,5 +241,9 @@ public final class RosterHistory {
 
   private static boolean removes(MemberOp op, Address node) {
     return op.type() == OpType.REMOVE && op.role() == Role.NODE && op.target().equals(node);
+  }
+
+  private Hash rosterId() {
+    return requireNonNull(id, "the node is not private");
   }
 }

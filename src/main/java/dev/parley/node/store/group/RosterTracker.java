@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.GroupRow;
@@ -71,13 +73,13 @@ public final class RosterTracker {
   }
 
   private RosterSummary read(long version, long lastRemoval) {
-    Hash id = rows.id();
+    Hash id = requireNonNull(rows.id());
     GroupRow row = groups.row(id);
     if (row == null) {
       return new RosterSummary(
           id, version, lastRemoval, "", null, 0, List.of(), rows.settings(), List.of());
     }
-    Address root = groups.op(id, row.created()).author();
+    Address root = requireNonNull(groups.op(id, row.created())).author();
     List<Address> waiting = rows.waiting();
     int people = row.members() - waiting.size() - (groups.role(id, root) == null ? 0 : 1);
     return new RosterSummary(

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
@@ -13,6 +15,7 @@ import dev.parley.protocol.membership.Grant;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the node accepts the ops of a change of key from its own clients, and whether it
@@ -34,11 +37,11 @@ final class SuccessorPermissions {
     this.rows = rows;
     this.roster = roster;
     this.retired = roster.retired();
-    this.chat = roster.id();
+    this.chat = requireNonNull(roster.id());
   }
 
   /** Why an op of a member or an admin in the roster is refused; null if it is not. */
-  Refusal check(GroupOp op) {
+  @Nullable Refusal check(GroupOp op) {
     if (op.successor() != null) {
       return leaveRefusal(op);
     }
@@ -52,8 +55,8 @@ final class SuccessorPermissions {
     return addsRetired ? Refusal.KEY_RETIRED : null;
   }
 
-  private Refusal leaveRefusal(GroupOp leave) {
-    Address successor = leave.successor();
+  private @Nullable Refusal leaveRefusal(GroupOp leave) {
+    Address successor = requireNonNull(leave.successor());
     Grant first = retired.firstGrant(successor);
     if (first != null && first.by().equals(leave.author())) {
       return roster.standing(successor).isPerson() ? null : Refusal.KEY_IN_USE;
@@ -64,7 +67,7 @@ final class SuccessorPermissions {
     boolean isTooSoon =
         rows.role(chat, leave.author()) != Role.ADMIN
             && retired.predecessor(leave.author()) != null
-            && age(retired.firstGrant(leave.author()).from(), leave) < Hlc.DAY_MS;
+            && age(requireNonNull(retired.firstGrant(leave.author())).from(), leave) < Hlc.DAY_MS;
     return isTooSoon ? Refusal.SUCCESSOR_TOO_SOON : null;
   }
 
@@ -77,7 +80,7 @@ final class SuccessorPermissions {
   }
 
   /** Why the node's invitation for the successor of {@code old} is refused; null if it is not. */
-  Refusal invitationRefusal(Address old, GroupOp invitation) {
+  @Nullable Refusal invitationRefusal(Address old, GroupOp invitation) {
     MemberOp leave = leaveToHonour(old, invitation);
     if (leave == null) {
       return Refusal.NOT_INVITED;
@@ -87,7 +90,7 @@ final class SuccessorPermissions {
   }
 
   /** The same for the join by that invitation. */
-  Refusal joinRefusal(Address old, GroupOp join) {
+  @Nullable Refusal joinRefusal(Address old, GroupOp join) {
     MemberOp leave = leaveToHonour(old, join);
     return leave != null && join.target().equals(GroupOp.of(leave).successor())
         ? null
@@ -95,7 +98,7 @@ final class SuccessorPermissions {
   }
 
   /** The leave of a key whose successor may come in now; null if there is none. */
-  private MemberOp leaveToHonour(Address old, GroupOp now) {
+  private @Nullable MemberOp leaveToHonour(Address old, GroupOp now) {
     List<Hash> leaves = retired.leavesOf(old);
     // A leave that is not listed came after a removal, or its author's join is void.
     if (leaves.size() != 1 || rows.place(chat, leaves.get(0)) == null || retired.isReplaced(old)) {
@@ -104,8 +107,9 @@ final class SuccessorPermissions {
     if (roster.lacksApproval(old)) {
       return null;
     }
-    MemberOp leave = rows.op(chat, leaves.get(0));
-    return age(leave.hlc(), now) <= MAX_AGE_MS && isNew(GroupOp.of(leave).successor())
+    MemberOp leave = requireNonNull(rows.op(chat, leaves.get(0)));
+    return age(leave.hlc(), now) <= MAX_AGE_MS
+            && isNew(requireNonNull(GroupOp.of(leave).successor()))
         ? leave
         : null;
   }

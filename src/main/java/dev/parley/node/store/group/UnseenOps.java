@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Hash;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ops of a group that the author of a new op had not seen. It walks the graph backwards,
@@ -46,11 +49,12 @@ final class UnseenOps {
    * @param named the ops that the new op names; each must have a place
    * @return null if the search would visit too many ops
    */
-  static Set<Hash> of(GroupRows rows, Hash chat, Collection<Hash> heads, Collection<Hash> named) {
+  static @Nullable Set<Hash> of(
+      GroupRows rows, Hash chat, Collection<Hash> heads, Collection<Hash> named) {
     return named.containsAll(heads) ? Set.of() : new UnseenOps(rows, chat).walk(heads, named);
   }
 
-  private Set<Hash> walk(Collection<Hash> heads, Collection<Hash> named) {
+  private @Nullable Set<Hash> walk(Collection<Hash> heads, Collection<Hash> named) {
     named.forEach(op -> reach(op, BY_AUTHOR));
     heads.forEach(op -> reach(op, BY_HEADS));
     Set<Hash> unseen = new HashSet<>();
@@ -59,12 +63,12 @@ final class UnseenOps {
         return null;
       }
       Hash op = queue.remove().op();
-      int by = reached.get(op);
+      int by = requireNonNull(reached.get(op));
       if (by == BY_HEADS) {
         open--;
         unseen.add(op);
       }
-      places.get(op).prev().forEach(prev -> reach(prev, by));
+      requireNonNull(places.get(op)).prev().forEach(prev -> reach(prev, by));
     }
     return unseen;
   }
@@ -72,7 +76,7 @@ final class UnseenOps {
   private void reach(Hash op, int by) {
     Integer before = reached.get(op);
     if (before == null) {
-      OpPosition place = rows.place(chat, op);
+      OpPosition place = requireNonNull(rows.place(chat, op));
       places.put(op, place);
       queue.add(place.seniority(op));
       // Everybody has seen the Create.

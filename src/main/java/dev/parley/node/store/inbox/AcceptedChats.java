@@ -12,6 +12,7 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** The chats that users have accepted, including those of the batch that is not written yet. */
@@ -60,7 +61,7 @@ public final class AcceptedChats {
    * The chat that the author of {@code record} accepts with it, null for none. Leaving a group
    * doesn't accept it, so it is a request again when a stranger adds the user again.
    */
-  public static Hash acceptedBy(SignedRecord record) {
+  public static @Nullable Hash acceptedBy(SignedRecord record) {
     if (record instanceof Message message) {
       return message.directive().isAddressed() ? null : message.chat();
     } else if (record instanceof ReadMark mark) {

@@ -20,6 +20,7 @@ import dev.parley.protocol.membership.Group;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads the summary of a chat for an inbox: its newest message and the number of unread ones. */
@@ -47,7 +48,7 @@ final class ChatSummaries {
    * @param capped whether there may be more
    * @param last the newest message, null if none was found
    */
-  record Unread(int count, boolean capped, Preview last) {}
+  record Unread(int count, boolean capped, @Nullable Preview last) {}
 
   /** A limit on the work of counting for all conversations of a page. */
   static final class Budget {
@@ -107,7 +108,7 @@ final class ChatSummaries {
   }
 
   /** Uses a new iterator: an older one could cache the state before a write. */
-  private RecentMessages readRecent(Hash chat, Group group) {
+  private RecentMessages readRecent(Hash chat, @Nullable Group group) {
     Preview last = null;
     long newest = 0;
     int bytes = 0;
@@ -149,7 +150,7 @@ final class ChatSummaries {
     return Preview.of(MessageValue.read(key, value, origins::of));
   }
 
-  private static byte[] place(Hash chat, Group group) {
+  private static byte[] place(Hash chat, @Nullable Group group) {
     return group == null ? MessageKeys.dialog(chat) : MessageKeys.group(chat);
   }
 
@@ -168,7 +169,12 @@ final class ChatSummaries {
    * @param group null for a dialog
    */
   Unread unread(
-      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
+      Address user,
+      Hash chat,
+      @Nullable Group group,
+      RecentMessages newest,
+      long position,
+      Budget budget) {
     if (newest.reaches(position)) {
       return new Unread(newest.unread(user, position), false, newest.last());
     }
@@ -185,7 +191,12 @@ final class ChatSummaries {
   }
 
   private Unread count(
-      Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
+      Address user,
+      Hash chat,
+      @Nullable Group group,
+      RecentMessages newest,
+      long position,
+      Budget budget) {
     int unread = 0;
     Preview last = newest.last();
     boolean capped = false;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.inbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Batch;
@@ -12,6 +14,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import java.util.Arrays;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -27,7 +30,7 @@ public final class DialogRows {
   private final AcceptedChats accepted;
 
   /** The latest message of a dialog, as far as inboxes and read positions need it. */
-  public record Latest(long hlc, Address author, Address peer) {
+  public record Latest(long hlc, @Nullable Address author, @Nullable Address peer) {
 
     static final Latest NONE = new Latest(NO_MESSAGE, null, null);
 
@@ -41,7 +44,7 @@ public final class DialogRows {
     }
 
     /** The other user of the dialog, null if {@code user} is not one of its two users. */
-    public Address other(Address user) {
+    public @Nullable Address other(Address user) {
       if (user.equals(author)) {
         return peer;
       }
@@ -94,8 +97,8 @@ public final class DialogRows {
       }
       Latest found = Latest.of(rows.key(), rows.value());
       if (Arrays.equals(rows.key(), key)) {
-        deleteRows(found.author(), chat, found.hlc());
-        deleteRows(found.peer(), chat, found.hlc());
+        deleteRows(requireNonNull(found.author()), chat, found.hlc());
+        deleteRows(requireNonNull(found.peer()), chat, found.hlc());
         latest.remove(chat);
       } else {
         latest.put(chat, found);
@@ -120,7 +123,7 @@ public final class DialogRows {
   }
 
   /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
-  Address peer(Hash chat, Address user) {
+  @Nullable Address peer(Hash chat, Address user) {
     return known(chat).other(user);
   }
 
@@ -134,7 +137,7 @@ public final class DialogRows {
     return known;
   }
 
-  private Latest latestBut(Hash chat, byte[] key) {
+  private Latest latestBut(Hash chat, byte @Nullable [] key) {
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
       boolean found = seekLatest(rows, chat);
       if (found && Arrays.equals(rows.key(), key)) {
@@ -157,7 +160,7 @@ public final class DialogRows {
   }
 
   private void moveRows(Message message, long from, long to) throws RocksDBException {
-    moveRow(message.author(), message.peer(), message.chat(), from, to);
+    moveRow(message.author(), requireNonNull(message.peer()), message.chat(), from, to);
     if (!message.peer().equals(message.author())) {
       moveRow(message.peer(), message.author(), message.chat(), from, to);
     }

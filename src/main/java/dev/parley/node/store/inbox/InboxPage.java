@@ -1,5 +1,7 @@
 package dev.parley.node.store.inbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.store.rows.Keys;
 import dev.parley.protocol.Address;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the first conversations after a cursor; they may be offered in any order. */
 final class InboxPage {
@@ -21,14 +24,14 @@ final class InboxPage {
    * @param place the timestamp by which it is sorted, newest first
    * @param value the value of its inbox row
    */
-  record Entry(long place, Hash chat, boolean accepted, byte[] value) {
+  record Entry(long place, Hash chat, boolean accepted, byte @Nullable [] value) {
 
     private static final Comparator<Entry> ORDER =
         Comparator.comparingLong(Entry::place).reversed().thenComparing(Entry::chat);
 
     /** The other user of a dialog, null for a group or channel. */
-    Address peer() {
-      return value.length == Address.LENGTH ? Address.of(value) : null;
+    @Nullable Address peer() {
+      return requireNonNull(value).length == Address.LENGTH ? Address.of(value) : null;
     }
   }
 
@@ -36,7 +39,7 @@ final class InboxPage {
   private final int limit;
 
   /** The end of the previous page, null for the first page. */
-  private final Entry after;
+  private final @Nullable Entry after;
 
   /** Spans with too many dialogs, which are therefore not sorted by their latest messages. */
   private final Set<Integer> unsorted = new HashSet<>();
@@ -48,7 +51,7 @@ final class InboxPage {
    *
    * @param cursor the cursor of the previous page, null for none
    */
-  InboxPage(int limit, Bytes cursor) {
+  InboxPage(int limit, @Nullable Bytes cursor) {
     this.limit = limit;
     if (cursor == null) {
       after = null;
@@ -70,7 +73,7 @@ final class InboxPage {
   }
 
   /** The cursor's chat if the cursor is at {@code place}, null otherwise. */
-  Hash startingChat(long place) {
+  @Nullable Hash startingChat(long place) {
     return after != null && after.place() == place ? after.chat() : null;
   }
 
@@ -127,7 +130,7 @@ final class InboxPage {
   }
 
   /** The cursor for the next page, null at the end. */
-  Bytes next() {
+  @Nullable Bytes next() {
     if (!isFull()) {
       return null;
     }

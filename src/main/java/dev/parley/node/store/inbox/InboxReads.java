@@ -1,5 +1,7 @@
 package dev.parley.node.store.inbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Conversation;
 import dev.parley.node.bus.ConversationsPage;
 import dev.parley.node.bus.Query;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -242,7 +245,7 @@ public final class InboxReads {
    *
    * @param reads an iterator whose next read positions belong to this conversation
    */
-  private Conversation conversation(
+  private @Nullable Conversation conversation(
       Entry entry, Address user, Iterator<ReadPosition> reads, Budget budget) {
     Hash chat = entry.chat();
     boolean isDialog = entry.peer() != null;
@@ -255,15 +258,15 @@ public final class InboxReads {
       return null;
     }
     long position = read == null ? 0 : read.position();
-    long since = isDialog ? 0 : InboxKeys.sinceOf(entry.value());
+    long since = isDialog ? 0 : InboxKeys.sinceOf(requireNonNull(entry.value()));
     long counted = ChatSummaries.unreadAfter(position, since);
     Unread unread = summaries.unread(user, chat, group, messages, counted, budget);
     boolean isRequestAgain = !isDialog && entry.accepted() && rejoining.isUnaccepted(user, chat);
     return new Conversation(
         chat,
-        isDialog ? ChatKind.DM : group.kind(),
+        isDialog ? ChatKind.DM : requireNonNull(group).kind(),
         entry.peer(),
-        isDialog ? "" : group.title(),
+        isDialog ? "" : requireNonNull(group).title(),
         entry.accepted() && !isRequestAgain,
         unread.last(),
         unread.count(),

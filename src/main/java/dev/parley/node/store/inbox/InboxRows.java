@@ -12,6 +12,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -75,7 +76,7 @@ public final class InboxRows {
   }
 
   /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
-  public Address peer(Hash chat, Address user) {
+  public @Nullable Address peer(Hash chat, Address user) {
     return dialogs.peer(chat, user);
   }
 

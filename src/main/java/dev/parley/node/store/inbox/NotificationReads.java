@@ -1,5 +1,7 @@
 package dev.parley.node.store.inbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Notification;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.ChatSummaries.Budget;
@@ -17,6 +19,7 @@ import dev.parley.protocol.membership.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether news deserves a notification: it must be an invitation or still unread, in a chat
@@ -32,7 +35,7 @@ public final class NotificationReads {
    * @param starter the peer of a dialog, or who added the user to a group
    * @param since when the user joined, 0 for a dialog
    */
-  private record Chat(Notification news, boolean accepted, Address starter, long since) {}
+  private record Chat(Notification news, boolean accepted, @Nullable Address starter, long since) {}
 
   private final Database database;
   private final GroupRows groups;
@@ -108,6 +111,6 @@ public final class NotificationReads {
 
   /** A browser may show the text in a notification, so it must learn of the delete. */
   private boolean isErased(Notification news) {
-    return DirectiveRows.isErased(database, news.id(), news.author(), news.chat());
+    return DirectiveRows.isErased(database, requireNonNull(news.id()), news.author(), news.chat());
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.integrity;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.GroupReplay;
 import dev.parley.node.store.group.GroupTooLarge;
@@ -17,6 +19,7 @@ import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Replays every group and compares the result with its derived rows, in both directions. */
@@ -25,7 +28,7 @@ final class GroupVerifier {
   private final Database database;
   private final GroupRows rows;
   private final Verifier verifier;
-  private Hash chat;
+  private @Nullable Hash chat;
 
   GroupVerifier(Database database, Verifier verifier) {
     this.database = database;
@@ -73,7 +76,7 @@ final class GroupVerifier {
   }
 
   private void index(byte[] key, byte[] value) {
-    MemberOp op = rows.op(chat, GroupKeys.opOf(key));
+    MemberOp op = rows.op(requireNonNull(chat), GroupKeys.opOf(key));
     boolean isOfOp =
         op != null
             && GroupKeys.indexOf(chat, GroupOp.of(op)).stream()
@@ -97,7 +100,7 @@ final class GroupVerifier {
   }
 
   private void member(byte[] key, MemberRow member) {
-    Group group = rows.group(chat);
+    Group group = rows.group(requireNonNull(chat));
     if (member.isMember() && (group == null || group.kind() != ChatKind.NETWORK)) {
       Address user = GroupKeys.userOf(key);
       byte[] row = verifier.inboxRow(user, InboxKeys.GROUPS, member.since(), chat);

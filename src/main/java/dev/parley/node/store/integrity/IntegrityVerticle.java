@@ -1,5 +1,6 @@
 package dev.parley.node.store.integrity;
 
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.StoreCondition;
 import dev.parley.node.bus.network.NetworkState;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,11 +48,11 @@ public final class IntegrityVerticle extends VerticleBase {
   private static final long BYTES_PER_MS = 8_000;
 
   private final Database database;
-  private final Addresses addresses;
+  private final @Nullable Addresses addresses;
   private final long startedMs;
   private final long firstRoundMs;
   private final Queue<String> tables = new ArrayDeque<>();
-  private P2pClient network;
+  @LateInit private P2pClient network;
   private long nextRound;
   private long roundStartedMs;
   private int roundTables;
@@ -61,7 +63,7 @@ public final class IntegrityVerticle extends VerticleBase {
    * @param startedMs the time when the database was opened
    */
   public IntegrityVerticle(
-      Database database, Addresses addresses, long startedMs, long firstRoundMs) {
+      Database database, @Nullable Addresses addresses, long startedMs, long firstRoundMs) {
     this.database = database;
     this.addresses = addresses;
     this.startedMs = startedMs;

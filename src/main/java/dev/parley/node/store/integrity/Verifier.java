@@ -1,5 +1,7 @@
 package dev.parley.node.store.integrity;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.HighWaterMark;
 import dev.parley.node.store.db.Repair;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -234,7 +237,7 @@ public final class Verifier {
     each(
         column,
         (key, value) -> {
-          SignedRecord record = table.decode(key, value);
+          SignedRecord record = requireNonNull(table.decode(key, value));
           expect(Keys.startsWith(key, record.author().view()), column, key, "is of another user");
           record(record, column, key, key);
         });
@@ -256,7 +259,11 @@ public final class Verifier {
     byte[] held = database.get(table.column(), rowKey);
     expect(held != null, column, key, "has no record");
     if (held != null) {
-      expect(table.decode(rowKey, held).key().equals(id), column, key, "leads to another record");
+      expect(
+          requireNonNull(table.decode(rowKey, held)).key().equals(id),
+          column,
+          key,
+          "leads to another record");
     }
   }
 
@@ -334,7 +341,7 @@ public final class Verifier {
 
   /** Checks the records of files. The first one of each file counts its size for the author. */
   private final class FileRecords {
-    private FileRef last;
+    private @Nullable FileRef last;
 
     private void row(byte[] key, byte[] value) {
       FileRecord file = FileRows.decode(value);
@@ -370,7 +377,7 @@ public final class Verifier {
           key,
           "is erased by another message");
       if (MessageKeys.isDialog(key) && isLatest(message)) {
-        row(message.author(), message.peer(), message, key);
+        row(message.author(), requireNonNull(message.peer()), message, key);
         row(message.peer(), message.author(), message, key);
       }
     }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Deletes the rows of a {@link Sweep} that its purges take, with all that derives from them. */
@@ -105,7 +106,7 @@ final class Eraser {
   }
 
   /** The record of a row; null if the row is derived, or damaged. */
-  private SignedRecord decode(Row row) {
+  private @Nullable SignedRecord decode(Row row) {
     try {
       return switch (row.column()) {
         case MESSAGES -> MessageValue.read(row.key(), row.value(), origins::of);

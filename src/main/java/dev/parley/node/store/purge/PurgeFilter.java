@@ -10,6 +10,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says which records the purges of one store take now. Any thread may ask; the {@link Purger} keeps
@@ -65,7 +66,7 @@ public final class PurgeFilter implements Purges.Context {
   }
 
   @Override
-  public MemberOp create(Hash chat) {
+  public @Nullable MemberOp create(Hash chat) {
     // Not by the group's row, which may wait for a replay.
     Hash id = groups.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).findFirst().orElse(null);
     return id == null ? null : groups.op(chat, id);

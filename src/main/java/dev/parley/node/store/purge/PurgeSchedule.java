@@ -1,5 +1,6 @@
 package dev.parley.node.store.purge;
 
+import dev.parley.base.LateInit;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.StoreHealth;
 import io.vertx.core.Future;
@@ -41,7 +42,7 @@ public final class PurgeSchedule {
   private final Purger purger;
   private final StoreHealth health;
   private final Listener listener;
-  private MessageConsumer<Void> requests;
+  @LateInit private MessageConsumer<Void> requests;
   private long checks;
   private boolean scheduled;
   private boolean stopped;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.purge;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,16 +54,16 @@ public final class Purger {
   private final PurgeFilter filter;
   private final Eraser eraser;
   private final Writer writer;
-  private final Undo undo;
+  private final @Nullable Undo undo;
   private final LongSupplier nowMs;
 
   private Purges counting = Purges.NONE;
   private Purges unswept = Purges.NONE;
   private CompletedPurges swept;
-  private Sweep sweep;
+  private @Nullable Sweep sweep;
   private long deleted;
 
-  private UndoPass restore;
+  private @Nullable UndoPass restore;
   private long restoreBeganMs;
   private long restedAtMs;
 
@@ -77,7 +80,7 @@ public final class Purger {
       MemberWrites groups,
       PurgeFilter filter,
       Writer writer,
-      Undo undo,
+      @Nullable Undo undo,
       LongSupplier nowMs) {
     this.database = database;
     this.batch = batch;
@@ -204,7 +207,7 @@ public final class Purger {
 
   private void restoreSlice() throws RocksDBException, IOException {
     if (restore == null) {
-      restore = new UndoPass(database, batch, undo, filter::takes, writer);
+      restore = new UndoPass(database, batch, requireNonNull(undo), filter::takes, writer);
       restoreBeganMs = nowMs.getAsLong();
       restoreAtMs = Long.MAX_VALUE;
     }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What some purges take. The answer depends on signed records alone: not on stamps, the time or the
@@ -28,7 +29,7 @@ public final class Purges {
     boolean isStranger(Address key);
 
     /** The create of a chat; null if it is not stored. */
-    MemberOp create(Hash chat);
+    @Nullable MemberOp create(Hash chat);
   }
 
   public static final Purges NONE = new Purges(List.of());

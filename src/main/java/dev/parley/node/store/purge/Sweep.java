@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ final class Sweep {
   private final Deque<Part> parts = new ArrayDeque<>();
 
   /** The next key in the first of the parts; null at its start. */
-  private byte[] next;
+  private byte @Nullable [] next;
 
   Sweep(Database database, Purges purges) {
     this.database = database;

@@ -2,6 +2,7 @@ package dev.parley.node.store.purge;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.SecretFile;
 import dev.parley.node.store.db.StoreOptions;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ public final class UndoFiles {
   private final LongSupplier spareBytes;
 
   /** The file of the running sweep; null before its first record. */
-  private Path current;
+  private @Nullable Path current;
 
   /** Whether the rest of the running sweep is not saved. */
   private boolean givenUp;
@@ -62,7 +64,7 @@ public final class UndoFiles {
 
   /** Files that leave a tenth of the disk free, and twice the space that the store must have. */
   public static UndoFiles in(Path directory, StoreOptions store, InstantSource time) {
-    File disk = directory.toAbsolutePath().getParent().toFile();
+    File disk = requireNonNull(directory.toAbsolutePath().getParent()).toFile();
     LongSupplier spare =
         () ->
             disk.getUsableSpace()

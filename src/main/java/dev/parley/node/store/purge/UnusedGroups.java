@@ -1,5 +1,7 @@
 package dev.parley.node.store.purge;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
@@ -14,6 +16,7 @@ import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -29,7 +32,7 @@ public final class UnusedGroups {
   private final Database database;
   private final PurgeFilter purged;
   private final GroupRows groups;
-  private final Hash roster;
+  private final @Nullable Hash roster;
   private int visited;
 
   public UnusedGroups(Database database, PurgeFilter purged) {
@@ -80,7 +83,7 @@ public final class UnusedGroups {
       Address user = users.next();
       if (!user.equals(create.author())
           && database.get(Column.USER_INBOX, InboxKeys.accepted(user, chat)) != null
-          && groups.role(roster, user) != null) {
+          && groups.role(requireNonNull(roster), user) != null) {
         return false;
       }
     }

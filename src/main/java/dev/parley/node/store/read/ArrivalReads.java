@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the records of all users in the order in which they reached the node. */
 final class ArrivalReads {
@@ -59,7 +60,7 @@ final class ArrivalReads {
   }
 
   /** The record that is now stored under the key of an arrival; null if it was deleted. */
-  private SignedRecord record(Arrival arrival) {
+  private @Nullable SignedRecord record(Arrival arrival) {
     RecordTable table = RecordTable.of(arrival.domain());
     // Between the two reads, a copy with an earlier stamp may move a message to another row.
     for (int attempt = 0; attempt < 2; attempt++) {

@@ -18,6 +18,7 @@ import dev.parley.protocol.membership.Group;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Answers one {@link Compare}. It walks as {@link MessageReads} does, and decodes no message. */
@@ -82,7 +83,7 @@ final class CompareReads {
     return new Compare.Result(List.of(), false, refusal);
   }
 
-  private List<Compare.Part> parts(Query.Messages asked, Group group, byte[] place) {
+  private List<Compare.Part> parts(Query.Messages asked, @Nullable Group group, byte[] place) {
     List<Compare.Part> parts = new ArrayList<>();
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, asked.chat())) {

@@ -18,6 +18,7 @@ import dev.parley.protocol.records.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether the sender of a message knows what this node knows. */
 final class ConditionReads {
@@ -85,7 +86,7 @@ final class ConditionReads {
     return held != null && held.message().chat().equals(chat) && !purged.hides(held.message());
   }
 
-  private boolean hasOpsAfter(Hash chat, Bytes cursor) {
+  private boolean hasOpsAfter(Hash chat, @Nullable Bytes cursor) {
     return cursor != null && cursors.isBehind(chat, cursor);
   }
 

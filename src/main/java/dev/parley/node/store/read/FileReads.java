@@ -14,6 +14,7 @@ import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.FileRef;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Finds the live files. As for messages, each read computes whether the author could write. */
@@ -34,7 +35,7 @@ public final class FileReads {
   }
 
   /** Null if the file is not live, or the reader may not read it. */
-  LiveFile file(Query.FileOf asked) {
+  @Nullable LiveFile file(Query.FileOf asked) {
     FileRecord first = files.first(asked.ref());
     return first != null && isLive(first) && mayRead(asked.reader(), first) ? live(first) : null;
   }
@@ -70,7 +71,7 @@ public final class FileReads {
         && (first.kind() == ChatKind.DM || Visibility.isVisible(database, first));
   }
 
-  private boolean mayRead(Address reader, FileRecord first) {
+  private boolean mayRead(@Nullable Address reader, FileRecord first) {
     if (reader == null || reader.equals(first.author())) {
       return true;
     }

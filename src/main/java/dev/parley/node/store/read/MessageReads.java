@@ -1,5 +1,6 @@
 package dev.parley.node.store.read;
 
+import dev.parley.base.Contract;
 import dev.parley.node.bus.MessageRange;
 import dev.parley.node.bus.MessagesPage;
 import dev.parley.node.bus.Query;
@@ -24,6 +25,7 @@ import dev.parley.protocol.records.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads pages of a chat's visible messages: those whose authors were allowed to write. */
@@ -37,7 +39,7 @@ final class MessageReads {
 
   /** Reads the message of a row; null if the list leaves it out. */
   private interface RowReader {
-    Message read(byte[] key, byte[] value);
+    @Nullable Message read(byte[] key, byte[] value);
   }
 
   /** Gets the rows of one page. */
@@ -84,7 +86,7 @@ final class MessageReads {
   }
 
   /** The author need not be a member: a join that turns out to be void takes no keys with it. */
-  private Message addressed(byte[] row, Group group) {
+  private @Nullable Message addressed(byte[] row, @Nullable Group group) {
     IndexedMessage held = IndexedMessage.find(database, DirectiveRows.idOf(row));
     return held == null || group != null && held.message().kind() != group.kind()
         ? null
@@ -95,7 +97,11 @@ final class MessageReads {
    * @param place what all keys begin with; a stamp and an id follow
    */
   private MessagesPage page(
-      RocksIterator rows, byte[] place, MessageRange range, RowReader reader, ReadPosition read) {
+      RocksIterator rows,
+      byte[] place,
+      MessageRange range,
+      RowReader reader,
+      @Nullable ReadPosition read) {
     List<Message> messages = new ArrayList<>();
     Page page =
         new Page() {
@@ -139,7 +145,7 @@ final class MessageReads {
     }
 
     /** Fills the next page, and returns its cursor; null if the range ends with it. */
-    Bytes fill(Page page) {
+    @Nullable Bytes fill(Page page) {
       byte[] last = null;
       int scanned = 0;
       for (byte[] key = key(); key != null; key = key()) {
@@ -159,7 +165,7 @@ final class MessageReads {
     }
 
     /** The key of the current row, null after the end of the range. */
-    private byte[] key() {
+    private byte @Nullable [] key() {
       if (!rows.isValid()) {
         return null;
       }
@@ -171,7 +177,7 @@ final class MessageReads {
   }
 
   /** Messages with crafted ids may share a cursor, so no page ends between them. */
-  private static boolean hasCursorOf(byte[] key, byte[] last) {
+  private static boolean hasCursorOf(byte[] key, byte @Nullable [] last) {
     return last != null && cursor(key).equals(cursor(last));
   }
 
@@ -198,7 +204,8 @@ final class MessageReads {
     return Arrays.compareUnsigned(to, before) < 0 ? to : before;
   }
 
-  private static Bytes cursor(byte[] key) {
+  @Contract("!null -> !null")
+  private static @Nullable Bytes cursor(byte @Nullable [] key) {
     return key == null ? null : MessageKeys.cursorOf(key);
   }
 }

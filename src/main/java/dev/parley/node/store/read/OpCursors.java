@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -50,16 +51,16 @@ final class OpCursors {
    *
    * @param before the client's cursor, null for none
    */
-  Bytes after(long number, Bytes before) {
+  Bytes after(long number, @Nullable Bytes before) {
     return cursor(new byte[PART_BYTES], number, before);
   }
 
   /** The cursor after the last page. */
-  Bytes atEnd(Hash chat, long number, Bytes before) {
+  Bytes atEnd(Hash chat, long number, @Nullable Bytes before) {
     return cursor(hashOf(chat, number), number, before);
   }
 
-  private Bytes cursor(byte[] hash, long number, Bytes before) {
+  private Bytes cursor(byte[] hash, long number, @Nullable Bytes before) {
     ByteBuffer out = ByteBuffer.allocate(MAX_PARTS * PART_BYTES);
     out.put(hash).putLong(run).putLong(number);
     for (ByteBuffer in = positions(before); in.hasRemaining() && out.hasRemaining(); ) {
@@ -73,7 +74,7 @@ final class OpCursors {
   }
 
   /** The number of the last op that the client has; 0 if the cursor has no position here. */
-  long numberOf(Bytes cursor) {
+  long numberOf(@Nullable Bytes cursor) {
     for (ByteBuffer in = positions(cursor); in.hasRemaining(); ) {
       boolean isOwn = in.getLong() == run;
       long number = in.getLong();
@@ -119,7 +120,7 @@ final class OpCursors {
     return rows.isValid() && Keys.startsWith(rows.key(), GroupKeys.prefix(chat, GroupKeys.LISTED));
   }
 
-  private static ByteBuffer positions(Bytes cursor) {
+  private static ByteBuffer positions(@Nullable Bytes cursor) {
     return cursor == null
         ? ByteBuffer.allocate(0)
         : ByteBuffer.wrap(cursor.view()).position(PART_BYTES);

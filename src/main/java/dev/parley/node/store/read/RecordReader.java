@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.purge.PurgeFilter;
@@ -79,7 +81,7 @@ final class RecordReader {
       if (value == null) {
         continue;
       }
-      if (purged.isHiding() && purged.hides(table.decode(rowKeys.get(i), value))) {
+      if (purged.isHiding() && purged.hides(requireNonNull(table.decode(rowKeys.get(i), value)))) {
         // These count too, else one answer might read a whole flood. What is behind it, the peer
         // gets when it is deleted.
         hiddenBytes += value.length;

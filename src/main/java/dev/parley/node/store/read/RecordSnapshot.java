@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Warning;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseDirectory;
@@ -43,7 +45,7 @@ public final class RecordSnapshot implements AutoCloseable {
 
   /** The cursor after the newest record of this moment. */
   public String cursor() {
-    return ArrivalLog.last(database).cursor();
+    return requireNonNull(ArrivalLog.last(database)).cursor();
   }
 
   /** The damage that the node knows of. */

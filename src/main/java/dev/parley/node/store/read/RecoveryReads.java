@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
@@ -13,6 +15,7 @@ import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.NodeIdentity;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads who could bring a private network back: its admins and its nodes. Thread-safe. */
 final class RecoveryReads {
@@ -35,7 +38,7 @@ final class RecoveryReads {
   }
 
   /** Null if the node is not private. */
-  RecoveryState.Roster roster() {
+  RecoveryState.@Nullable Roster roster() {
     RosterSummary roster = tracker.current();
     if (roster.id() == null) {
       return null;
@@ -49,7 +52,7 @@ final class RecoveryReads {
     if (known.rosterVersion() != roster.version()) {
       long admins =
           groups
-              .users(roster.id())
+              .users(requireNonNull(roster.id()))
               .filter(user -> !user.equals(roster.root()))
               .filter(user -> groups.role(roster.id(), user) == Role.ADMIN)
               .filter(user -> rows.standing(user) == RosterStatus.ADMIN)

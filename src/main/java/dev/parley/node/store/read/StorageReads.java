@@ -15,6 +15,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out who stores how much. The work grows with the roster, the listed groups and the length
@@ -78,7 +79,7 @@ final class StorageReads {
         .collect(Collectors.toSet());
   }
 
-  private boolean isListed(Address key, RosterStatus only) {
+  private boolean isListed(Address key, @Nullable RosterStatus only) {
     return only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only;
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Compare;
 import dev.parley.node.bus.Conditions;
@@ -58,6 +60,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Answers queries to the store. Blocks on the disk. */
@@ -244,7 +247,7 @@ public final class StoreReads {
   }
 
   /** A user's identity, null if none was published. */
-  public Identity identity(Address user) {
+  public @Nullable Identity identity(Address user) {
     byte[] encoded = database.get(Column.IDENTITY, user.view());
     if (encoded == null) {
       return null;
@@ -298,7 +301,8 @@ public final class StoreReads {
     return page(chat, group, page, null);
   }
 
-  private MembersPage page(Hash chat, GroupRow group, Map<Address, MemberRow> rows, Address next) {
+  private MembersPage page(
+      Hash chat, GroupRow group, Map<Address, MemberRow> rows, @Nullable Address next) {
     Map<Address, Integer> ranks = ranks(chat, rows);
     Iterator<ReadPosition> reads =
         positions
@@ -310,7 +314,7 @@ public final class StoreReads {
             members.add(
                 new MembersPage.Member(
                     user,
-                    row.role(),
+                    requireNonNull(row.role()),
                     row.since(),
                     row.by(),
                     invitations.makerOfLink(chat, row),

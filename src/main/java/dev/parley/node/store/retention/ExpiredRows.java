@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -21,7 +22,7 @@ final class ExpiredRows {
   private final byte first;
 
   /** The last row that was found or skipped. Null if unknown. */
-  private byte[] cursor;
+  private byte @Nullable [] cursor;
 
   ExpiredRows(Database database, Column column, int first) {
     this.database = database;

@@ -13,13 +13,14 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** A message in the store, with its entry in the index by id. */
 public record IndexedMessage(Message message, IndexEntry seen) {
 
   /** The message with this id; null if there is none, or if its table is damaged. */
-  public static IndexedMessage find(Database database, Hash id) {
+  public static @Nullable IndexedMessage find(Database database, Hash id) {
     byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).get(0);
     if (entry == null) {
       return null;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.retention;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreOptions;
@@ -29,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -54,8 +57,8 @@ public final class Retention {
   private static final Duration ADDRESSED_EXTENSION = Duration.ofDays(31);
 
   private final Database database;
-  private final Function<Domain, Duration> window;
-  private final ExpiryClock time;
+  private final @Nullable Function<Domain, Duration> window;
+  private final @Nullable ExpiryClock time;
 
   /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
   private final SplittableRandom random = new SplittableRandom(0);
@@ -75,7 +78,8 @@ public final class Retention {
   /** How many records one call deletes, and the chats of the messages among them. */
   public record Expired(int count, Set<Hash> chats) {}
 
-  private Retention(Database database, Function<Domain, Duration> window, ExpiryClock time) {
+  private Retention(
+      Database database, @Nullable Function<Domain, Duration> window, @Nullable ExpiryClock time) {
     this.database = database;
     this.window = window;
     this.time = time;
@@ -102,7 +106,8 @@ public final class Retention {
       days.get(domain).update(roster.current());
       roster.onChange(days.get(domain)::update);
     }
-    return new Retention(database, domain -> Duration.ofDays(days.get(domain).inForce()), time);
+    return new Retention(
+        database, domain -> Duration.ofDays(requireNonNull(days.get(domain)).inForce()), time);
   }
 
   /** A retention without limit. */
@@ -121,7 +126,7 @@ public final class Retention {
   private long cutoffMs(Domain domain, Duration extension) {
     return time == null || !domain.expires()
         ? 0
-        : Admission.cutoffMs(time.nowMs(), window.apply(domain).plus(extension));
+        : Admission.cutoffMs(time.nowMs(), requireNonNull(window).apply(domain).plus(extension));
   }
 
   private long unaddressedCutoff() {
@@ -148,13 +153,13 @@ public final class Retention {
    * since the last deletion looked at the clock.
    */
   public long msToNextHour() {
-    long left = disappearedUpTo + Hlc.HOUR_MS - time.nowMs();
+    long left = disappearedUpTo + Hlc.HOUR_MS - requireNonNull(time).nowMs();
     return Math.max(1, Math.min(left, Hlc.HOUR_MS));
   }
 
   /** How many days messages or files are kept now; 0 for ever. */
   public long days(Domain domain) {
-    long days = window.apply(domain).toDays();
+    long days = requireNonNull(window).apply(domain).toDays();
     return days == RetentionDays.FOREVER ? 0 : days;
   }
 

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,7 +127,7 @@ final class RetentionDays {
     return out.array();
   }
 
-  private static List<Period> decode(byte[] stored) {
+  private static List<Period> decode(byte @Nullable [] stored) {
     List<Period> periods = new ArrayList<>();
     ByteBuffer in = ByteBuffer.wrap(stored == null ? new byte[0] : stored);
     while (in.remaining() >= 2 * Long.BYTES) {

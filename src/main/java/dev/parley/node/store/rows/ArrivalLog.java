@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import java.security.SecureRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
@@ -61,7 +62,7 @@ public final class ArrivalLog {
   }
 
   /** The newest arrival, null in a new database. */
-  public static Arrival last(Database database) {
+  public static @Nullable Arrival last(Database database) {
     try (RocksIterator rows = database.scan(Column.ARRIVALS)) {
       rows.seekToLast();
       return rows.isValid() ? Arrival.of(rows.key(), rows.value()) : null;
@@ -69,7 +70,7 @@ public final class ArrivalLog {
   }
 
   /** The arrival with a number, null if there is none. */
-  public static Arrival at(Database database, long number) {
+  public static @Nullable Arrival at(Database database, long number) {
     byte[] key = Arrival.keyOf(number);
     byte[] value = database.get(Column.ARRIVALS, key);
     return value == null ? null : Arrival.of(key, value);

@@ -2,6 +2,7 @@ package dev.parley.node.store.rows;
 
 import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of {@link Column#AUTHORS}. An author who stores nothing has no rows.
@@ -50,7 +51,7 @@ public final class AuthorKeys {
   }
 
   /** The bytes in a row's value; 0 if there is no row. */
-  static long bytesOf(byte[] value) {
+  static long bytesOf(byte @Nullable [] value) {
     return value == null ? 0 : Keys.longAt(value, 0);
   }
 }

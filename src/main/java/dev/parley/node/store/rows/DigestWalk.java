@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes digests of ranges, in a time that grows with the logarithm of the store. Each
@@ -34,13 +35,13 @@ final class DigestWalk implements AutoCloseable {
     Rows NONE = block -> null;
 
     /** The row of a block; null if there is none. */
-    byte[] of(Range block);
+    byte @Nullable [] of(Range block);
   }
 
   private final TimelineScan timeline;
   private final Rows saved;
   private final NavigableSet<BigInteger> changed;
-  private final BiConsumer<Range, byte[]> computed;
+  private final BiConsumer<Range, byte @Nullable []> computed;
 
   /**
    * @param changed the positions at which records were added or removed since the rows were saved
@@ -76,14 +77,14 @@ final class DigestWalk implements AutoCloseable {
   }
 
   /** The digest of the records in some ranges; null if they are too many for a leaf. */
-  private RangeDigest leaf(List<Range> ranges) {
+  private @Nullable RangeDigest leaf(List<Range> ranges) {
     List<byte[]> items = new ArrayList<>();
     boolean fits =
         timeline.items(ranges, item -> items.add(item) && items.size() <= RangeDigest.LEAF_RECORDS);
     return fits ? RangeDigest.ofItems(items) : null;
   }
 
-  private RangeDigest branch(Range range, byte[] row) {
+  private RangeDigest branch(Range range, byte @Nullable [] row) {
     Range block = range.block();
     List<Range> used = new ArrayList<>(Range.PARTS);
     List<RangeDigest> digests = new ArrayList<>(Range.PARTS);
@@ -111,7 +112,7 @@ final class DigestWalk implements AutoCloseable {
     return leaf != null ? leaf : RangeDigest.ofParts(digests);
   }
 
-  private RangeDigest part(Range block, Range part, byte[] row) {
+  private RangeDigest part(Range block, Range part, byte @Nullable [] row) {
     BigInteger next = changed.ceiling(part.from());
     if (row != null && (next == null || !part.contains(next))) {
       RangeDigest digest = decode(row, block.indexOf(part.from()));
@@ -124,7 +125,7 @@ final class DigestWalk implements AutoCloseable {
   }
 
   /** Whether a value has the form of a row. */
-  static boolean isRow(byte[] value) {
+  static boolean isRow(byte @Nullable [] value) {
     return value != null && value.length == ROW_BYTES;
   }
 

@@ -13,6 +13,7 @@ import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.sync.Fingerprint;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -63,17 +64,17 @@ public final class FileRows {
   }
 
   /** The record that decides about a file; null if the file has none. */
-  public FileRecord first(FileRef ref) {
+  public @Nullable FileRecord first(FileRef ref) {
     return firstBut(ref, null);
   }
 
   /** The same with the changes of a batch, which it may write. */
-  public FileRecord first(FileRef ref, Batch batch) throws RocksDBException {
+  public @Nullable FileRecord first(FileRef ref, Batch batch) throws RocksDBException {
     batch.flushIfTouched(Bytes.of(prefix(ref)));
     return first(ref);
   }
 
-  private FileRecord firstBut(FileRef ref, byte[] leftOut) {
+  private @Nullable FileRecord firstBut(FileRef ref, byte @Nullable [] leftOut) {
     byte[] prefix = prefix(ref);
     try (RocksIterator rows = database.within(Column.FILES)) {
       rows.seek(prefix);
@@ -85,7 +86,8 @@ public final class FileRows {
   }
 
   /** Adds a record that is not stored, or replaces the copy that {@code seen} stands for. */
-  public void put(Batch batch, FileRecord record, IndexEntry seen) throws RocksDBException {
+  public void put(Batch batch, FileRecord record, @Nullable IndexEntry seen)
+      throws RocksDBException {
     byte[] key = key(record);
     FileRecord before = first(record.ref(), batch);
     if (seen != null) {
@@ -108,13 +110,14 @@ public final class FileRows {
     changed(batch, ref, before, firstBut(ref, seen.place()));
   }
 
-  private static void changed(Batch batch, FileRef ref, FileRecord before, FileRecord after) {
+  private static void changed(
+      Batch batch, FileRef ref, @Nullable FileRecord before, @Nullable FileRecord after) {
     batch.charge(ref.author(), sizeOf(after) - sizeOf(before));
     batch.touch(Bytes.of(prefix(ref)));
     batch.fileChanged(ref);
   }
 
-  private static long sizeOf(FileRecord first) {
+  private static long sizeOf(@Nullable FileRecord first) {
     return first == null ? 0 : Pieces.charged(first.size());
   }
 

@@ -33,6 +33,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads the rows of groups: their state, the roles of their users, and their ops. */
@@ -60,13 +61,13 @@ public final class GroupRows {
   }
 
   /** The group, null if it has no Create. */
-  public Group group(Hash chat) {
+  public @Nullable Group group(Hash chat) {
     GroupRow row = row(chat);
     return row == null ? null : row.group();
   }
 
   /** The group with its heads, null if it has no Create. */
-  public GroupRow row(Hash chat) {
+  public @Nullable GroupRow row(Hash chat) {
     byte[] value = database.get(Column.CHATS_META, chat.view());
     return value == null ? null : GroupRow.of(value);
   }
@@ -90,7 +91,7 @@ public final class GroupRows {
   }
 
   /** Why a user lacks a permission in a chat of this kind now; null if the user has it. */
-  public Refusal refusal(
+  public @Nullable Refusal refusal(
       Hash chat, ChatKind kind, Address user, BiPredicate<Group, Role> permission) {
     Group group = group(chat);
     Role role = group == null || group.kind() != kind ? null : role(chat, user);
@@ -119,13 +120,13 @@ public final class GroupRows {
   }
 
   /** A user's current role, null for a non-member. It does not decode the grants. */
-  public Role role(Hash chat, Address user) {
+  public @Nullable Role role(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
     return value == null ? null : MemberRow.role(value[0]);
   }
 
   /** The role at {@code hlc}, null for a non-member. The caller owns the iterator. */
-  static Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
+  static @Nullable Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
     byte[] target = GroupKeys.standing(chat, user, hlc);
     rows.seekForPrev(target);
     if (!rows.isValid()) {
@@ -146,13 +147,13 @@ public final class GroupRows {
   }
 
   /** The position of an op, null if it is not listed for clients. */
-  public OpPosition place(Hash chat, Hash op) {
+  public @Nullable OpPosition place(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
     return value == null ? null : OpPosition.of(value);
   }
 
   /** An op, null if it is not stored. */
-  public MemberOp op(Hash chat, Hash id) {
+  public @Nullable MemberOp op(Hash chat, Hash id) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
     return value == null ? null : decode(value);
   }
@@ -160,7 +161,7 @@ public final class GroupRows {
   /**
    * The id of the first group whose id begins with at least 16 given bytes, null if there is none.
    */
-  public Hash groupStartingWith(Bytes start) {
+  public @Nullable Hash groupStartingWith(Bytes start) {
     try (RocksIterator rows = database.scan(Column.CHATS_META)) {
       rows.seek(start.view());
       return rows.isValid() && Keys.startsWith(rows.key(), start.view())
@@ -170,7 +171,7 @@ public final class GroupRows {
   }
 
   /** The ancestor that an op waits for, null if it does not wait. */
-  public Hash awaitedBy(Hash chat, Hash op) {
+  public @Nullable Hash awaitedBy(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
     return value == null ? null : Hash.of(value);
   }
@@ -182,7 +183,7 @@ public final class GroupRows {
   }
 
   /** An Add of a key as invitation or node, null if it has none with this id that counts. */
-  public LimitedAdd limited(Hash chat, Address key, Hash add) {
+  public @Nullable LimitedAdd limited(Hash chat, Address key, Hash add) {
     byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
     byte[] value = database.get(Column.MEMBERS, row);
     return value == null ? null : LimitedRow.decode(row, value);
@@ -196,7 +197,7 @@ public final class GroupRows {
   /**
    * The Adds of all invitations and nodes by their key, from {@code first} on if it is not null.
    */
-  public Stream<LimitedAdd> allLimited(Hash chat, Address first) {
+  public Stream<LimitedAdd> allLimited(Hash chat, @Nullable Address first) {
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LIMITED);
     return scan(
         prefix,
@@ -255,7 +256,7 @@ public final class GroupRows {
   }
 
   /** The invitation by which a grant counts; null if it is an admin's op. */
-  public LimitedAdd linkOf(Hash chat, Grant grant) {
+  public @Nullable LimitedAdd linkOf(Hash chat, Grant grant) {
     OpPosition place = grant.isAdmin() ? null : place(chat, grant.place().op());
     return place == null || place.prev().size() != 1
         ? null

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -10,6 +12,7 @@ import dev.parley.protocol.membership.Seniority;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored state of a current or former member.
@@ -23,7 +26,12 @@ import java.util.List;
  *     only if an admin or a hostile node adds the same user again and again
  */
 public record MemberRow(
-    Role role, long since, Address by, Seniority rank, boolean hasLostRole, Membership membership) {
+    @Nullable Role role,
+    long since,
+    @Nullable Address by,
+    @Nullable Seniority rank,
+    boolean hasLostRole,
+    @Nullable Membership membership) {
 
   public static final MemberRow STRANGER = of(Membership.NONE);
 
@@ -58,7 +66,7 @@ public record MemberRow(
   }
 
   /** See {@link Membership#inviter}. With too many grants, the user who gave the current role. */
-  public Address inviter() {
+  public @Nullable Address inviter() {
     return membership == null ? by : membership.inviter();
   }
 
@@ -109,7 +117,7 @@ public record MemberRow(
       grants.add(
           new Grant(
               seniority(in),
-              role(in.get()),
+              requireNonNull(role(in.get())),
               Address.of(bytes(in, Address.LENGTH)),
               in.getLong(),
               in.getLong(),
@@ -125,7 +133,7 @@ public record MemberRow(
         count >= TOO_MANY_OPEN ? null : new Membership(grants));
   }
 
-  static Role role(byte number) {
+  static @Nullable Role role(byte number) {
     return number < 0 ? null : Role.of(number);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.sync.Fingerprint;
@@ -43,7 +45,7 @@ public final class MerkleTrees {
   }
 
   public MerkleTree of(Domain domain) {
-    return trees.get(domain);
+    return requireNonNull(trees.get(domain));
   }
 
   void apply(RecordChange change) {
@@ -52,6 +54,6 @@ public final class MerkleTrees {
 
   private void toggle(Domain domain, byte[] key, long fingerprint, int countChange) {
     byte[] element = Fingerprint.element(Fingerprint.item(key, 0, fingerprint));
-    trees.get(domain).toggle(key, 0, element, countChange);
+    requireNonNull(trees.get(domain)).toggle(key, 0, element, countChange);
   }
 }

@@ -13,6 +13,7 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Signed;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored message: a CBOR array without chat, stamp and id, which are in its key. The origin's
@@ -46,7 +47,7 @@ public final class MessageValue {
     out.bytes(signed.origin().publicKey())
         .uint(zigzag(signed.originTs() - Hlc.physicalMs(signed.hlc())))
         .uint(signed.version())
-        .bytes(signed.signature())
+        .bytes(signed.requireSignature())
         .text(message.textUtf8())
         .bytes(message.control());
     return (directive.isNone() ? out : out.bytes(directive.encode())).toArray();
@@ -117,7 +118,7 @@ public final class MessageValue {
   }
 
   /** The user to whom a dialog's message is addressed, null in a group. */
-  public static Address peer(byte[] value) {
+  public static @Nullable Address peer(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();
     in.bytes(Address.LENGTH);

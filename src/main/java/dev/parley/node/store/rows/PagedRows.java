@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Iterates over rows of a group, and holds no iterator of the database between two pages. */
@@ -19,7 +20,7 @@ final class PagedRows<T> implements Iterator<T> {
   private final Deque<T> page = new ArrayDeque<>();
 
   /** Where the next page begins; null after the last one. */
-  private byte[] next;
+  private byte @Nullable [] next;
 
   PagedRows(Database database, byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
     this.database = database;

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
@@ -50,7 +51,7 @@ public final class RangeDigests {
     }
   }
 
-  private byte[] row(Range block) {
+  private byte @Nullable [] row(Range block) {
     try {
       byte[] row = database.get(Column.DIGESTS, DigestKeys.block(domain, block));
       return DigestWalk.isRow(row) ? row : null;
@@ -115,7 +116,7 @@ public final class RangeDigests {
     }
   }
 
-  private void add(WriteBatch rows, Range block, byte[] row, long records) {
+  private void add(WriteBatch rows, Range block, byte @Nullable [] row, long records) {
     byte[] key = DigestKeys.block(domain, block);
     try {
       if (row == null) {

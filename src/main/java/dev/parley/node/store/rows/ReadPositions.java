@@ -7,6 +7,7 @@ import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.codec.CborReader;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Looks up how far users have read. */
 public final class ReadPositions {
@@ -18,7 +19,7 @@ public final class ReadPositions {
   }
 
   /** The position of {@code user}, null for none. */
-  public ReadPosition of(Address user, Hash chat) {
+  public @Nullable ReadPosition of(Address user, Hash chat) {
     return decode(database.get(Column.READS, Keys.readMark(user, chat)));
   }
 
@@ -26,7 +27,7 @@ public final class ReadPositions {
    * The positions at {@linkplain Keys#readMark keys}, in their order, null for none. That takes
    * less time than one by one.
    */
-  public List<ReadPosition> at(List<byte[]> keys) {
+  public List<@Nullable ReadPosition> at(List<byte[]> keys) {
     List<ReadPosition> positions = new ArrayList<>(keys.size());
     for (byte[] encoded : database.getReadable(Column.READS, keys)) {
       positions.add(decode(encoded));
@@ -35,7 +36,7 @@ public final class ReadPositions {
   }
 
   /** Reads only two fields of the record, since hashing it would take longer than the lookup. */
-  private static ReadPosition decode(byte[] encoded) {
+  private static @Nullable ReadPosition decode(byte @Nullable [] encoded) {
     if (encoded == null) {
       return null;
     }

@@ -3,6 +3,7 @@ package dev.parley.node.store.rows;
 import dev.parley.node.bus.Preview;
 import dev.parley.protocol.Address;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest visible messages of a chat: a preview of the last one, and what is needed to count the
@@ -14,7 +15,8 @@ import java.util.List;
  * @param lines the newest few, newest first
  * @param whole whether {@code lines} are all messages of the chat
  */
-public record RecentMessages(Preview last, long activity, List<Line> lines, boolean whole) {
+public record RecentMessages(
+    @Nullable Preview last, long activity, List<Line> lines, boolean whole) {
 
   /** The most lines. Most conversations have few unread messages. */
   public static final int LINES = 8;

@@ -9,6 +9,7 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of the recent messages of chats, since an inbox needs those of hundreds of chats, from
@@ -36,7 +37,7 @@ public final class RecentMessagesCache {
   }
 
   /** The recent messages of {@code chat}, null if they are not cached. */
-  public RecentMessages ifKnown(Hash chat) {
+  public @Nullable RecentMessages ifKnown(Hash chat) {
     return cache.getIfPresent(chat);
   }
 
@@ -54,7 +55,7 @@ public final class RecentMessagesCache {
     cache.invalidate(chat);
   }
 
-  private static int weight(Preview last) {
+  private static int weight(@Nullable Preview last) {
     return ENTRY_BYTES + (last == null ? 0 : last.contentBytes());
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads which keys of the roster are retired, and which have followed them. The rules are in the
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class RetiredKeys {
   private final GroupRows groups;
-  private final Hash roster;
+  private final @Nullable Hash roster;
 
   public RetiredKeys(Database database) {
     this.groups = new GroupRows(database);
@@ -41,11 +44,11 @@ public final class RetiredKeys {
 
   /** A removal also counts if the add that it revoked has become unauthorized since. */
   private boolean hasLeftOrWasRemoved(Address key) {
-    return groups.member(roster, key).hasLostRole() || groups.hasBan(roster, key);
+    return groups.member(rosterId(), key).hasLostRole() || groups.hasBan(rosterId(), key);
   }
 
   /** An op that retires a key; null if it is not retired. */
-  public Hash retiredBy(Address key) {
+  public @Nullable Hash retiredBy(Address key) {
     if (roster == null) {
       return null;
     }
@@ -59,26 +62,27 @@ public final class RetiredKeys {
 
   /** Whether an admin's invitation replaces the key. */
   public boolean isReplaced(Address key) {
-    return first(GroupKeys.of(roster, GroupKeys.REPLACED, key)) != null;
+    return first(GroupKeys.of(rosterId(), GroupKeys.REPLACED, key)) != null;
   }
 
-  private Hash first(byte[] prefix) {
+  private @Nullable Hash first(byte[] prefix) {
     return groups.ids(prefix).findFirst().orElse(null);
   }
 
   private boolean isHeldByAdmin(Address key) {
-    MemberRow row = groups.member(roster, key);
+    MemberRow row = groups.member(rosterId(), key);
     if (row.membership() == null) {
       return row.isAdmin()
-          || row.isMember() && groups.limited(roster, row.by()).findAny().isEmpty();
+          || row.isMember()
+              && groups.limited(rosterId(), requireNonNull(row.by())).findAny().isEmpty();
     }
     return row.membership().grants().stream()
-        .anyMatch(grant -> grant.isOpen() && groups.linkOf(roster, grant) == null);
+        .anyMatch(grant -> grant.isOpen() && groups.linkOf(rosterId(), grant) == null);
   }
 
   /** A key's leaves with a successor: one for each of the first two successors. */
   public List<Hash> leavesOf(Address key) {
-    byte[] prefix = GroupKeys.of(roster, GroupKeys.SUCCESSOR, key);
+    byte[] prefix = GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, key);
     byte[] one = firstKey(prefix, prefix);
     if (one == null) {
       return List.of();
@@ -88,14 +92,14 @@ public final class RetiredKeys {
   }
 
   /** The next key that has named a successor, from the start if {@code after} is null. */
-  public Address nextLeaver(Address after) {
-    byte[] prefix = GroupKeys.prefix(roster, GroupKeys.SUCCESSOR);
-    byte[] from = after == null ? prefix : GroupKeys.of(roster, GroupKeys.SUCCESSOR, after);
+  public @Nullable Address nextLeaver(@Nullable Address after) {
+    byte[] prefix = GroupKeys.prefix(rosterId(), GroupKeys.SUCCESSOR);
+    byte[] from = after == null ? prefix : GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, after);
     byte[] row = firstKey(prefix, after == null ? from : behind(from, from.length));
     return row == null ? null : GroupKeys.userOf(row);
   }
 
-  private byte[] firstKey(byte[] prefix, byte[] from) {
+  private byte @Nullable [] firstKey(byte[] prefix, byte[] from) {
     return groups.scan(prefix, from, (key, none) -> key).findFirst().orElse(null);
   }
 
@@ -107,22 +111,22 @@ public final class RetiredKeys {
   }
 
   /** The add by which a key first came in; null if there is none, or too many for a row. */
-  public Grant firstGrant(Address key) {
-    Membership its = groups.member(roster, key).membership();
+  public @Nullable Grant firstGrant(Address key) {
+    Membership its = groups.member(rosterId(), key).membership();
     return its == null
         ? null
         : its.grants().stream().min(Comparator.comparingLong(Grant::from)).orElse(null);
   }
 
   /** The key as whose successor a key came in; null if there is none. */
-  public Address predecessor(Address key) {
+  public @Nullable Address predecessor(Address key) {
     Grant first = firstGrant(key);
     if (first == null) {
       return null;
     }
-    LimitedAdd link = groups.linkOf(roster, first);
+    LimitedAdd link = groups.linkOf(rosterId(), first);
     Address old = link == null ? first.by() : link.maker();
-    return first(GroupKeys.of(roster, GroupKeys.SUCCESSOR, old, key)) == null ? null : old;
+    return first(GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, old, key)) == null ? null : old;
   }
 
   /** The earlier keys of the same person, latest first. */
@@ -137,13 +141,14 @@ public final class RetiredKeys {
   }
 
   /** The key that an admin's link has replaced, if this key alone came by it; otherwise null. */
-  private Address replacedKey(Address key) {
+  private @Nullable Address replacedKey(Address key) {
     Grant first = firstGrant(key);
-    LimitedAdd link = first == null ? null : groups.linkOf(roster, first);
-    MemberOp add = link == null || link.used() != 1 ? null : groups.op(roster, link.id());
+    LimitedAdd link = first == null ? null : groups.linkOf(rosterId(), first);
+    MemberOp add = link == null || link.used() != 1 ? null : groups.op(rosterId(), link.id());
     Address old = add == null ? null : GroupOp.of(add).replaces();
-    return old != null
-            && first(GroupKeys.of(roster, GroupKeys.REPLACED, old, link.id())) != null
+    return link != null
+            && old != null
+            && first(GroupKeys.of(rosterId(), GroupKeys.REPLACED, old, link.id())) != null
             && contains(old)
         ? old
         : null;
@@ -157,5 +162,9 @@ public final class RetiredKeys {
             .distinct()
             .filter(earlier -> !earlier.equals(key))
             .toList();
+  }
+
+  private Hash rosterId() {
+    return requireNonNull(roster, "the node is not private");
   }
 }

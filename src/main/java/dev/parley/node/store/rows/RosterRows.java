@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
@@ -54,7 +57,7 @@ public final class RosterRows {
   private final Database database;
   private final GroupRows groups;
   private final RetiredKeys retired;
-  private final Hash id;
+  private final @Nullable Hash id;
 
   public RosterRows(Database database) {
     this.database = database;
@@ -64,7 +67,7 @@ public final class RosterRows {
   }
 
   /** The network id, null if the node is not private. */
-  public Hash id() {
+  public @Nullable Hash id() {
     return id;
   }
 
@@ -93,23 +96,23 @@ public final class RosterRows {
 
   /** Whether those who join by this add of a link wait for approval. */
   public boolean needsApproval(Hash link) {
-    return groups.needsApproval(id, link);
+    return groups.needsApproval(rosterId(), link);
   }
 
   /** Whether a key has come by links with approval only, even if it has left since. */
   public boolean lacksApproval(Address key) {
-    Membership its = groups.member(id, key).membership();
+    Membership its = groups.member(rosterId(), key).membership();
     return its != null
         && !its.grants().isEmpty()
         && its.grants().stream()
-            .map(grant -> groups.linkOf(id, grant))
+            .map(grant -> groups.linkOf(rosterId(), grant))
             .allMatch(link -> link != null && needsApproval(link.id()));
   }
 
   /** Those who wait for approval. */
   public List<Address> waiting() {
     return all(GroupKeys.APPROVAL, (key, none) -> GroupKeys.opOf(key)).toList().stream()
-        .flatMap(link -> groups.addedBy(id, link).limit(MAX_JOINS_SEARCHED))
+        .flatMap(link -> groups.addedBy(rosterId(), link).limit(MAX_JOINS_SEARCHED))
         .map(Map.Entry::getValue)
         .distinct()
         .filter(key -> standing(key) == RosterStatus.WAITING)
@@ -122,7 +125,7 @@ public final class RosterRows {
     Deque<MemberOp> newest = new ArrayDeque<>();
     Iterator<Hash> ids = all(GroupKeys.PURGE, (key, none) -> GroupKeys.opOf(key)).iterator();
     for (long bytes = 0; ids.hasNext(); ) {
-      newest.add(groups.op(id, ids.next()));
+      newest.add(requireNonNull(groups.op(rosterId(), ids.next())));
       bytes += Submission.bytesOf(newest.getLast());
       while (bytes > MAX_PURGE_BYTES) {
         bytes -= Submission.bytesOf(newest.remove());
@@ -148,7 +151,8 @@ public final class RosterRows {
     Map<Address, Integer> byAuthor = new HashMap<>();
     all(
             GroupKeys.NODE,
-            (key, none) -> groups.limited(id, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+            (key, none) ->
+                groups.limited(rosterId(), GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .filter(add -> add != null && !nodes.containsKey(add.key()))
         .filter(add -> byAuthor.merge(add.author(), 1, Integer::sum) <= MAX_NODES_OF_AUTHOR)
         .limit(MAX_NODES)
@@ -215,18 +219,22 @@ public final class RosterRows {
   public boolean isSecondRole(Address key, Role role) {
     boolean hadRole =
         role.isLimited()
-            ? groups.limited(id, key).anyMatch(add -> add.role() == role)
-            : !groups.member(id, key).equals(MemberRow.STRANGER);
-    return !hadRole && groups.hasAdd(id, key);
+            ? groups.limited(rosterId(), key).anyMatch(add -> add.role() == role)
+            : !groups.member(rosterId(), key).equals(MemberRow.STRANGER);
+    return !hadRole && groups.hasAdd(rosterId(), key);
   }
 
   /** Whether a key has the standing of a former member, but has never been a person. */
   public boolean isFormerLinkOrNode(Address key) {
     return standing(key) == RosterStatus.FORMER
-        && groups.member(id, key).equals(MemberRow.STRANGER);
+        && groups.member(rosterId(), key).equals(MemberRow.STRANGER);
   }
 
   private <T> Stream<T> all(byte form, BiFunction<byte[], byte[], T> read) {
     return id == null ? Stream.empty() : groups.scan(GroupKeys.prefix(id, form), read);
+  }
+
+  private Hash rosterId() {
+    return requireNonNull(id, "the node is not private");
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
@@ -105,7 +108,7 @@ public final class SyncIndex {
     return index;
   }
 
-  private byte[] leaves(Domain domain, int parent) {
+  private byte @Nullable [] leaves(Domain domain, int parent) {
     return database.get(Column.DIGESTS, DigestKeys.leaves(domain, parent));
   }
 
@@ -127,7 +130,8 @@ public final class SyncIndex {
     }
   }
 
-  private static SyncIndex rebuild(Database database, String problem) throws RocksDBException {
+  private static SyncIndex rebuild(Database database, @Nullable String problem)
+      throws RocksDBException {
     long start = System.nanoTime();
     long expected = expectedRecords(database);
     boolean isNew = isEmpty(database, Column.TIMELINE) && isEmpty(database, Column.DIGESTS);
@@ -175,7 +179,7 @@ public final class SyncIndex {
   }
 
   public RangeDigests digests(Domain domain) {
-    return digests.get(domain);
+    return requireNonNull(digests.get(domain));
   }
 
   /** Writes the rows of records atomically with their changes. */
@@ -207,7 +211,8 @@ public final class SyncIndex {
 
   private void applyToDigests(List<RecordChange> changes) {
     for (RecordChange change : changes) {
-      digests.get(change.domain()).changed(Range.position(change.hlc(), change.key()));
+      requireNonNull(digests.get(change.domain()))
+          .changed(Range.position(change.hlc(), change.key()));
     }
     unsavedDigests += changes.size();
   }

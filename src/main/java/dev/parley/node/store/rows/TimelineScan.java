@@ -9,6 +9,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /** Reads the items of a domain's records, range by range, from one snapshot of the timeline. */
@@ -18,10 +19,10 @@ public final class TimelineScan implements AutoCloseable {
   private final RocksIterator rows;
 
   /** The key at the iterator; null at the end of the column. */
-  private byte[] key;
+  private byte @Nullable [] key;
 
   /** There is no row from this key until the iterator; null if that is not known. */
-  private byte[] emptyFrom;
+  private byte @Nullable [] emptyFrom;
 
   public TimelineScan(Database database, Domain domain) {
     this.domain = domain;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -12,6 +14,7 @@ import dev.parley.protocol.records.SignedRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
@@ -24,7 +27,7 @@ public final class Visibility implements AutoCloseable {
 
   private final Database database;
   private final GroupRows rows;
-  private final Group group;
+  private final @Nullable Group group;
   private final Hash chat;
   private final BiPredicate<Group, Role> permission;
 
@@ -32,10 +35,10 @@ public final class Visibility implements AutoCloseable {
   private final Map<Address, Boolean> mayWrite = new HashMap<>();
 
   /** Opened lazily, for the first author who may not write now. */
-  private RocksIterator standings;
+  private @Nullable RocksIterator standings;
 
   private Visibility(
-      Database database, Group group, Hash chat, BiPredicate<Group, Role> permission) {
+      Database database, @Nullable Group group, Hash chat, BiPredicate<Group, Role> permission) {
     this.permission = permission;
     this.database = database;
     this.rows = new GroupRows(database);
@@ -48,12 +51,12 @@ public final class Visibility implements AutoCloseable {
    *
    * @param group null for a dialog
    */
-  public static Visibility of(Database database, Group group, Hash chat) {
+  public static Visibility of(Database database, @Nullable Group group, Hash chat) {
     return new Visibility(database, group, chat, Group::maySend);
   }
 
   /** The same without the responses in a channel, which are not unread and do not move it. */
-  public static Visibility withoutResponses(Database database, Group group, Hash chat) {
+  public static Visibility withoutResponses(Database database, @Nullable Group group, Hash chat) {
     return new Visibility(database, group, chat, Group::mayWrite);
   }
 
@@ -97,12 +100,12 @@ public final class Visibility implements AutoCloseable {
   /** Whether a message is visible; {@code kind} is the kind of chat that its author signed. */
   boolean allows(ChatKind kind, Address author, long hlc) {
     // Anyone can sign a message to a channel as if it were a group, where all may write.
-    return kind == group.kind()
+    return kind == requireNonNull(group).kind()
         && (mayWrite.computeIfAbsent(author, user -> permission.test(group, rows.role(chat, user)))
             || permission.test(group, roleAt(author, hlc)));
   }
 
-  private Role roleAt(Address author, long hlc) {
+  private @Nullable Role roleAt(Address author, long hlc) {
     if (standings == null) {
       standings = database.within(Column.MEMBERS);
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
@@ -27,6 +29,7 @@ import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.Term;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -125,7 +128,7 @@ public final class ClientQuotas {
   }
 
   /** Why a client's record is refused; null if it is not. */
-  Refusal check(SignedRecord record) throws RocksDBException {
+  @Nullable Refusal check(SignedRecord record) throws RocksDBException {
     return check(record, null);
   }
 
@@ -134,7 +137,7 @@ public final class ClientQuotas {
    *
    * @param sender whose daily allowances pay for it; null for those of its author
    */
-  Refusal check(SignedRecord record, Address sender) throws RocksDBException {
+  @Nullable Refusal check(SignedRecord record, @Nullable Address sender) throws RocksDBException {
     RosterSummary network = roster.current();
     if (record instanceof MemberOp op && sender == null && network.node(op.author()) != null) {
       return ofOwnOp(op);
@@ -180,13 +183,13 @@ public final class ClientQuotas {
     if (isLarge) {
       return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
     }
-    return allowances.tryTake(sender == null ? payer : sender, bytes, clock.nowMs())
+    return allowances.tryTake(requireNonNull(sender == null ? payer : sender), bytes, clock.nowMs())
         ? null
         : Refusal.TOO_FAST_ABOVE_QUOTA;
   }
 
   /** No member may use up what the node needs to maintain its listed groups. */
-  private Refusal ofOwnOp(MemberOp op) {
+  private @Nullable Refusal ofOwnOp(MemberOp op) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
         founder == null
@@ -196,14 +199,14 @@ public final class ClientQuotas {
   }
 
   /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */
-  void chargeWork(MemberOp op, Address sender, long scannedRows) {
+  void chargeWork(MemberOp op, @Nullable Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_A_DAY, scannedRows * BYTES_A_ROW);
       opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
     }
   }
 
-  private OpAllowance allowanceOf(MemberOp op, Address sender) {
+  private OpAllowance allowanceOf(MemberOp op, @Nullable Address sender) {
     return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
   }
 

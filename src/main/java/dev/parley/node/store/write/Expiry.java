@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,7 +156,7 @@ final class Expiry {
             .andThen(done -> freed(waste, purged, done.cause()));
   }
 
-  private Void compact(boolean all) throws RocksDBException {
+  private @Nullable Void compact(boolean all) throws RocksDBException {
     if (all) {
       ReclaimableSpace.freeAll(
           database, () -> stopped, percent -> requested = requested.at(percent));
@@ -165,7 +166,7 @@ final class Expiry {
     return null;
   }
 
-  private void ended(boolean wasRequested, Throwable failure) {
+  private void ended(boolean wasRequested, @Nullable Throwable failure) {
     compacting = false;
     if (wasRequested) {
       requested =
@@ -177,7 +178,7 @@ final class Expiry {
     }
   }
 
-  private void freed(long waste, long purged, Throwable failure) {
+  private void freed(long waste, long purged, @Nullable Throwable failure) {
     if (stopped) {
       return;
     }

@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -14,6 +16,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.records.FileRecord;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -63,7 +66,7 @@ final class FileWrites {
         || !record.isWithdrawal() && record.size() != first.size();
   }
 
-  private Refusal authority(FileRecord record) throws RocksDBException {
+  private @Nullable Refusal authority(FileRecord record) throws RocksDBException {
     if (record.kind() == ChatKind.DM) {
       return null;
     }
@@ -72,13 +75,13 @@ final class FileWrites {
   }
 
   private Outcome applyKnown(FileRecord record, IndexEntry seen) throws RocksDBException {
-    FileRecord held = FileRows.decode(database.get(Column.FILES, seen.place()));
+    FileRecord held = FileRows.decode(requireNonNull(database.get(Column.FILES, seen.place())));
     return ConflictOrder.ORDER.compare(record, held) < 0
         ? store(record, seen)
         : Outcome.known(record.key(), seen.hlc());
   }
 
-  private Outcome store(FileRecord record, IndexEntry replaced) throws RocksDBException {
+  private Outcome store(FileRecord record, @Nullable IndexEntry replaced) throws RocksDBException {
     files.put(batch, record, replaced);
     if (replaced == null) {
       batch.arrived(record);

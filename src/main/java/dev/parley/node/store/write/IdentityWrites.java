@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
@@ -14,6 +16,7 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.sync.Fingerprint;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -39,7 +42,7 @@ final class IdentityWrites {
       return Outcome.known(identity.key(), held.hlc());
     }
     if (held != null) {
-      byte[] seen = database.get(Column.SEEN_IDENTITY, identity.key().view());
+      byte[] seen = requireNonNull(database.get(Column.SEEN_IDENTITY, identity.key().view()));
       batch.unindex(Domain.IDENTITY, identity.key(), IndexEntry.of(seen));
     }
     Identity stamped = source == Source.LOCAL ? identity.stamped(clock.tick()) : identity;
@@ -64,7 +67,7 @@ final class IdentityWrites {
     return source == Source.REPLICA && ConflictOrder.ORDER.compare(identity, held) < 0;
   }
 
-  private Identity held(Identity identity) {
+  private @Nullable Identity held(Identity identity) {
     byte[] encoded = database.get(Column.IDENTITY, identity.author().view());
     return encoded == null ? null : (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
   }

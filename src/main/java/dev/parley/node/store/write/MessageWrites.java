@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -25,6 +27,7 @@ import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -110,14 +113,14 @@ final class MessageWrites {
             message, Tag.user(to.get(i)), i + 1 < to.size() ? Tag.user(to.get(i + 1)) : Tag.NONE);
       }
     } else if (message.kind() == ChatKind.DM) {
-      log.add(message, Tag.user(message.author()), Tag.user(message.peer()));
+      log.add(message, Tag.user(message.author()), Tag.user(requireNonNull(message.peer())));
     } else {
       log.add(message, visible ? Tag.group(message.chat()) : Tag.NONE, Tag.NONE);
     }
   }
 
   /** Checks permissions. Dialogs need no check: their id is derived from both users. */
-  private Refusal authority(Message message) throws RocksDBException {
+  private @Nullable Refusal authority(Message message) throws RocksDBException {
     if (message.kind() == ChatKind.DM) {
       return null;
     }
@@ -131,7 +134,7 @@ final class MessageWrites {
       return Outcome.known(message.key(), seen.hlc());
     }
     byte[] key = MessageKeys.of(message.key(), seen);
-    Message held = MessageValue.read(key, database.get(Column.MESSAGES, key));
+    Message held = MessageValue.read(key, requireNonNull(database.get(Column.MESSAGES, key)));
     if (ConflictOrder.ORDER.compare(message, held) >= 0) {
       return Outcome.known(message.key(), seen.hlc());
     }

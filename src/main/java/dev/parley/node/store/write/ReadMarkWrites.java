@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -23,6 +25,7 @@ import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.sync.Fingerprint;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
@@ -91,7 +94,7 @@ final class ReadMarkWrites {
    * Who wrote a group's last message up to a position; null if there is none. Only that member is
    * told: if all were, each message would cause events for the square of their number.
    */
-  private Address authorAt(Hash chat, long position) {
+  private @Nullable Address authorAt(Hash chat, long position) {
     byte[] place = MessageKeys.group(chat);
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
       rows.seekForPrev(MessageKeys.at(place, position + 1));
@@ -102,7 +105,7 @@ final class ReadMarkWrites {
   }
 
   private void unindex(ReadMark held) throws RocksDBException {
-    byte[] seen = database.get(Column.SEEN_READ, held.key().view());
+    byte[] seen = requireNonNull(database.get(Column.SEEN_READ, held.key().view()));
     batch.unindex(Domain.READS, held.key(), IndexEntry.of(seen));
   }
 
@@ -145,7 +148,7 @@ final class ReadMarkWrites {
         || groups.member(mark.chat(), mark.author()).isMember();
   }
 
-  private ReadMark held(byte[] place) {
+  private @Nullable ReadMark held(byte[] place) {
     byte[] encoded = database.get(Column.READS, place);
     return encoded == null ? null : (ReadMark) RecordCodec.decode(Domain.READS, encoded);
   }

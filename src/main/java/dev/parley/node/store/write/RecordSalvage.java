@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseLayout.Family;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +79,7 @@ public final class RecordSalvage implements Salvage {
 
   /** Ignores deletions: what has expired or is purged is deleted again afterwards. */
   @Override
-  public void change(Family family, byte[] key, byte[] value) {
+  public void change(Family family, byte[] key, byte @Nullable [] value) {
     if (value != null) {
       row(family, key, value);
     }
@@ -86,7 +89,7 @@ public final class RecordSalvage implements Salvage {
   public void row(Family family, byte[] key, byte[] value) {
     SignedRecord record;
     try {
-      record = TABLES.get(family).decode(key, value);
+      record = requireNonNull(TABLES.get(family)).decode(key, value);
     } catch (RuntimeException e) {
       LOG.warn("a row of {} contains no valid record: {}", family.columnName(), e.getMessage());
       return;

@@ -21,6 +21,7 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
 import dev.parley.protocol.records.SignedRecord;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -53,7 +54,7 @@ public sealed interface RecordTable {
   }
 
   /** The record in a row, with its key computed anew; null if the row has derived data. */
-  default SignedRecord decode(byte[] rowKey, byte[] value) {
+  default @Nullable SignedRecord decode(byte[] rowKey, byte[] value) {
     return RecordCodec.decode(domain(), value);
   }
 
@@ -103,7 +104,7 @@ public sealed interface RecordTable {
     }
 
     @Override
-    public SignedRecord decode(byte[] rowKey, byte[] value) {
+    public @Nullable SignedRecord decode(byte[] rowKey, byte[] value) {
       return rowKey[Hash.LENGTH] == GroupKeys.OP ? RecordCodec.decode(domain, value) : null;
     }
 

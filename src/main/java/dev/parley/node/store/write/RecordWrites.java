@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /** Applies records of all kinds to the store: each is stored, already known, or refused. */
@@ -109,7 +112,7 @@ public final class RecordWrites implements AutoCloseable {
       return Outcome.refused(record.key(), Refusal.EXPIRED);
     }
     long scanned = members.scannedRows();
-    Outcome outcome = writers.get(record.domain()).apply(record, source);
+    Outcome outcome = requireNonNull(writers.get(record.domain())).apply(record, source);
     if (source != Source.REPLICA && record instanceof MemberOp op) {
       limits.chargeWork(op, null, members.scannedRows() - scanned);
     }
@@ -124,13 +127,15 @@ public final class RecordWrites implements AutoCloseable {
    *
    * @param fits whether the disk has room for a record
    */
-  List<Outcome> reupload(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
+  List<Outcome> reupload(
+      @Nullable Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
       throws RocksDBException {
-    return new ReuploadWriter(this, database, batch, limits, caller, fits).apply(records);
+    return new ReuploadWriter(this, database, batch, limits, requireNonNull(caller), fits)
+        .apply(records);
   }
 
   /** Why the node takes a record with its stamp from no client; null if it may take it. */
-  Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
+  @Nullable Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
     if (isPurged(record)) {
       return Refusal.PURGED;
     }
@@ -198,7 +203,7 @@ public final class RecordWrites implements AutoCloseable {
    *
    * @param undo null to keep no copies
    */
-  public Purger startPurges(Purger.Undo undo) {
+  public Purger startPurges(Purger.@Nullable Undo undo) {
     Purger.Writer restore = record -> apply(record, Source.REPLICA);
     Purger purger =
         new Purger(

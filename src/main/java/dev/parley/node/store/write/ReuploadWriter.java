@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -84,7 +85,7 @@ final class ReuploadWriter {
   }
 
   /** The outcome of a record that is known, or that nobody may store now; otherwise null. */
-  private Outcome ifSettled(SignedRecord record) throws RocksDBException {
+  private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     Refusal refusal = writes.refusalOfStamped(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
@@ -111,7 +112,7 @@ final class ReuploadWriter {
         : Outcome.refused(message.key(), refusal);
   }
 
-  private Refusal refusalOf(Message message) throws RocksDBException {
+  private @Nullable Refusal refusalOf(Message message) throws RocksDBException {
     if (DirectiveRows.isErased(database, message)) {
       return Refusal.ERASED;
     }
@@ -150,7 +151,7 @@ final class ReuploadWriter {
   /**
    * @param past receives the held ops that must be stored before it
    */
-  private Refusal refusalOf(MemberOp op, List<MemberOp> past) throws RocksDBException {
+  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> past) throws RocksDBException {
     Refusal refusal = members.lag(op.chat());
     if (refusal != null) {
       return refusal;
@@ -184,7 +185,8 @@ final class ReuploadWriter {
     return refusal == null ? permissions.ofKeyChange(op) : refusal;
   }
 
-  private Refusal orByLimits(MemberOp op, Refusal refusal) throws RocksDBException {
+  private @Nullable Refusal orByLimits(MemberOp op, @Nullable Refusal refusal)
+      throws RocksDBException {
     return refusal == null ? limits.check(op, caller) : refusal;
   }
 

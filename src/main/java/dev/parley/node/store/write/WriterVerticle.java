@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.Compaction;
@@ -30,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +53,7 @@ public final class WriterVerticle extends VerticleBase {
   private final StoreOptions options;
   private final Addresses addresses;
   private final RecordWrites writes;
-  private final Purger.Undo undo;
+  private final Purger.@Nullable Undo undo;
   private final AtomicInteger queued;
   private final StoreHealth health;
   private final Database database;
@@ -73,7 +76,7 @@ public final class WriterVerticle extends VerticleBase {
       Addresses addresses,
       Database database,
       RecordWrites writes,
-      Purger.Undo undo,
+      Purger.@Nullable Undo undo,
       AtomicInteger queued,
       StoreHealth health) {
     this.options = options;
@@ -114,7 +117,8 @@ public final class WriterVerticle extends VerticleBase {
         vertx
             .eventBus()
             .consumer(
-                addresses.newestArrival(), ask -> ask.reply(ArrivalLog.last(database).cursor()));
+                addresses.newestArrival(),
+                ask -> ask.reply(requireNonNull(ArrivalLog.last(database)).cursor()));
     return Future.all(
         consumer.completion(),
         cursors.completion(),

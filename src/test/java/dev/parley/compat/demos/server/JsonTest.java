@@ -27,7 +27,7 @@ class JsonTest {
   void members_come_out_as_they_were_sent() throws Exception {
     Json json = parse(" { \"a\" : [ 1.50, {\"x\":\"\\u00e9é\"} ] , \"b\":-0e5,\"a b\":null } ");
 
-    Map<String, Json> members = json.members("a", "b", "a b", "c");
+    Map<String, Json> members = json.members("a", "b", "a b", "c").byName();
 
     assertThat(members).containsOnlyKeys("a", "b", "a b", "c");
     assertThat(members.get("c")).isSameAs(Json.ABSENT);
@@ -118,7 +118,7 @@ class JsonTest {
       } catch (InvalidJson refused) {
         continue;
       }
-      for (Map.Entry<String, Json> member : json.members("type", "payload").entrySet()) {
+      for (Map.Entry<String, Json> member : json.members("type", "payload").byName().entrySet()) {
         assertThat(JACKSON.readTree(member.getValue().source()))
             .isEqualTo(JACKSON.readTree(bytes).path(member.getKey()));
       }

@@ -7,6 +7,7 @@ import static dev.parley.compat.demos.server.l2ps.L2psError.Code.L2PS_BACKLOG_FU
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.L2PS_SUBMIT_FAILED;
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.QUEUE_FULL;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.compat.demos.bus.Letter;
@@ -19,8 +20,8 @@ import dev.parley.node.bus.Refusal;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,7 +95,8 @@ final class L2psDelivery {
     return more ? new Handled(Future.succeededFuture(), done) : Handled.when(done);
   }
 
-  private static void expected(Mailing mailing, Member recipient, AsyncResult<PostResult> answer) {
+  private static void expected(
+      Mailing mailing, @Nullable Member recipient, AsyncResult<PostResult> answer) {
     boolean isKept = answer.succeeded() && answer.result().kind() == PostResult.Kind.KEPT;
     if (recipient != null && mailing.away() && !isKept) {
       recipient.awaitsNoMore(mailing.letter());
@@ -103,7 +105,7 @@ final class L2psDelivery {
 
   private static Mailing mailing(L2psSession sender, Request request) {
     sender.requireRegistered("Register before sending");
-    Map<String, Json> members = request.members("to", "encrypted", "messageHash");
+    Json.Members members = request.members("to", "encrypted", "messageHash");
     Json to = members.get("to");
     Json encrypted = members.get("encrypted");
     Json hash = members.get("messageHash");
@@ -114,12 +116,14 @@ final class L2psDelivery {
     String recipient = requireKey(to);
     requireHash(hash);
     Room room = sender.room();
-    String address = sender.member().address();
+    String address = requireNonNull(sender.member()).address();
     if (recipient.equals(address)) {
       throw INVALID_MESSAGE.because("Cannot send message to yourself");
     }
     try {
-      Letter letter = new Letter(room.realm(), address, recipient, hash.text(), encrypted.raw());
+      Letter letter =
+          new Letter(
+              requireNonNull(room).realm(), address, recipient, hash.text(), encrypted.raw());
       Member there = room.member(recipient);
       boolean away = there == null || there.takesFromQueue();
       return new Mailing(sender, room, letter, away, request, sender.turns.take());
@@ -129,7 +133,7 @@ final class L2psDelivery {
   }
 
   private static void requireEncrypted(Json encrypted) {
-    Map<String, Json> members = encrypted.members("ciphertext", "nonce");
+    Json.Members members = encrypted.members("ciphertext", "nonce");
     Json ciphertext = members.get("ciphertext");
     if (!isText(ciphertext) || !isText(members.get("nonce"))) {
       throw INVALID_MESSAGE.because("Encrypted payload must have ciphertext and nonce");
@@ -166,7 +170,7 @@ final class L2psDelivery {
   }
 
   private Future<Void> settle(Mailing mailing, PostResult posted) {
-    return switch (posted.kind()) {
+    return switch (requireNonNull(posted.kind())) {
       case KEPT -> mailing.away() ? kept(mailing, posted) : deliver(mailing, posted);
       case REPEATED -> {
         answer(mailing, posted.waits(), true);
@@ -240,7 +244,7 @@ final class L2psDelivery {
 
   Future<Void> history(L2psSession session, Request request) {
     session.requireRegistered("Register first");
-    Map<String, Json> members = request.members("peerKey", "before", "limit", "proof");
+    Json.Members members = request.members("peerKey", "before", "limit", "proof");
     Json peer = members.get("peerKey");
     Json proof = members.get("proof");
     if (!isText(peer) || !isText(proof)) {
@@ -249,14 +253,14 @@ final class L2psDelivery {
     String other = requireKey(peer);
     int limit = Request.limit(members.get("limit"), DEFAULT_PAGE, MAX_PAGE);
     long before = Request.before(members.get("before"));
-    String own = session.member().address();
+    String own = requireNonNull(session.member()).address();
     String text = "history:" + peer.text() + ":" + request.timestampText();
     Room room = session.room();
     session.socket().charge(COST);
     return proofs
         .signed(own, List.of(text), proof.text())
         .recover(failure -> Future.failedFuture(historyRefusal(failure)))
-        .compose(signed -> page(session, room, own, other, request, before, limit));
+        .compose(signed -> page(session, requireNonNull(room), own, other, request, before, limit));
   }
 
   private Future<Void> page(

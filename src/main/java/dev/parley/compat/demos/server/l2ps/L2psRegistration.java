@@ -4,6 +4,7 @@ import static dev.parley.compat.demos.server.l2ps.L2psError.Code.INVALID_MESSAGE
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.INVALID_PROOF;
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.L2PS_NOT_FOUND;
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.RATE_LIMITED;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.compat.demos.proof.InvalidProof;
 import dev.parley.compat.demos.server.DeliveryReceipts;
@@ -41,8 +42,7 @@ final class L2psRegistration {
   }
 
   Future<Void> register(L2psSession session, Request request) {
-    Map<String, Json> members =
-        request.members("publicKey", "l2psUid", "proof", DeliveryReceipts.ACKS);
+    Json.Members members = request.members("publicKey", "l2psUid", "proof", DeliveryReceipts.ACKS);
     Json key = members.get("publicKey");
     Json uid = members.get("l2psUid");
     Json proof = members.get("proof");
@@ -99,7 +99,8 @@ final class L2psRegistration {
     if (!session.socket().isOpen()) {
       return;
     }
-    boolean stays = session.room() == room && session.member().address().equals(address);
+    boolean stays =
+        session.room() == room && requireNonNull(session.member()).address().equals(address);
     if (!stays && session.room() != null) {
       session.room().leave(session);
     }
@@ -114,13 +115,13 @@ final class L2psRegistration {
     if (isNew) {
       room.sendToOthers(address, answers.joined(address));
     }
-    session.member().delivery().start();
+    requireNonNull(session.member()).delivery().start();
   }
 
   private static void closeOthers(L2psSession session) {
-    for (L2psSession other : List.copyOf(session.member().sessions())) {
+    for (L2psSession other : List.copyOf(requireNonNull(session.member()).sessions())) {
       if (other != session) {
-        other.room().leave(other);
+        requireNonNull(other.room()).leave(other);
         other.socket().finish(NORMAL);
       }
     }

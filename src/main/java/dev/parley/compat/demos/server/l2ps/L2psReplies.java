@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the frames of the server: responses with the id of their request, and unsolicited frames.
@@ -25,20 +26,22 @@ final class L2psReplies {
     this.clock = clock;
   }
 
-  byte[] error(L2psError refused, Bytes requestId) {
+  byte[] error(L2psError refused, @Nullable Bytes requestId) {
     return frame(
         "error",
         requestId,
         FRAME,
         json -> {
-          json.field("code", refused.code().name()).field("message", refused.getMessage());
+          json.field("code", refused.code().name())
+              .field("message", String.valueOf(refused.getMessage()));
           if (refused.retryAfterMs() > 0) {
             json.field("retryAfterMs", refused.retryAfterMs());
           }
         });
   }
 
-  byte[] registered(Bytes requestId, String address, String uid, Collection<String> peers) {
+  byte[] registered(
+      @Nullable Bytes requestId, String address, String uid, Collection<String> peers) {
     return frame(
         "registered",
         requestId,
@@ -49,7 +52,7 @@ final class L2psReplies {
         });
   }
 
-  byte[] discovered(Bytes requestId, Collection<String> peers) {
+  byte[] discovered(@Nullable Bytes requestId, Collection<String> peers) {
     return frame(
         "discover_response",
         requestId,
@@ -57,7 +60,7 @@ final class L2psReplies {
         json -> list(json.name("peers"), peers));
   }
 
-  byte[] publicKey(Bytes requestId, String asked, String found) {
+  byte[] publicKey(@Nullable Bytes requestId, String asked, @Nullable String found) {
     return frame(
         "public_key_response",
         requestId,
@@ -77,7 +80,7 @@ final class L2psReplies {
    *
    * @param duplicate whether the same message was sent before
    */
-  byte[] accepted(Bytes requestId, String hash, boolean isQueued, boolean duplicate) {
+  byte[] accepted(@Nullable Bytes requestId, String hash, boolean isQueued, boolean duplicate) {
     return frame(
         isQueued ? "message_queued" : "message_sent",
         requestId,
@@ -91,7 +94,7 @@ final class L2psReplies {
         });
   }
 
-  byte[] history(Bytes requestId, String uid, LetterPage page) {
+  byte[] history(@Nullable Bytes requestId, String uid, LetterPage page) {
     int size = page.letters().stream().mapToInt(letter -> 640 + letter.content().length()).sum();
     return frame(
         "history_response",
@@ -124,7 +127,8 @@ final class L2psReplies {
    *
    * @param ackId the id for the client's acknowledgement; null if it doesn't acknowledge
    */
-  byte[] message(String from, Bytes encrypted, String hash, boolean offline, String ackId) {
+  byte[] message(
+      String from, Bytes encrypted, String hash, boolean offline, @Nullable String ackId) {
     return frame(
         "message",
         null,
@@ -149,7 +153,8 @@ final class L2psReplies {
     return frame("peer_left", null, FRAME, json -> json.field("publicKey", address));
   }
 
-  private byte[] frame(String type, Bytes requestId, int size, Consumer<JsonWriter> payload) {
+  private byte[] frame(
+      String type, @Nullable Bytes requestId, int size, Consumer<JsonWriter> payload) {
     JsonWriter json = JsonWriter.likeJavaScript(size);
     json.object().field("type", type).name("payload").object();
     payload.accept(json);

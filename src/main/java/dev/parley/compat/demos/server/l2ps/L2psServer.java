@@ -1,6 +1,7 @@
 package dev.parley.compat.demos.server.l2ps;
 
 import static dev.parley.compat.demos.server.l2ps.L2psError.Code.INVALID_MESSAGE;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.Json;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +64,7 @@ final class L2psServer implements SocketHandler {
 
   @Override
   public void closed(Socket socket) {
-    L2psSession session = sessions.remove(socket);
+    L2psSession session = requireNonNull(sessions.remove(socket));
     if (session.room() != null) {
       session.room().leave(session);
     }
@@ -70,7 +72,7 @@ final class L2psServer implements SocketHandler {
 
   @Override
   public Handled received(Socket socket, byte[] message) {
-    L2psSession session = sessions.get(socket);
+    L2psSession session = requireNonNull(sessions.get(socket));
     Request request;
     try {
       request = Request.read(message);
@@ -106,7 +108,7 @@ final class L2psServer implements SocketHandler {
 
   private Future<Void> discover(L2psSession session, Request request) {
     session.requireRegistered("Register before discovering peers");
-    Collection<String> peers = session.room().addresses();
+    Collection<String> peers = requireNonNull(session.room()).addresses();
     session.socket().charge(peers.size() / LISTED_A_CHARGE);
     session.socket().send(answers.discovered(request.id(), peers));
     return Future.succeededFuture();
@@ -120,13 +122,14 @@ final class L2psServer implements SocketHandler {
     }
     String address = PeerKey.canonical(target.text());
     String asked = address == null ? target.shown() : address;
-    boolean isThere = session.room().member(address) != null;
+    boolean isThere = requireNonNull(session.room()).member(address) != null;
     session.socket().send(answers.publicKey(request.id(), asked, isThere ? address : null));
     return Future.succeededFuture();
   }
 
   /** Answers after the replies to earlier messages. */
-  private Handled inOrder(L2psSession session, Bytes requestId, Supplier<Future<Void>> answer) {
+  private Handled inOrder(
+      L2psSession session, @Nullable Bytes requestId, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(
         answered.onFailure(

@@ -5,6 +5,7 @@ import dev.parley.compat.demos.server.OrderedReplies;
 import dev.parley.compat.demos.server.PushQueue;
 import dev.parley.compat.demos.server.Socket;
 import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a connection: its identity and its pending messages. */
 final class L2psSession {
@@ -12,8 +13,8 @@ final class L2psSession {
   private final Socket socket;
   private final PushQueue pushes;
   private final DeliveryReceipts receipts;
-  private Room room;
-  private Member member;
+  private @Nullable Room room;
+  private @Nullable Member member;
 
   /** The pending replies to its messages that are being stored. */
   final OrderedReplies turns = new OrderedReplies();
@@ -37,17 +38,17 @@ final class L2psSession {
   }
 
   /** The network in which it is registered; null if it isn't. */
-  Room room() {
+  @Nullable Room room() {
     return room;
   }
 
   /** The member as which it is registered. */
-  Member member() {
+  @Nullable Member member() {
     return member;
   }
 
   /** Sets its registration; both are null after it has left. */
-  void setRegistration(Member newMember, Room newRoom) {
+  void setRegistration(@Nullable Member newMember, @Nullable Room newRoom) {
     member = newMember;
     room = newRoom;
   }

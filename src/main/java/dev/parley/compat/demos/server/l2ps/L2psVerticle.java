@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.server.l2ps;
 
+import dev.parley.base.LateInit;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.DemosVerticle;
 import dev.parley.compat.demos.server.SocketHandler;
@@ -14,7 +15,7 @@ public final class L2psVerticle extends DemosVerticle {
   private static final PlainAnswer PLAIN = new PlainAnswer(426, "WebSocket upgrade required");
 
   private final L2psServices services;
-  private L2psServer server;
+  @LateInit private L2psServer server;
 
   public L2psVerticle(L2psServices services) {
     super("l2ps", services.options().sockets(), PLAIN, services.addresses(), services.server());

@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.server.l2ps;
 
+import dev.parley.base.LateInit;
 import dev.parley.compat.demos.bus.Letter;
 import dev.parley.compat.demos.bus.WaitingLetter;
 import dev.parley.compat.demos.server.QueueDelivery;
@@ -20,7 +21,7 @@ final class Member implements QueueDelivery.Recipient {
   /** Messages that go through the queue although the member was connected. */
   private final Set<String> live = new HashSet<>();
 
-  private QueueDelivery delivery;
+  @LateInit private QueueDelivery delivery;
 
   Member(String address, L2psReplies answers) {
     this.address = address;

@@ -2,6 +2,7 @@ package dev.parley.compat.demos.server.l2ps;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Normalizes public keys in hex, which identify peers. */
 final class PeerKey {
@@ -14,12 +15,12 @@ final class PeerKey {
   private PeerKey() {}
 
   /** The key in lower case without {@code 0x}; null if it isn't hex. */
-  static String canonical(String spelled) {
+  static @Nullable String canonical(String spelled) {
     return HEX.matcher(spelled).matches() ? withoutPrefix(spelled).toLowerCase(Locale.ROOT) : null;
   }
 
   /** The same, for keys that can register. */
-  static String registrable(String spelled) {
+  static @Nullable String registrable(String spelled) {
     String key = canonical(spelled);
     return key == null || key.length() < SHORTEST ? null : key;
   }

@@ -6,8 +6,8 @@ import dev.parley.compat.demos.server.InvalidJson;
 import dev.parley.compat.demos.server.Json;
 import dev.parley.protocol.Bytes;
 import java.math.BigDecimal;
-import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request of a client (specification B.2).
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param id the request's id, JSON as it was sent; null for none. The response repeats it, since
  *     the common client recognises responses by it (B.11)
  */
-record Request(Json type, Json payload, Json timestamp, Bytes id) {
+record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
 
   private static final int MAX_ID_BYTES = 512;
   private static final Pattern TIME = Pattern.compile("[0-9]{1,15}");
@@ -27,7 +27,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
    */
   static Request read(byte[] message) {
     try {
-      Map<String, Json> members =
+      Json.Members members =
           Json.parse(message).members("type", "payload", "timestamp", "requestId");
       Json id = members.get("requestId");
       boolean known = (id.isText() || id.isNumber()) && id.length() <= MAX_ID_BYTES;
@@ -53,7 +53,7 @@ record Request(Json type, Json payload, Json timestamp, Bytes id) {
     return INVALID_MESSAGE.because("Unknown type: " + type.shown());
   }
 
-  Map<String, Json> members(String... names) {
+  Json.Members members(String... names) {
     return payload.members(names);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.compat.demos.server.l2ps;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.DeliveryOrder;
 import dev.parley.compat.demos.server.QueueDelivery;
@@ -9,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The connected members of a network. */
 final class Room {
@@ -39,7 +42,7 @@ final class Room {
   }
 
   /** The connected member with an address; null if there is none. */
-  Member member(String address) {
+  @Nullable Member member(@Nullable String address) {
     return members.get(address);
   }
 
@@ -67,7 +70,7 @@ final class Room {
   void leave(L2psSession session) {
     Member member = session.member();
     session.setRegistration(null, null);
-    member.sessions().remove(session);
+    requireNonNull(member).sessions().remove(session);
     if (member.sessions().isEmpty()) {
       members.remove(member.address());
       sendToOthers(member.address(), answers.left(member.address()));

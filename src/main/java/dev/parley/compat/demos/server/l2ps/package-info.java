@@ -1,2 +1,5 @@
 /** The L2PS messaging server: letters between Ed25519 keys of one network (specification B). */
+@NullMarked
 package dev.parley.compat.demos.server.l2ps;
+
+import org.jspecify.annotations.NullMarked;

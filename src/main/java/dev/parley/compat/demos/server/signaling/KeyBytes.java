@@ -1,6 +1,7 @@
 package dev.parley.compat.demos.server.signaling;
 
 import dev.parley.compat.demos.server.Json;
+import org.jspecify.annotations.Nullable;
 
 /** Reads public keys, which clients send as JSON arrays of numbers. */
 final class KeyBytes {
@@ -17,7 +18,7 @@ final class KeyBytes {
    *
    * @return null if the array is empty, too long, or has anything but integers from 0 to 255
    */
-  static byte[] of(Json array) {
+  static byte @Nullable [] of(Json array) {
     if (!array.isArray() || array.length() > MAX_JSON) {
       return null;
     }

@@ -1,9 +1,11 @@
 package dev.parley.compat.demos.server.signaling;
 
+import dev.parley.base.LateInit;
 import dev.parley.compat.demos.server.QueueDelivery;
 import dev.parley.protocol.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The registered clients, in the order of their registration. */
 final class RegisteredClients {
@@ -16,7 +18,7 @@ final class RegisteredClients {
     private final SignalingSession session;
 
     /** Delivers its queue; set when it is registered. */
-    QueueDelivery delivery;
+    @LateInit QueueDelivery delivery;
 
     Client(String id, Bytes publicKey, SignalingSession session) {
       this.id = id;
@@ -39,11 +41,11 @@ final class RegisteredClients {
   }
 
   private final Map<String, Client> clients = new LinkedHashMap<>();
-  private byte[] listed;
+  private byte @Nullable [] listed;
   private volatile int size;
 
   /** Null if there is none. */
-  Client get(String id) {
+  @Nullable Client get(String id) {
     return clients.get(id);
   }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes the frames of the server (specification A). */
 final class ServerFrames {
@@ -18,11 +19,11 @@ final class ServerFrames {
 
   private ServerFrames() {}
 
-  static byte[] error(ErrorType.Refused refused, String messageId, Instant now) {
+  static byte[] error(ErrorType.Refused refused, @Nullable String messageId, Instant now) {
     JsonWriter text =
         frame("error", 192)
             .field("errorType", refused.type().name())
-            .field("details", refused.getMessage())
+            .field("details", String.valueOf(refused.getMessage()))
             .field("timestamp", TIME.format(now));
     return end(withMessageId(text, messageId));
   }
@@ -72,7 +73,7 @@ final class ServerFrames {
    *
    * @param ackId the id for the client's acknowledgement; null if it doesn't acknowledge
    */
-  static byte[] message(Bytes content, String from, long sentAt, String ackId) {
+  static byte[] message(Bytes content, String from, long sentAt, @Nullable String ackId) {
     JsonWriter text =
         frame("message", 160 + content.length())
             .name("message")
@@ -82,7 +83,7 @@ final class ServerFrames {
     return end(ackId == null ? text : text.field("ackId", ackId));
   }
 
-  static byte[] queued(String target, String messageId) {
+  static byte[] queued(String target, @Nullable String messageId) {
     JsonWriter text =
         frame("message_queued", 160)
             .field("targetId", target)
@@ -111,7 +112,7 @@ final class ServerFrames {
             .end());
   }
 
-  private static JsonWriter withMessageId(JsonWriter text, String messageId) {
+  private static JsonWriter withMessageId(JsonWriter text, @Nullable String messageId) {
     return messageId == null ? text : text.field("messageId", messageId);
   }
 

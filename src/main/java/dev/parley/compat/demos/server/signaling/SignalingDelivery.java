@@ -4,6 +4,7 @@ import static dev.parley.compat.demos.server.signaling.ErrorType.INTERNAL_ERROR;
 import static dev.parley.compat.demos.server.signaling.ErrorType.INVALID_MESSAGE;
 import static dev.parley.compat.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.compat.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.compat.demos.bus.Letter;
@@ -20,8 +21,8 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,11 +80,11 @@ final class SignalingDelivery {
       SignalingSession sender,
       Letter letter,
       boolean away,
-      String messageId,
+      @Nullable String messageId,
       OrderedReplies.Place place) {}
 
   Handled post(SignalingSession sender, Json payload) {
-    Map<String, Json> members = payload.members("targetId", "message", "messageId");
+    Json.Members members = payload.members("targetId", "message", "messageId");
     String messageId = messageId(members.get("messageId"));
     try {
       return post(mailing(sender, members, messageId));
@@ -123,7 +124,8 @@ final class SignalingDelivery {
     return client.delivery.start().onComplete(read -> registered.run());
   }
 
-  private Mailing mailing(SignalingSession sender, Map<String, Json> members, String messageId) {
+  private Mailing mailing(
+      SignalingSession sender, Json.Members members, @Nullable String messageId) {
     Json message = members.get("message");
     if (!message.isTruthy()) {
       throw INVALID_MESSAGE.because(MISSING);
@@ -147,7 +149,7 @@ final class SignalingDelivery {
    * Whether messages must be queued: the recipient is offline or too slow, or it acknowledges
    * messages.
    */
-  private static boolean isAway(Client target) {
+  private static boolean isAway(@Nullable Client target) {
     return target == null
         || target.delivery.late() >= MAX_BEHIND
         || target.session().receipts().usesClientAcks();
@@ -177,7 +179,7 @@ final class SignalingDelivery {
       return Future.succeededFuture();
     }
     PostResult posted = answer.result();
-    switch (posted.kind()) {
+    switch (requireNonNull(posted.kind())) {
       case KEPT, REPEATED -> {
         return mailing.away() ? kept(mailing, posted) : deliver(mailing, posted);
       }
@@ -289,7 +291,7 @@ final class SignalingDelivery {
    * Reads the message id; only senders with ids get a confirmation, since others don't understand
    * it.
    */
-  private static String messageId(Json id) {
+  private static @Nullable String messageId(Json id) {
     return id.isText() && id.isTruthy() && id.length() <= MAX_MESSAGE_ID ? id.text() : null;
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.compat.demos.server.signaling;
 
 import java.time.InstantSource;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** Sends error frames to clients. */
 final class SignalingErrors {
@@ -13,12 +14,12 @@ final class SignalingErrors {
     this.clock = clock;
   }
 
-  void refuse(SignalingSession session, ErrorType.Refused refused, String messageId) {
+  void refuse(SignalingSession session, ErrorType.Refused refused, @Nullable String messageId) {
     session.answer(refusal(refused, messageId));
   }
 
   /** Encodes an error frame. */
-  byte[] refusal(ErrorType.Refused refused, String messageId) {
+  byte[] refusal(ErrorType.Refused refused, @Nullable String messageId) {
     errors.increment();
     return ServerFrames.error(refused, messageId, clock.instant());
   }

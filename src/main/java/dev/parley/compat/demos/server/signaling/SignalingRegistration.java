@@ -88,7 +88,7 @@ final class SignalingRegistration {
   }
 
   private Wanted read(SignalingSession session, Json payload) {
-    Map<String, Json> members =
+    Json.Members members =
         payload.members("clientId", "publicKey", "verification", DeliveryReceipts.ACKS);
     Json id = members.get("clientId");
     Json key = members.get("publicKey");

@@ -4,6 +4,7 @@ import static dev.parley.compat.demos.server.signaling.ErrorType.INTERNAL_ERROR;
 import static dev.parley.compat.demos.server.signaling.ErrorType.INVALID_MESSAGE;
 import static dev.parley.compat.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.compat.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
+import static java.util.Objects.requireNonNull;
 
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.InvalidJson;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Handles the requests of signaling clients (specification A). */
 final class SignalingServer implements SocketHandler {
@@ -74,7 +76,7 @@ final class SignalingServer implements SocketHandler {
 
   @Override
   public void closed(Socket socket) {
-    String id = sessions.remove(socket).id();
+    String id = requireNonNull(sessions.remove(socket)).id();
     if (id != null) {
       clients.remove(id);
       departures.of(id);
@@ -83,13 +85,13 @@ final class SignalingServer implements SocketHandler {
 
   @Override
   public Handled received(Socket socket, byte[] message) {
-    SignalingSession session = sessions.get(socket);
+    SignalingSession session = requireNonNull(sessions.get(socket));
     try {
       Json data = Json.parse(message);
       if (data.isNull()) {
         throw INTERNAL_ERROR.because("null is not an object (evaluating 'data.type')");
       }
-      Map<String, Json> members = data.members("type", "payload");
+      Json.Members members = data.members("type", "payload");
       Json type = members.get("type");
       Json payload = members.get("payload");
       if (!type.isTruthy() || !payload.isTruthy()) {
@@ -154,7 +156,7 @@ final class SignalingServer implements SocketHandler {
         .map(known -> sendStoredKey(session, id, known));
   }
 
-  private Void sendStoredKey(SignalingSession session, String id, Optional<Bytes> known) {
+  private @Nullable Void sendStoredKey(SignalingSession session, String id, Optional<Bytes> known) {
     Bytes key = known.orElseThrow(() -> notFound(id));
     session.answer(ServerFrames.keptPublicKey(id, KnownClient.decode(key).publicKey()));
     return null;
@@ -165,7 +167,7 @@ final class SignalingServer implements SocketHandler {
     byte[] challenge = new byte[CHALLENGE_BYTES];
     random.nextBytes(challenge);
     session.challenge(HexFormat.of().formatHex(challenge));
-    session.answer(ServerFrames.challenge(session.challenge()));
+    session.answer(ServerFrames.challenge(requireNonNull(session.challenge())));
     return Future.succeededFuture();
   }
 

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a connection: its id and its pending messages. */
 final class SignalingSession {
@@ -16,8 +17,8 @@ final class SignalingSession {
   private final Socket socket;
   private final PushQueue pushes;
   private final DeliveryReceipts receipts;
-  private String id;
-  private String challenge;
+  private @Nullable String id;
+  private @Nullable String challenge;
 
   /** The pending replies to its messages that are being stored. */
   final OrderedReplies turns = new OrderedReplies();
@@ -41,7 +42,7 @@ final class SignalingSession {
   }
 
   /** The registered id; null before the registration. */
-  String id() {
+  @Nullable String id() {
     return id;
   }
 
@@ -51,7 +52,7 @@ final class SignalingSession {
   }
 
   /** The challenge for the registration; null if none was requested. */
-  String challenge() {
+  @Nullable String challenge() {
     return challenge;
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.compat.demos.server.signaling;
 
+import dev.parley.base.LateInit;
 import dev.parley.compat.demos.bus.MailClient;
 import dev.parley.compat.demos.server.DemosVerticle;
 import dev.parley.compat.demos.server.SocketHandler;
@@ -14,7 +15,7 @@ public final class SignalingVerticle extends DemosVerticle {
   private static final PlainAnswer PLAIN = new PlainAnswer(500, "Upgrade failed");
 
   private final SignalingServices services;
-  private SignalingServer server;
+  @LateInit private SignalingServer server;
 
   public SignalingVerticle(SignalingServices services) {
     super(

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The signed proof of a registration (specification A.4).
@@ -24,7 +24,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
 
   /** Throws {@link IllegalArgumentException} if it cannot be read. */
   static SignedProof read(Json verification) {
-    Map<String, Json> members =
+    Json.Members members =
         verification.members(
             "algorithm", "serializedSignedData", "serializedPublicKey", "serializedMessage");
     ProofAlgorithm algorithm =
@@ -55,7 +55,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
    * @param publicKey the bytes that are registered
    * @param challenge that the connection was given, null for none
    */
-  boolean covers(String clientId, byte[] publicKey, String challenge) {
+  boolean covers(String clientId, byte[] publicKey, @Nullable String challenge) {
     if (!isForChallenge()) {
       return Arrays.equals(message, publicKey);
     }
@@ -90,7 +90,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
     return both;
   }
 
-  private static String text(Map<String, Json> members, String name) {
+  private static String text(Json.Members members, String name) {
     Json member = members.get(name);
     if (!member.isText() || member.length() > MAX_TEXT) {
       throw new IllegalArgumentException(name + " is not a text of at most " + MAX_TEXT);
@@ -98,7 +98,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
     return member.text();
   }
 
-  private static byte[] base64(Map<String, Json> members, String name) {
+  private static byte[] base64(Json.Members members, String name) {
     return Base64.getDecoder().decode(text(members, name));
   }
 
