@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * {@code HTTPS_PROXY} and {@code NO_PROXY} name it.
  *
  * @param host a name or an IP address, without brackets
- * @param user null if the proxy needs none
- * @param password null if there is no user
  */
 public record HttpsProxy(String host, int port, @Nullable String user, @Nullable String password) {
 

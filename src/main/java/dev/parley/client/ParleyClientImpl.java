@@ -57,16 +57,15 @@ import org.jspecify.annotations.Nullable;
 /** Implements {@link ParleyClient}, and adds the methods that only Parley itself uses. */
 public final class ParleyClientImpl implements ParleyClient {
 
-  /** Null for a blocking client. */
+  /** A blocking client has no Vert.x instance. */
   private final @Nullable Vertx vertx;
 
   private final SignedRequests requests;
   private final GroupClientImpl groups;
 
-  /** Null if the device keeps no ops. */
   private final GroupClientImpl.@Nullable OpStore ops;
 
-  /** Null if the user has agreed to any number of joins. */
+  /** The limit on joins, or null if the user has agreed to any number. */
   private final @Nullable JoinBudget joins;
 
   private final Procedures procedures;

@@ -45,7 +45,7 @@ public final class Procedures {
     }
   }
 
-  /** Null for a blocking client. */
+  /** A blocking client has no Vert.x instance. */
   private final @Nullable Vertx vertx;
 
   /** The procedures that have not ended, and do not {@link #await} anything. */

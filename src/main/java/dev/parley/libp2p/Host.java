@@ -37,7 +37,7 @@ public interface Host {
   /** Connects to an address. If it ends in {@code /p2p/…}, only that peer is accepted. */
   Future<Connection> connect(Multiaddr address);
 
-  /** The connection that new streams to a peer use; null if there is none. */
+  /** The connection that new streams to a peer use. */
   @Nullable Connection connection(PeerId peer);
 
   /** All connections. A peer may have two for a few seconds. */

@@ -65,7 +65,7 @@ public final class Libp2pException extends RuntimeException {
     return reason;
   }
 
-  /** The peer that answered in place of the one that was dialled; null if none has. */
+  /** The peer that answered in place of the one that was dialled. */
   public @Nullable PeerId answered() {
     return answered;
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * characters.
  *
  * @param addresses its listen addresses, without {@code /p2p/…}
- * @param observedAddress the address at which it sees this host; null if unknown
+ * @param observedAddress the address at which it sees this host
  */
 public record PeerInfo(
     PeerId peer,

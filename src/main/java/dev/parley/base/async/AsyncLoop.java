@@ -37,7 +37,7 @@ public final class AsyncLoop {
     return whileTrue(rest::hasNext, () -> step.apply(rest.next()));
   }
 
-  /** The results of a step for each item, in the order of the items. They may be null. */
+  /** The results of a step for each item, in the order of the items. */
   public static <T, R> Future<List<R>> map(Iterable<T> items, Function<T, Future<R>> step) {
     List<R> results = new ArrayList<>();
     return forEach(items, item -> step.apply(item).map(results::add)).map(results);

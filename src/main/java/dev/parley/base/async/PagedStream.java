@@ -36,7 +36,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
   /**
    * Creates a stream that starts when it gets a handler.
    *
-   * @param cursor the cursor of the first page; may be null
+   * @param cursor the cursor of the first page
    * @param nextCursor returns null for the last page
    */
   public PagedStream(

@@ -64,7 +64,7 @@ public final class BouncySecp256k1 implements Secp256k1 {
     return key.isInfinity() ? null : encode(key);
   }
 
-  /** The curve's point with r as x and the given parity of y; null if there is none. */
+  /** The curve's point with r as x and the given parity of y. */
   private @Nullable ECPoint point(byte[] signature, int parity) {
     byte[] compressed = new byte[1 + NUMBER_LENGTH];
     compressed[0] = (byte) (2 | parity);

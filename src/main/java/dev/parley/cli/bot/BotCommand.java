@@ -122,7 +122,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     return key.get();
   }
 
-  /** Null if the passphrase comes from the environment or a prompt. */
+  /** Returns null if the passphrase comes from the environment or a prompt. */
   private @Nullable Path passphrasePath() {
     if (passphraseFile.get() != null
         || terminal().environment(Account.PASSPHRASE_VARIABLE).isPresent()) {

@@ -27,7 +27,7 @@ final class CallRefused extends RuntimeException {
     return new CallRefused(400, reason);
   }
 
-  /** Null if the failure is a defect of the gateway. */
+  /** Returns null if the failure is a defect of the gateway. */
   static @Nullable CallRefused of(Throwable failure) {
     if (failure instanceof CallRefused refusal) {
       return refusal;

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text of a message or an edit, the emoji of a reaction, or the question of a poll
  * @param target the number of the message that it answers or changes; 0 for none
- * @param poll null unless it is one
- * @param fileName null without a file
  */
 record Job(
     Kind kind,

@@ -43,9 +43,6 @@ final class Parameters {
     this.files = files;
   }
 
-  /**
-   * @param query null if there is none
-   */
   static Parameters of(@Nullable String query, Body body) {
     JsonObject values = new JsonObject();
     parseForm(Objects.requireNonNullElse(query, "")).forEach(values::put);

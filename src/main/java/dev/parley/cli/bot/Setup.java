@@ -46,7 +46,6 @@ final class Setup {
   }
 
   /**
-   * @param link null if there is none
    * @param name null to keep the bot's name
    */
   void run(Account account, @Nullable JoinLink link, @Nullable String name, List<String> groups)

@@ -126,11 +126,7 @@ final class TelegramJson {
     return json.put("status", "administrator");
   }
 
-  /**
-   * A message of the bot, which may still wait to be sent.
-   *
-   * @param file null if it has none
-   */
+  /** A message of the bot, which may still wait to be sent. */
   JsonObject sent(int number, Job job, @Nullable Attachment file) {
     JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
     return job.poll() != null

@@ -61,7 +61,7 @@ final class ChatFormat {
   /**
    * The lines of a page with dates, the oldest message first.
    *
-   * @param peerRead how far the peer has read, null for a page that does not say so
+   * @param peerRead how far the peer has read
    */
   List<String> dated(
       ChatPage page, @Nullable ReadPosition peerRead, boolean withIds, List<Hash> pins) {

@@ -64,7 +64,7 @@ final class CheckedSearch {
             });
   }
 
-  /** Why the node was no longer asked; null if it has answered. */
+  /** Why the node was no longer asked. */
   @Nullable Throwable outage() {
     return outage;
   }

@@ -35,7 +35,7 @@ final class EncryptionFormat {
   /**
    * Adds advice for the user to a failure.
    *
-   * @param plain the option or command that sends plain text; null if there is none
+   * @param plain the option or command that sends plain text
    */
   static RuntimeException advise(RuntimeException failure, @Nullable String plain) {
     if (failure instanceof MissingKeysException missing) {

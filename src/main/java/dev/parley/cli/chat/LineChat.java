@@ -75,7 +75,7 @@ final class LineChat implements Outbox.Listener {
   /** The chats whose new messages have been announced since they were last open. */
   private final Set<Recipient> announced = new HashSet<>();
 
-  /** The open chat and its last printed page; null if there is none. */
+  /** The open chat and its last printed page. */
   private @Nullable Recipient openChat;
 
   private @Nullable ChatPage page;

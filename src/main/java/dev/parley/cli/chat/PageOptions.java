@@ -31,7 +31,7 @@ final class PageOptions {
     return limit.get();
   }
 
-  /** The cursor; null for the first page. */
+  /** The cursor. */
   @Nullable String after() {
     return after.get();
   }

@@ -22,7 +22,7 @@ final class PictureCommand extends Command implements Callable<Integer> {
 
   private final ChatCommand chat;
 
-  /** Null for the user's own picture. */
+  /** The group whose picture is set, or null for the user's own picture. */
   private final @Nullable Argument<String> group;
 
   private final Argument<@Nullable Path> file;

@@ -31,7 +31,7 @@ final class DemosChatSession implements Callable<Integer> {
   private volatile boolean over;
 
   /**
-   * @param current the recipient, null for none
+   * @param current the recipient
    */
   DemosChatSession(
       DemosLink<SignalingClient> link,

@@ -55,7 +55,7 @@ final class DirectInput {
     return nickname.leaves();
   }
 
-  /** Sets the session for commands; null for none. */
+  /** Sets the session for commands. */
   void switchTo(@Nullable DirectSession session) {
     this.session = session;
     proven = null;

@@ -38,7 +38,7 @@ public final class UserKeyFile {
   private final Supplier<Path> passphraseFile;
   private final Supplier<String> keep;
 
-  /** Null until the file is opened. */
+  /** Opened on first use. */
   private @Nullable Account account;
 
   public UserKeyFile(Command command) {

@@ -20,7 +20,6 @@ final class LoadConnection {
   /** When each request in flight was due, the oldest at {@code first}. */
   private final long[] due;
 
-  /** Null for plain HTTP. */
   private final @Nullable TlsCodec tls;
 
   private int first;

@@ -71,7 +71,7 @@ final class RequestSupply implements AutoCloseable {
     return claimed.getAndAdd(BATCH_SIZE);
   }
 
-  /** Returns the next request, or null if none is ready. */
+  /** Returns the next request. */
   byte @Nullable [] next() {
     if (failure != null) {
       throw failure;

@@ -77,7 +77,10 @@ final class NetworkAccess {
     return BlockingClient.blocking(options(user.key(), user::node), user.storage());
   }
 
-  /** Null if the root key signs. An option that leads to it counts more than the environment. */
+  /**
+   * Returns null if the root key signs. An option that leads to it counts more than the
+   * environment.
+   */
   private @Nullable Path userKey() {
     return key.get() != null || data.named() != null || rootKey.get() != null
         ? key.get()

@@ -28,7 +28,7 @@ final class People {
 
   private final Session session;
 
-  /** Null until a name is looked up. */
+  /** Loaded when the first name is looked up. */
   private @Nullable List<Person> all;
 
   People(Session session) {

@@ -38,7 +38,7 @@ record Target(Address address, boolean isNode) {
     return text.startsWith("0x") || text.contains("#join=");
   }
 
-  /** Null if the text is no peer id of a node. */
+  /** Returns null if the text is no peer id of a node. */
   private static @Nullable Address nodeAddress(String text) {
     try {
       return Signatures.addressOf(NodeId.parse(text));

@@ -58,7 +58,7 @@ final class OperatorKeyFile {
                 "A file whose first line is the passphrase of --key.");
   }
 
-  /** The data directory, null if none is named. */
+  /** The data directory. */
   @Nullable Path data() {
     return data.named();
   }

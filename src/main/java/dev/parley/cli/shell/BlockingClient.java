@@ -29,16 +29,15 @@ import org.jspecify.annotations.Nullable;
 /** A client for commands, which wait for each answer. */
 public final class BlockingClient implements AutoCloseable {
 
-  /** Null if the client runs without an event loop. */
+  /** The Vert.x instance, unless the client runs without an event loop. */
   private final @Nullable Vertx vertx;
 
   private final ParleyClientImpl client;
   private final EncryptedClient encrypted;
 
-  /** Null for a command that does not chat. */
+  /** Only a command that chats has a chat client. */
   private final @Nullable ChatClientImpl chat;
 
-  /** Null if nothing is reported. */
   private @Nullable PrintWriter err;
 
   private BlockingClient(

@@ -25,7 +25,7 @@ public final class DataDirectory {
     this.option = option;
   }
 
-  /** The value of the option; null if it is not given. */
+  /** The value of the option. */
   public @Nullable Path named() {
     return option.get();
   }

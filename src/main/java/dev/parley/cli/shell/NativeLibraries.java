@@ -159,7 +159,7 @@ public final class NativeLibraries {
     loadSecp256k1(directory);
   }
 
-  /** The library for this system in the jar; null if there is none. */
+  /** The library for this system in the jar. */
   private static @Nullable InputStream openSecp256k1() {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     String processor = System.getProperty("os.arch").replace("amd64", "x86_64");

@@ -58,11 +58,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return shown;
   }
 
-  /**
-   * Whether a blocked user has added this one to a group.
-   *
-   * @param state null if it is unknown
-   */
+  /** Whether a blocked user has added this one to a group. */
   boolean isInvitation(Recipient group, @Nullable GroupState state) {
     return state != null
         && state.membership(self).isMember()

@@ -81,7 +81,7 @@ final class ChatWriter {
   /** Remembers what a node may have stored of a message, so that readers show it only once. */
   static class Attempts {
 
-    /** Null until the message was signed, and then the attempt that later ones must name. */
+    /** The first signed attempt, which later ones must name. */
     volatile Repeats.@Nullable Attempt first;
 
     /**
@@ -225,7 +225,7 @@ final class ChatWriter {
         && !state.requireGroup().mayWrite(state.membership(self).role());
   }
 
-  /** Null if it is to be the timer of the group's ops that the text is encrypted for. */
+  /** Returns null if the timer must come from the group ops that the text is encrypted for. */
   private @Nullable Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
     if (!text.timer().isZero()) {
       return text.timer();

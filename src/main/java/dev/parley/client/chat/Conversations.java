@@ -64,7 +64,7 @@ final class Conversations {
   }
 
   /**
-   * @param failure why the node's list could not be fetched, or null
+   * @param failure why the node's list could not be fetched
    */
   private ReadResult<ConversationPage> page(
       Listing listing, List<Placed> all, int limit, @Nullable RuntimeException failure) {

@@ -98,7 +98,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
   }
 
-  /** Null for a configure that only names other ops. */
+  /** Returns null for a configure that only names other ops. */
   private static @Nullable Action configured(MemberOp op) {
     if (GroupInfo.descriptionIn(op).isPresent()) {
       return Action.DESCRIBED;

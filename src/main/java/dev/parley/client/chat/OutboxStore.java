@@ -201,7 +201,6 @@ final class OutboxStore {
     return queues().keySet();
   }
 
-  /** Returns null if the chat has no entry. */
   @Nullable Item first(Recipient chat) {
     return storage.write(() -> items(chat).findFirst().orElse(null));
   }

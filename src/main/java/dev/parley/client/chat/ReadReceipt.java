@@ -33,7 +33,6 @@ public record ReadReceipt(@Nullable Instant time) {
    * The receipt for the message at {@code hlc}; empty if it is unread. A position also passes the
    * messages that expired before the peer came, so it counts only for those that had not.
    *
-   * @param peerRead null if unknown
    * @param kept see {@link #keptBy}
    */
   public static Optional<ReadReceipt> of(@Nullable ReadPosition peerRead, long hlc, Duration kept) {

@@ -307,7 +307,7 @@ final class StoreView {
     return after.state() == MessageView.State.SHOWN && (revokes || !after.equals(before));
   }
 
-  /** The newest message of a chat that people see; null if there is none. */
+  /** The newest message of a chat that people see. */
   @Nullable FullMessage newest(Recipient chat) {
     return shown(
             chat,

@@ -18,7 +18,6 @@ public final class Hkdf {
   /**
    * Derives {@code length} bytes.
    *
-   * @param salt null for none
    * @param parts what the key is bound to, besides its purpose
    */
   public static byte[] derive(

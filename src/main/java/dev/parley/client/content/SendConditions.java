@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the sender of a message believes. If the node knows better, it stores nothing and answers
- * {@code moved_on}. Each part may be null.
+ * {@code moved_on}.
  *
  * @param opsCursor the group has no ops after this cursor
  * @param rosterCursor the same for the roster

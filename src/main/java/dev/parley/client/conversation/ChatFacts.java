@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What the rules need to know about a chat and its reader.
  *
  * @param self the reader
- * @param peer the other user of a dialog; null in a group
+ * @param peer the other user of a dialog
  * @param group null in a dialog, and while the group's ops are unknown: then nobody is an admin
  * @param blocked whether the reader has blocked a user
  */

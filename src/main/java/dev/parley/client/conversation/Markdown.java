@@ -45,7 +45,7 @@ public final class Markdown {
   /**
    * Text in one style. It may contain line breaks and control characters.
    *
-   * @param mention the mention that covers exactly this text, or null
+   * @param mention the mention that covers exactly this text
    */
   public record Run(String text, Set<Style> styles, @Nullable Mention mention) {}
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * What is shown of one message, after its changes. Times are Unix milliseconds, 0 for none.
  *
  * @param content after edits, and with the mentions that count; an empty text unless it is shown
- * @param admin the admin who hid or deleted it; null otherwise
+ * @param admin the admin who hid or deleted it
  * @param editedAt the signed time of the edit that counts
  * @param mentionsUser whether it is by somebody else and mentions the reader
  * @param disappearsAt when its timer runs out

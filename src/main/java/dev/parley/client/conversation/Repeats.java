@@ -53,8 +53,8 @@ public final class Repeats {
   }
 
   /**
-   * The id of a repeat's first attempt; null for other messages. It derives from the author, so
-   * nobody can name the message of another.
+   * The id of a repeat's first attempt. It derives from the author, so nobody can name the message
+   * of another.
    *
    * @param message after decryption
    */

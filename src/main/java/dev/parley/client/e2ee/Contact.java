@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * The cached identity of a user on this device.
  *
  * @param blob the blob of the newest identity seen, empty if none was seen
- * @param digest of that identity, if {@code blob} is only its {@link #brief} form; otherwise null
+ * @param digest of that identity, if {@code blob} is only its {@link #brief} form
  * @param ts the signed time of that identity. An older identity never replaces it.
  * @param checkedMs when it was last requested from a node, 0 if never
  * @param hasKey whether that identity has a public key to which others can encrypt
- * @param keyDigest of the last public key that was seen; null if there was none
+ * @param keyDigest of the last public key that was seen
  * @param newSecretMs when the identity was signed in which that key replaced another; 0 if none did
  * @param isRecipient whether this device's user has written to this user, also in a group
  */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret null if the device has none
  * @param isRecovered whether it is from recovery words, and no identity has shown yet that they are
  *     right
- * @param next a new secret that replaces it as soon as an identity announces it; null for none
+ * @param next a new secret that replaces it as soon as an identity announces it
  * @param own the user's own identity
  * @param contacts other users, the most recently updated last
  */

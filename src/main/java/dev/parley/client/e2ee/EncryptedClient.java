@@ -388,7 +388,7 @@ public final class EncryptedClient {
     return roster.known();
   }
 
-  /** The id of the roster of this device's network; null for none. It blocks on the disk. */
+  /** The id of the roster of this device's network. It blocks on the disk. */
   public @Nullable Hash knownNetwork() {
     return roster.network();
   }
@@ -457,7 +457,7 @@ public final class EncryptedClient {
     return procedures.call(() -> groups.read(chat).state());
   }
 
-  /** The state of a group as this device last saw it; null if it has not. It blocks on the disk. */
+  /** The state of a group as this device last saw it. It blocks on the disk. */
   public @Nullable GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }

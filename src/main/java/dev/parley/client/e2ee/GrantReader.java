@@ -126,7 +126,7 @@ final class GrantReader {
     return wanted.stream().allMatch(ring::has);
   }
 
-  /** Null if the device has no secret. */
+  /** Returns null if the device has no secret. */
   private @Nullable Search search(Hash chat) {
     UserSecret secret = device.state().secret();
     if (secret == null) {

@@ -40,7 +40,7 @@ public final class GroupCache {
     this.store = store;
   }
 
-  /** The state that follows from the kept ops of a group; null if there are none. */
+  /** The state that follows from the kept ops of a group. */
   public @Nullable GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
     return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);
@@ -123,7 +123,7 @@ public final class GroupCache {
     return count.isEmpty() ? 0 : new CborReader(count.view()).uint(MAX_JOURNAL_OPS);
   }
 
-  /** The id of the private network that this device has used first; null if there is none. */
+  /** The id of the private network that this device has used first. */
   @Nullable Hash network() {
     String id = read(NETWORK).cursor();
     return id.isEmpty() ? null : Hash.parse(id);

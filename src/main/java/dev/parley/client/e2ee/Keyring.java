@@ -95,8 +95,7 @@ final class Keyring {
   /**
    * Stores a key, or learns more about one that is there.
    *
-   * @param grant null if none has brought it
-   * @param awaits see {@link StoredKey#awaits}; null for none
+   * @param awaits see {@link StoredKey#awaits}
    */
   StoredKey add(ChatKey key, Address source, @Nullable Hash grant, @Nullable List<Hash> awaits) {
     StoredKey stored =

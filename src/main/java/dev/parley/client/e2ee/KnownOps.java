@@ -19,7 +19,7 @@ final class KnownOps {
   private History history;
   private ResolvedOps lastResolved = ResolvedOps.NONE;
 
-  /** Null if it is out of date. */
+  /** The cached group, which is cleared when it is out of date. */
   private @Nullable VerifiedGroup group;
 
   KnownOps(History history) {

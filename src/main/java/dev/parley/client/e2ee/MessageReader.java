@@ -105,9 +105,6 @@ final class MessageReader {
     return messages.stream().allMatch(known::takes) ? known : groups.read(chat);
   }
 
-  /**
-   * @param group null in a dialog
-   */
   private static boolean takes(Message message, @Nullable VerifiedGroup group) {
     return group == null || group.takes(message);
   }

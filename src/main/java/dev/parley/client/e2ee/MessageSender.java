@@ -99,7 +99,10 @@ final class MessageSender {
     @LateInit private ChatKey key;
     @LateInit private Draft sealed;
 
-    /** Not null if a node may have stored {@link #sealed}. Then no other bytes must be sent. */
+    /**
+     * This failure is set if a node may have stored {@link #sealed}. Then no other bytes must be
+     * sent.
+     */
     private @Nullable UnconfirmedException lost;
 
     Sending(Function<Duration, Draft> compose, Delivery delivery) {

@@ -32,7 +32,7 @@ public final class SecretCopy implements DeviceStore {
   private final SigningKey key;
   private final Consumer<JsonObject> save;
 
-  /** The secret in the key file; null for none. */
+  /** The secret in the key file. */
   private volatile @Nullable UserSecret copied;
 
   private SecretCopy(DeviceStore store, SigningKey key, Consumer<JsonObject> save) {
@@ -44,7 +44,7 @@ public final class SecretCopy implements DeviceStore {
   /**
    * Brings a device and its key file to the same secret, and returns a store that keeps them so.
    *
-   * @param copy what the key file has; null for nothing
+   * @param copy what the key file has
    * @param save writes a new copy into the key file
    * @throws Malformed if the copy is damaged, and the device has no secret to repair it with
    */

@@ -26,9 +26,7 @@ final class StoredKey {
   /** The users to whom this device has given it in an answer. */
   final BitSet given = new BitSet();
 
-  /**
-   * The grant that a node must have, or nobody else may get the key there. Null if there is none.
-   */
+  /** The grant that a node must have, or nobody else may get the key there. */
   @Nullable Hash grant;
 
   /** The ops that its grant named and the device lacked then. Null if there were too many. */

@@ -159,7 +159,7 @@ final class VerifiedGroups {
     return resolve(chat, old, read.with(more), nowMs);
   }
 
-  /** Null if the device has no ops of the group. It asks no node. */
+  /** Returns null if the device has no ops of the group. It asks no node. */
   @Nullable GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.state(chat) : entry.ops.group().state();

@@ -40,7 +40,7 @@ final class VerifiedRoster {
     }
   }
 
-  /** Null until the disk has been read. */
+  /** Read from the disk on first use. */
   private @Nullable Known known;
 
   /** When the node was last asked; 0 if the roster has changed since. */
@@ -68,7 +68,7 @@ final class VerifiedRoster {
     return isElsewhere ? now.elsewhere() : now.roster();
   }
 
-  /** The id of this device's network; null if it has used none. */
+  /** The id of this device's network. */
   @Nullable Hash network() {
     return load().network();
   }

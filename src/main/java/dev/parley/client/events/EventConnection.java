@@ -65,7 +65,7 @@ final class EventConnection {
         .compose(bytes -> requests.compute(() -> parse(bytes)));
   }
 
-  /** The node's latest cursor, which can advance without an event; null until it has sent one. */
+  /** The node's latest cursor, which can advance without an event. */
   @Nullable String cursor() {
     return cursor;
   }

@@ -30,7 +30,7 @@ final class EventFilter {
   private final StreamCursors progress;
   private State state = State.CATCHING_UP;
 
-  /** The last cursor that the program got, null for none. */
+  /** The last cursor that the program got. */
   private @Nullable String cursor;
 
   private long toldMs;
@@ -52,7 +52,7 @@ final class EventFilter {
   /**
    * Filters the next events of a node.
    *
-   * @param reached the node's cursor after them, null if it has none
+   * @param reached the node's cursor after them
    */
   List<LiveEvent> pass(List<LiveEvent> events, @Nullable String reached, long nowMs) {
     List<LiveEvent> news = new ArrayList<>();

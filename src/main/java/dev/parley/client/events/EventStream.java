@@ -57,7 +57,7 @@ public final class EventStream<T> implements ReadStream<T> {
   /** The cursor of the last event that was mapped. */
   private @Nullable String cursor;
 
-  /** The last event whose mapping has failed temporarily, or null. */
+  /** The last event whose mapping has failed temporarily. */
   private @Nullable LiveEvent retried;
 
   @LateInit private RetryDelay backoff;

@@ -97,7 +97,7 @@ public final class LiveEventReader {
     return new NewMessageImpl(cursor, chat, message.author().equals(self), message);
   }
 
-  /** Null for the user's own signal. */
+  /** Returns null for the user's own signal. */
   private @Nullable Typing typing(String cursor, Signal signal) {
     Address author = signal.author();
     Recipient chat =

@@ -48,7 +48,7 @@ final class StreamCursors {
     newer.keySet().retainAll(nodes);
   }
 
-  /** The cursor for resuming at a node without gaps or duplicates; null if there is none. */
+  /** The cursor for resuming at a node without gaps or duplicates. */
   @Nullable String cursor(URI node) {
     for (Place place : new Place[] {older.get(node), newer.get(node)}) {
       if (place != null && delivered - place.delivered() <= MAX_REMEMBERED / 2) {

@@ -24,7 +24,7 @@ final class ChunkStream implements ReadStream<Buffer> {
   private boolean hasBegun;
   private boolean isClosed;
 
-  /** Completes when a chunk that waits may be delivered; null if none waits. */
+  /** Completes when a chunk that waits may be delivered. */
   private @Nullable Promise<Void> wanted;
 
   ChunkStream(PieceReader reader, long from, long to) {

@@ -42,7 +42,7 @@ final class SavedFile {
 
   private Path partial;
 
-  /** Null unless the partial file is open and locked. */
+  /** The partial file, while it is open and locked. */
   private @Nullable FileChannel channel;
 
   SavedFile(PieceReader reader, FileDownload download, Path directory) {

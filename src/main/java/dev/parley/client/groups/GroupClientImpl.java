@@ -62,7 +62,6 @@ public final class GroupClientImpl implements GroupClient {
   private final SignedRequests requests;
   private final OpSender sender;
 
-  /** Null if the device keeps no ops. */
   private final @Nullable OpStore store;
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */

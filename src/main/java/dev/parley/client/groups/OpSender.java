@@ -52,10 +52,9 @@ public final class OpSender {
   private final OpVerifier verifier;
   private final Function<Hash, Future<MemberPage>> heads;
 
-  /** Null if the device keeps no ops. */
   private final @Nullable OpStore store;
 
-  /** Null if the user has agreed to any number of joins. */
+  /** The limit on joins, or null if the user has agreed to any number. */
   private final @Nullable JoinBudget budget;
 
   /** The user's newest op in each group. The next op references it, so no node can roll it back. */

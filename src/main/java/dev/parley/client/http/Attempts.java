@@ -32,7 +32,7 @@ final class Attempts {
   /** The nodes that may have stored the record. */
   private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
 
-  /** The node that has refused the time in the last attempt, otherwise null. */
+  /** The node that has refused the time in the last attempt. */
   private volatile @Nullable URI stale;
 
   /** Whether the failure is specific to this node, so that another node may succeed. */

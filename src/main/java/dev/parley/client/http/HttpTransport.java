@@ -88,8 +88,8 @@ public final class HttpTransport {
   /**
    * A response of the node.
    *
-   * @param date the header, null if there was none
-   * @param written the header {@code X-Written}, null if there was none
+   * @param date the header
+   * @param written the header {@code X-Written}
    */
   public record Answer(int status, @Nullable String date, @Nullable String written, byte[] body) {}
 
@@ -141,7 +141,6 @@ public final class HttpTransport {
    * Sends a request to a node.
    *
    * @param signed the values of the signature headers, null for none
-   * @param body null for none
    */
   Future<JsonObject> send(
       URI node,

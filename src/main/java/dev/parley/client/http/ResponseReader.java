@@ -133,7 +133,6 @@ public final class ResponseReader {
         read(json, "peer_read"));
   }
 
-  /** A read position; null if the field is absent. */
   public static @Nullable ReadPosition read(JsonObject json, String field) {
     JsonObject read = json.getJsonObject(field);
     return read == null
@@ -191,7 +190,7 @@ public final class ResponseReader {
   /**
    * Parses the response to a write.
    *
-   * @param id the field with the record's id, null if there is none
+   * @param id the field with the record's id
    */
   public static Receipt receipt(JsonObject json, @Nullable String id, SignedRecord sent) {
     if (id != null && !RecordJson.hash(json, id).equals(sent.key())) {

@@ -47,7 +47,6 @@ public final class SignedRequests {
   /** How often a request is sent to one URL while a balancer may have a better node for it. */
   private static final int BALANCER_ATTEMPTS = 3;
 
-  /** A signed request; the body is null for none. */
   private record Outgoing(Signed signed, byte @Nullable [] body) {}
 
   private final ClientOptions options;
@@ -220,7 +219,6 @@ public final class SignedRequests {
    * Signs a record and sends it. The headers of the request have the signature of the record.
    *
    * @param content makes the record from its author, time and signature
-   * @param body null for none
    * @param parser gets the response, and the record as it was sent
    */
   public <R extends SignedRecord, T> Future<T> write(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
  * @param needsApproval whether those who come by it wait for an admin. Such a link never expires
- * @param replaces the lost key whose owner the link is for; null for an ordinary invitation
- * @param group in the network's list, the group that the link leads to; otherwise null
+ * @param replaces the lost key whose owner the link is for
+ * @param group in the network's list, the group that the link leads to
  * @param ended since when it is not live; 0 if it is live, or if that is not known
  * @param joined at most 100 of those who came by it
  */

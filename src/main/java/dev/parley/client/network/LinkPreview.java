@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param network null if the link lets nobody into a private network
  * @param group null unless it is a link to a group or a channel
  * @param inviter null if the network's root key made the link
- * @param replaces the lost key whose owner the link is for; null for an ordinary invitation
+ * @param replaces the lost key whose owner the link is for
  * @param forNodes whether it lets a node in, and no person
  * @param nodes the network's nodes; empty unless the link is for nodes
  */

@@ -36,7 +36,7 @@ final class LinkRevoker {
     revokeIn(otherChat(lists.network().orElse(null), link), link, removeInvitees);
   }
 
-  /** The link's group or its network, whichever does not list this entry; null for none. */
+  /** The link's group or its network, whichever does not list this entry. */
   private static @Nullable Hash otherChat(@Nullable Network network, Link link) {
     if (network == null || !network.isAdmin()) {
       return null;

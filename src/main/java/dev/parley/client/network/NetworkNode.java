@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param address the address by which it is in the roster
  * @param peerId null until the node has published its identity
  * @param name empty if it has none
- * @param url where clients reach it; null if that is not known
+ * @param url where clients reach it
  * @param addresses the multiaddresses at which other nodes reach it
  * @param isThis whether it is the node that was asked
  * @param lastSeen in Unix milliseconds, 0 if never

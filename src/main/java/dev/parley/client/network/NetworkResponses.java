@@ -29,7 +29,6 @@ final class NetworkResponses {
 
   private NetworkResponses() {}
 
-  /** Null for null. */
   static @Nullable Destination destination(@Nullable JsonObject json) {
     return json == null
         ? null
@@ -42,7 +41,7 @@ final class NetworkResponses {
             json.getBoolean("approval", false));
   }
 
-  /** The field {@code inviter}, with a verified name; null if there is none. */
+  /** The field {@code inviter}, with a verified name. */
   static @Nullable Inviter inviter(JsonObject answer) {
     JsonObject json = answer.getJsonObject("inviter");
     if (json == null) {
@@ -100,7 +99,10 @@ final class NetworkResponses {
         number(json, "last_seen", 0));
   }
 
-  /** Null if it is no URL of a node: one node's bad identity must not hide the whole network. */
+  /**
+   * Returns null if it is no URL of a node: one node's bad identity must not hide the whole
+   * network.
+   */
   private static @Nullable URI url(@Nullable String text) {
     try {
       URI url = new URI(text == null ? "" : text);
@@ -212,7 +214,7 @@ final class NetworkResponses {
     return array == null ? List.of() : array.stream().map(String.class::cast).toList();
   }
 
-  /** Returns the lost key that a link replaces, or null for an ordinary invitation. */
+  /** Returns the lost key that a link replaces. */
   static @Nullable Address replaces(JsonObject json) {
     return json.containsKey("replaces") ? address(json, "replaces") : null;
   }

@@ -89,7 +89,7 @@ final class DeviceDatabase {
 
   final RowCipher cipher;
 
-  /** Null for a database in memory. */
+  /** The database file, or null for an in-memory database. */
   private final @Nullable Path file;
 
   private final Map<String, PreparedStatement> statements = new HashMap<>();

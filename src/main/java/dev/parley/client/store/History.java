@@ -258,7 +258,7 @@ public final class History {
     remove(row);
   }
 
-  /** The message with an id, which may be that of any of its attempts. Null if there is none. */
+  /** The message with an id, which may be that of any of its attempts. */
   public @Nullable FullMessage find(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));

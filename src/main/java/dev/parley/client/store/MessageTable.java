@@ -36,7 +36,6 @@ final class MessageTable {
     this.inventory = inventory;
   }
 
-  /** Null if there is none. */
   @Nullable StoredMessage get(Hash chat, Hash id) {
     return select("WHERE id = ?", cipher.tag(chat, id)).stream().findFirst().orElse(null);
   }

@@ -29,7 +29,7 @@ public final class StoredChat {
   /** The hlc up to which the user has read. */
   public long readPosition;
 
-  /** How far the peer of a dialog has read; null if unknown. */
+  /** How far the peer of a dialog has read. */
   public @Nullable ReadPosition peerRead;
 
   /** The newest stamp and the count of unread messages, as the node has last listed them. */

@@ -48,7 +48,7 @@ public final class StoredMessage {
   private final ReadMessage read;
   private final Posted posted;
 
-  /** Null unless it is a repeat; see {@link Repeats}. */
+  /** The id of the first attempt, if this message is a repeat; see {@link Repeats}. */
   private final @Nullable Hash firstAttempt;
 
   private final boolean isLate;

@@ -61,7 +61,7 @@ final class ReplicaApi {
   /** A message as a node has listed it. */
   record Listed(JsonObject json) {
 
-    /** The position that the node claims for it; null if it names none. */
+    /** The position that the node claims for it. */
     @Nullable Position position() {
       try {
         return Position.of(
@@ -71,7 +71,10 @@ final class ReplicaApi {
       }
     }
 
-    /** Null, and a line in {@code rejected}, unless its author has signed it for this chat. */
+    /**
+     * Returns the message if its author has signed it for this chat, and otherwise adds a line to
+     * {@code rejected}.
+     */
     @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {
       try {
         return ResponseReader.message(json, chat.chat(self), chat instanceof Recipient.Peer);

@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Options of the servers for Demos clients. Start from {@link #NONE}, add the servers that shall
  * run, and pass the result to {@link NodeOptions#withExtensions}.
  *
- * @param signaling the signaling server; null if it does not run
- * @param l2ps the L2PS messaging server; null if it does not run
  * @param keeping limits of the messages that both store
  */
 public record DemosServerOptions(

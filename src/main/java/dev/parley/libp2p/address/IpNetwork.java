@@ -43,7 +43,7 @@ public record IpNetwork(long high, long low, int prefix) {
     return new IpNetwork(ip.high, ip.low, Integer.parseInt(bits) + 128 - most);
   }
 
-  /** The IP address of a multiaddress; null if it has none. */
+  /** The IP address of a multiaddress. */
   public static @Nullable IpNetwork of(Multiaddr address) {
     String host = address.host();
     return host == null ? null : ofIp(host);

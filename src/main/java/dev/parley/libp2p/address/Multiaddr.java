@@ -29,8 +29,8 @@ public final class Multiaddr {
   private static final int MAX_PARTS = 16;
 
   /**
-   * Null for a long address, which is decoded at each use: its parts would take several times its
-   * length, and peers can make a host keep thousands of addresses.
+   * The parts of a short address. A long one is decoded at each use: its parts would take several
+   * times its length, and peers can make a host keep thousands of addresses.
    */
   private final @Nullable List<Part> shortParts;
 
@@ -176,7 +176,7 @@ public final class Multiaddr {
     return shortParts != null ? shortParts : List.copyOf(decodeParts(encoded));
   }
 
-  /** The value of the first part in a protocol; null if there is none. */
+  /** The value of the first part in a protocol. */
   public @Nullable String value(AddressProtocol protocol) {
     for (Part part : parts()) {
       if (part.protocol() == protocol) {
@@ -186,7 +186,7 @@ public final class Multiaddr {
     return null;
   }
 
-  /** The peer at the end of the address; null if it names none. */
+  /** The peer at the end of the address. */
   public @Nullable PeerId peer() {
     List<Part> parts = parts();
     Part last = parts.get(parts.size() - 1);
@@ -221,7 +221,7 @@ public final class Multiaddr {
     return WebSocketAddress.of(this) != null;
   }
 
-  /** The IP address or DNS name at the beginning; null if there is none. */
+  /** The IP address or DNS name at the beginning. */
   public @Nullable String host() {
     Part first = parts().get(0);
     return first.protocol().isHost() ? first.value() : null;

@@ -42,7 +42,7 @@ final class EncodedMessage implements PubSubMessage {
   int outboxes;
 
   /**
-   * The fields of a message without its topic; null if absent.
+   * The fields of a message without its topic.
    *
    * @param source the array that contains the data
    * @param dataLength the length of the data; -1 if absent

@@ -39,7 +39,6 @@ final class TopicTable {
     return hash.hash(source, from, length);
   }
 
-  /** The topic with a name; null if it isn't joined. */
   @Nullable JoinedTopic find(byte[] source, int from, int length) {
     return find(hash(source, from, length), source, from, length);
   }

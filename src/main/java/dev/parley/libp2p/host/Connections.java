@@ -133,9 +133,9 @@ final class Connections {
   }
 
   /**
-   * Returns the connection for new streams; null if there is none. After a simultaneous dial both
-   * sides choose the one dialled by the smaller peer id; otherwise it is the newest, since a peer
-   * that dials again has lost the old one.
+   * Returns the connection for new streams. After a simultaneous dial both sides choose the one
+   * dialled by the smaller peer id; otherwise it is the newest, since a peer that dials again has
+   * lost the old one.
    */
   @Nullable PeerConnection primary(PeerId remote) {
     List<PeerConnection> open = of(remote);

@@ -62,7 +62,7 @@ final class GuestConnection implements Guest {
     return connection;
   }
 
-  /** The guest's machine; null if its address has no IP. */
+  /** The guest's machine. */
   @Nullable IpNetwork machine() {
     IpNetwork ip = IpNetwork.of(connection.remoteAddress());
     return ip == null ? null : ip.ofOneCustomer();

@@ -58,7 +58,7 @@ final class PeerConnection implements Connection {
   private StreamCounts counts = new StreamCounts();
   private @Nullable BiConsumer<PeerConnection, @Nullable Throwable> closeHandler;
 
-  /** Null unless the peer is still a guest. */
+  /** The guest state, while the peer is still a guest. */
   private @Nullable GuestConnection guest;
 
   private int inboundOpen;

@@ -32,7 +32,6 @@ final class ProtocolHandlers {
     return answer == null ? StreamLimits.DEFAULT : answer.limits;
   }
 
-  /** Returns the handler of a protocol; null if it was removed. */
   @Nullable Handler<Stream> handler(String protocol) {
     Answer answer = answers.get(protocol);
     return answer == null ? null : answer.handler;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An identify message. A peer may split it into frames: a later frame extends the lists and
- * replaces other fields. Absent fields are null or empty.
+ * replaces other fields.
  */
 final class IdentifyMessage {
 

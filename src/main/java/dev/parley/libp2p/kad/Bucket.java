@@ -75,7 +75,7 @@ final class Bucket {
     contacts.add(contact);
   }
 
-  /** The contact that has been failing for the longest time; null if none fails. */
+  /** The contact that has been failing for the longest time. */
   @Nullable TableEntry worstSuspect() {
     TableEntry worst = null;
     for (TableEntry contact : contacts) {

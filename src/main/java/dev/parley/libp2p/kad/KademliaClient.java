@@ -51,7 +51,7 @@ final class KademliaClient {
   /**
    * Sends a FIND_NODE request.
    *
-   * @param reachedAt the address at which this node reached it before; null if never
+   * @param reachedAt the address at which this node reached it before
    */
   Future<Answer> ask(PeerAddresses peer, @Nullable Multiaddr reachedAt, byte[] name) {
     if (closed) {

@@ -79,7 +79,6 @@ final class Lookup {
     return shortlist.size();
   }
 
-  /** The candidate with a key; null if it is unknown. */
   @Nullable Candidate candidate(KademliaKey key) {
     return shortlist.get(key);
   }

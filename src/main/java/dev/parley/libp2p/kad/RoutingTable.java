@@ -57,7 +57,6 @@ final class RoutingTable {
     return Collections.unmodifiableCollection(contacts.values());
   }
 
-  /** The contact of a peer; null if it has none. */
   @Nullable TableEntry get(PeerId peer) {
     return contacts.get(peer);
   }

@@ -34,7 +34,6 @@ final class Shortlist {
     return candidates.size();
   }
 
-  /** The candidate with a key; null if there is none. */
   @Nullable Candidate get(KademliaKey key) {
     return candidates.get(key);
   }
@@ -64,10 +63,7 @@ final class Shortlist {
     }
   }
 
-  /**
-   * The next candidate to query: the closest one on the path with the fewest running queries; null
-   * if there is none.
-   */
+  /** The next candidate to query: the closest one on the path with the fewest running queries. */
   @Nullable Candidate next() {
     List<Candidate> front = front();
     Candidate next = null;

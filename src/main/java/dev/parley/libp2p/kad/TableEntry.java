@@ -18,7 +18,7 @@ final class TableEntry {
   /** The addresses that the peer itself reported. */
   private List<Multiaddr> addresses;
 
-  /** The address at which this node reached it; null if it has only had inbound connections. */
+  /** The address at which this node reached it. */
   private @Nullable Multiaddr reachedAt;
 
   private long seenAt;

@@ -47,7 +47,7 @@ public final class WebSocketListener implements Transport.Listener {
   private record Upgrade(Channel channel, InetSocketAddress remote, String key) {}
 
   /**
-   * @param address where others reach the HTTP server; null if that is not known
+   * @param address where others reach the HTTP server
    */
   public WebSocketListener(
       VertxLoop loop,

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NativeProvider {
 
-  /** Null without a native library. Static, since a process loads the library once. */
+  /** The provider, if there is a native library. Static, since a process loads the library once. */
   static final @Nullable Provider INSTANCE = load();
 
   private NativeProvider() {}

@@ -33,7 +33,6 @@ final class Streams {
     return byId.containsKey(id);
   }
 
-  /** The announced stream with an id; null if there is none. */
   @Nullable YamuxStream known(int id) {
     YamuxStream stream = byId.get(id);
     return stream != null && stream.outgoing().isStarted() ? stream : null;
@@ -74,7 +73,7 @@ final class Streams {
     return all;
   }
 
-  /** The stream with the most unread bytes; null if there are no streams. */
+  /** The stream with the most unread bytes. */
   @Nullable YamuxStream leastRead() {
     YamuxStream least = null;
     long most = 0;

@@ -32,16 +32,12 @@ final class AttachmentsBackup {
   private final Transfer transfer;
   private final List<String> notes;
 
-  /** Null if there is nothing to share. */
   private @Nullable FileDirectory previous;
 
   private long newBytes;
   private long damagedInNode;
   private long damagedInBackup;
 
-  /**
-   * @param previous null if there is no earlier backup
-   */
   AttachmentsBackup(
       Path source,
       Path folder,
@@ -96,7 +92,7 @@ final class AttachmentsBackup {
     return shared != null ? shared : copy(ref, claimed);
   }
 
-  /** Null if the file must be copied. */
+  /** Returns null if the file must be copied. */
   private @Nullable FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
     Path earlier = requireNonNull(previous).file(ref);
     FileCheck found;

@@ -71,7 +71,6 @@ public final class BackupCheck {
     }
   }
 
-  /** Null if the system has none. */
   private static @Nullable Object inodeOf(Path file) throws IOException {
     return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .fileKey();

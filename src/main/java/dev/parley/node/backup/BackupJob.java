@@ -172,7 +172,7 @@ public record BackupJob(
         : 0;
   }
 
-  /** Copies all but the files of users, and returns their directory; null if there is none. */
+  /** Copies all but the files of users, and returns their directory. */
   private @Nullable Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
     Path records = NodeOptions.database(data);

@@ -63,7 +63,7 @@ final class DataFiles {
     return databases;
   }
 
-  /** The directory with the files of users; null if there is none. */
+  /** The directory with the files of users. */
   @Nullable Path attachments() {
     return attachments;
   }

@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What no other node has, as a text to print and to type in again. With it, a new server takes the
  * place of this node. Each key is 24 words with a checksum.
- *
- * @param root null if the node does not have the root key
  */
 public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey root) {
 
@@ -122,7 +120,6 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     return sections;
   }
 
-  /** Null without that heading. */
   private static byte @Nullable [] secret(Map<String, String> sections, String heading) {
     if (!sections.containsKey(heading)) {
       return null;

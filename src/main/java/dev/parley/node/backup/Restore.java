@@ -30,12 +30,11 @@ public final class Restore {
   private static final String UNFINISHED = "restoring";
   private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
 
-  /** Both are null if only the keys are restored. */
+  /** The backup and its manifest are null if only the keys are restored. */
   private final @Nullable Backup backup;
 
   private final @Nullable Manifest manifest;
 
-  /** Null if only a backup is restored. */
   private final @Nullable RecoveryKeys keys;
 
   private final Path data;

@@ -33,7 +33,7 @@ final class UnfinishedBackup {
 
   /**
    * @param reserveBytes the space that must stay free
-   * @param previous the backup with which tables are shared; null if there is none
+   * @param previous the backup with which tables are shared
    */
   UnfinishedBackup(
       BackupDirectory target,

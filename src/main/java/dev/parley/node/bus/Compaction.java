@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param percent how much of the database is done, in steps of a column family
  * @param bytesBefore the size of the database's files when it began; 0 if there was none
  * @param bytesAfter their size when it ended; 0 until then
- * @param failure why it has failed; null if it has not
+ * @param failure why it has failed
  */
 public record Compaction(
     boolean running, int percent, long bytesBefore, long bytesAfter, @Nullable String failure) {

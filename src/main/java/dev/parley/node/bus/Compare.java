@@ -32,7 +32,7 @@ public record Compare(List<Chat> chats) implements Query {
   /**
    * The result for one chat.
    *
-   * @param refusal why the chat cannot be read; null if it can
+   * @param refusal why the chat cannot be read
    */
   public record Result(List<Part> parts, boolean hasNewOps, @Nullable Refusal refusal) {}
 

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A conversation in a user's inbox.
  *
- * @param peer the other user of a dialog, null otherwise
+ * @param peer the other user of a dialog
  * @param title of a group or channel, empty for a dialog
  * @param accepted whether the user was active in it; otherwise it is a message request
- * @param last the newest visible message, null if there is none
+ * @param last the newest visible message
  * @param unread the number of unread messages
  * @param unreadCapped whether there are more than {@code unread}
  * @param readPosition the HLC timestamp of the last message read, 0 for none
- * @param peerRead how far the peer has read, null if unknown and in groups
+ * @param peerRead how far the peer has read
  */
 public record Conversation(
     Hash chat,

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param maker the member for whom a node signed it, or else its author
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
- * @param replaces the lost key whose owner the link is for; null for an ordinary invitation
- * @param group for an invitation in the roster, the group that the link leads to; may be null
+ * @param replaces the lost key whose owner the link is for
+ * @param group for an invitation in the roster, the group that the link leads to
  * @param ended since when it is not live; 0 if it is live, or if that is not known
  * @param joined at most {@link #MAX_JOINED} of those who came by it
  */

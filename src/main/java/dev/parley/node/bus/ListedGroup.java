@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param members how many people are in it
  * @param admins how many of them are admins
  * @param node the node that has created it, and maintains it
- * @param link the add of its open link; null while it has none
+ * @param link the add of its open link
  * @param forEveryone whether the network's settings name it
  */
 public record ListedGroup(
@@ -64,7 +64,6 @@ public record ListedGroup(
    * An op that the node which maintains a group must sign.
    *
    * @param create the id of the group's create
-   * @param person null if it is about nobody
    */
   public record Task(
       Hash chat, ChatKind kind, Hash create, Action action, @Nullable Address person) {

@@ -22,10 +22,10 @@ public record MembersPage(
    *
    * @param since the stamp at which the membership began
    * @param by the author of the op that gave the user this role
-   * @param inviter if {@code by} is the key of a link: who made the link; otherwise null
+   * @param inviter if {@code by} is the key of a link: who made the link
    * @param rank 1 for the most senior admin; 0 for a plain member, and for admins after the first
    *     1,000
-   * @param read how far the member has read, null if unknown
+   * @param read how far the member has read
    */
   public record Member(
       Address address,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A page of messages.
  *
  * @param next the cursor of the last one if there may be more, null at the end
- * @param peerRead how far the peer of a dialog has read, null if unknown and in groups
+ * @param peerRead how far the peer of a dialog has read
  */
 public record MessagesPage(
     List<Message> messages, @Nullable Bytes next, @Nullable ReadPosition peerRead) {

@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Wraps optional values, since the bus can't send null with a type. */
 public final class OptionalReply {
 
-  /** The kind of a group, null if there is no such group. */
+  /** The kind of a group. */
   public record Kind(@Nullable ChatKind kind) {}
 
-  /** A user's identity, null if none was published. */
   public record Profile(@Nullable Identity identity) {}
 
   /** A file, null if it is not live or the reader may not read it. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param status whether it was new
  * @param key the record's id or key
  * @param hlc the HLC timestamp of the stored copy, 0 if refused
- * @param refusal why it was refused, null otherwise
+ * @param refusal why it was refused
  * @param unseen with {@link Refusal#STALE_PREV}: limited ops that the op must also be after
  */
 public record Outcome(

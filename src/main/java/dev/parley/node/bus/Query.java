@@ -53,7 +53,7 @@ public sealed interface Query
    *
    * @param reader the user who asks
    * @param chat which chat
-   * @param peer the other user of a dialog, null for a group or channel
+   * @param peer the other user of a dialog
    * @param range which of its messages
    * @param addressee asks for the messages that are addressed to this user; null for all others
    */

@@ -98,7 +98,6 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** Null if there is no such listed group. */
   public Future<@Nullable ListedGroup> listedGroup(Query.ListedGroupOf query) {
     return this.<ListedGroup.Page>ask(query)
         .map(page -> page.groups().isEmpty() ? null : page.groups().get(0));
@@ -147,17 +146,16 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** The kind of a group, null if there is no such group. */
+  /** The kind of a group. */
   public Future<@Nullable ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalReply.Kind>ask(query).map(OptionalReply.Kind::kind);
   }
 
-  /** A user's identity, null if none was published. */
   public Future<@Nullable Identity> identityOf(Query.IdentityOf query) {
     return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
   }
 
-  /** A live file, null if there is none that the reader may read. */
+  /** A live file. */
   public Future<@Nullable LiveFile> fileOf(Query.FileOf query) {
     return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
   }
@@ -166,7 +164,7 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** A record by its id or key, null if the store does not have it. */
+  /** A record by its id or key. */
   public Future<@Nullable SignedRecord> record(Domain domain, Hash key) {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
   }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node has that would bring its network back after a loss. Times are milliseconds since
  * 1970, and 0 for never.
- *
- * @param roster null if the node is not private
  */
 public record RecoveryState(Saved saved, @Nullable Roster roster) {
 

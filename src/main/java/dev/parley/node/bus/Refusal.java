@@ -96,7 +96,7 @@ public enum Refusal {
     return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, ordinal(), detail);
   }
 
-  /** The refusal that a failed request carries; null if it failed for another reason. */
+  /** The refusal that a failed request carries. */
   public static @Nullable Refusal of(Throwable failure) {
     if (failure instanceof ReplyException reply
         && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE

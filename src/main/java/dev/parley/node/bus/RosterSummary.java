@@ -45,7 +45,7 @@ public record RosterSummary(
     nodes = List.copyOf(nodes);
   }
 
-  /** The node with this address, null if it is not in the network. */
+  /** The node with this address. */
   public @Nullable Node node(Address address) {
     return nodes.stream().filter(node -> node.address().equals(address)).findFirst().orElse(null);
   }

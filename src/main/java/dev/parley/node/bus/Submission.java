@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param source where they come from
  * @param untilDurable whether to answer only when they would survive a power failure, according to
  *     the durability setting; otherwise the answer is sent when they are applied
- * @param caller with {@link Source#DEVICE}, the user who hands them back; otherwise null
+ * @param caller with {@link Source#DEVICE}, the user who hands them back
  */
 public record Submission(
     List<SignedRecord> records, Source source, boolean untilDurable, @Nullable Address caller) {

@@ -84,7 +84,7 @@ final class AcmeClient {
   /**
    * Gets a certificate for a new key.
    *
-   * @param replaced the one that it renews; null for none
+   * @param replaced the one that it renews
    */
   CertifiedKey issue(
       KeyPair accountKey, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
@@ -265,7 +265,7 @@ final class AcmeClient {
     return resource.getStatus();
   }
 
-  /** When the authority wants a certificate renewed; null if it does not say. Needs no account. */
+  /** When the authority wants a certificate renewed. Needs no account. */
   Renewal.@Nullable Window renewalWindow(X509Certificate certificate) {
     Session session = new Session(options.acmeUrl(), http);
     try (Connection connection = session.connect()) {

@@ -136,7 +136,7 @@ final class AcmeFiles {
     return key;
   }
 
-  /** Null if there is none that can be used for the domain. */
+  /** Returns the stored certificate, if it can be used for the domain. */
   @Nullable Stored certificate() throws CertificateFailure {
     try {
       return read(requireNonNull(options.domain()));

@@ -37,10 +37,10 @@ final class AcmeSource implements CertificateSource {
   @LateInit private AcmeClient authority;
   @LateInit private OrderSchedule schedule;
 
-  /** Null while there is no certificate of this authority. */
+  /** The renewal schedule, once there is a certificate of this authority. */
   private @Nullable Renewal renewal;
 
-  /** The newest certificate while it could not be stored; otherwise null. */
+  /** The newest certificate while it could not be stored. */
   private @Nullable CertifiedKey unsaved;
 
   private volatile @Nullable Warning failure;

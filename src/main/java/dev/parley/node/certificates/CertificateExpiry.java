@@ -32,7 +32,7 @@ final class CertificateExpiry {
     this.clock = clock;
   }
 
-  /** Null if the certificate is valid for long enough. */
+  /** Returns null if the certificate is valid for long enough. */
   @Nullable Warning warning() {
     CertifiedKey current = served.current();
     if (current == null) {

@@ -56,7 +56,7 @@ final class OrderSchedule {
         retryAt, notBefore, HOURLY.allows(hourlyFullAt, orders), DAILY.allows(dailyFullAt, orders));
   }
 
-  /** Why the last attempt failed; null if it did not. */
+  /** Why the last attempt failed. */
   @Nullable Warning failure() {
     return failure;
   }

@@ -45,7 +45,6 @@ final class Renewal {
   }
 
   /**
-   * @param suggested null if the authority has none, or did not answer
    * @param retryAfter zero if the authority did not say when to ask again
    */
   void answered(@Nullable Window suggested, Duration retryAfter, Instant now) {

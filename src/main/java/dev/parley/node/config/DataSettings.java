@@ -98,7 +98,7 @@ public final class DataSettings {
     }
   }
 
-  /** The mistake that would stop a node with these settings; null if there is none. */
+  /** The mistake that would stop a node with these settings. */
   public @Nullable InvalidSetting mistake() {
     return mistakes.isEmpty() ? null : mistakes.get(0);
   }
@@ -111,7 +111,7 @@ public final class DataSettings {
     return keyFile;
   }
 
-  /** The directory of the scheduled backups; null if there is none. */
+  /** The directory of the scheduled backups. */
   public @Nullable Path backups() {
     return backup.directory();
   }

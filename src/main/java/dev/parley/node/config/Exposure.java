@@ -35,9 +35,7 @@ public final class Exposure {
     return new AccessPolicy(reason, bootstrap);
   }
 
-  /**
-   * The first setting that lets other machines reach the HTTP port, in words; null if none does.
-   */
+  /** The first setting that lets other machines reach the HTTP port, in words. */
   public static @Nullable String byHttpPort(NodeOptions options) {
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
     if (options.http().https().isOn()) {

@@ -125,7 +125,7 @@ public record NodeConfig(
         .toList();
   }
 
-  /** The file to read unless a flag names one; null if there is none. */
+  /** The file to read unless a flag names one. */
   static @Nullable Path file(Map<String, String> environment) {
     String named = environment.getOrDefault(FILE_VARIABLE, "");
     if (!named.isEmpty()) {
@@ -160,7 +160,6 @@ public record NodeConfig(
     return options(settings);
   }
 
-  /** Does nothing if the file is null. */
   static void readFile(@Nullable Path file, Settings settings) {
     if (file == null) {
       return;

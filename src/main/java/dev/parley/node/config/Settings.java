@@ -76,7 +76,6 @@ public final class Settings {
     return value;
   }
 
-  /** Null if no source has the setting. */
   private @Nullable String raw(String name) {
     known.add(name);
     Entry entry = entries.get(name);
@@ -156,7 +155,6 @@ public final class Settings {
     return items == null ? otherwise : compared(name, items, otherwise);
   }
 
-  /** Null if no source has the setting. */
   private @Nullable List<String> items(String name) {
     Entry entry = entries.get(name);
     if (entry != null && entry.items() != null) {

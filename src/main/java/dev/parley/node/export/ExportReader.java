@@ -53,12 +53,12 @@ public final class ExportReader {
     }
   }
 
-  /** The private network that the header names; null if it names none. */
+  /** The private network that the header names. */
   public @Nullable Hash network() {
     return network;
   }
 
-  /** After the last line: why the file is not as it was written; null if it is. */
+  /** After the last line: why the file is not as it was written. */
   @Nullable String defect() {
     return defect;
   }

@@ -32,7 +32,6 @@ public final class ExportWriter {
    * Writes the header.
    *
    * @param lines takes each line, and adds a line feed to it
-   * @param network null if the node is not private
    * @param version of the program
    */
   public ExportWriter(Consumer<byte[]> lines, @Nullable Hash network, String version, long nowMs) {

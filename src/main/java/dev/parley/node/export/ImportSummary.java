@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param purged records that a purge of the network takes
  * @param refused lines that are no valid record
  * @param refusals the first of these
- * @param defect why the file is not as it was written; null if it is
+ * @param defect why the file is not as it was written
  */
 public record ImportSummary(
     long stored,

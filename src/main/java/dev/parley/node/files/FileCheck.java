@@ -85,7 +85,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     return sound.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }
 
-  /** What is damaged; null if nothing is. */
+  /** What is damaged. */
   public @Nullable String problem() {
     if (defect != null || damaged.isEmpty()) {
       return defect;

@@ -92,7 +92,7 @@ public final class FileStore {
             }));
   }
 
-  /** A piece or the list; null if the node lacks it. */
+  /** A piece or the list. */
   public @Nullable Bytes read(LiveFile file, int index) throws IOException {
     if (index == LIST) {
       return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** What the records say about files. Any thread may ask. A method that cannot answer throws. */
 public interface Liveness {
 
-  /** Null if the file is not live. Blocks on the disk. */
   @Nullable LiveFile find(FileRef ref);
 
   /**

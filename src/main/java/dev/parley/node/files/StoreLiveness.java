@@ -14,7 +14,6 @@ public final class StoreLiveness implements Liveness {
 
   private final Store store;
 
-  /** Null if the store keeps no purged records. */
   private final @Nullable PurgedFiles purged;
 
   public StoreLiveness(Store store) {

@@ -62,7 +62,6 @@ final class StoredFile implements AutoCloseable {
     return file;
   }
 
-  /** Null if there is no such file. */
   static @Nullable StoredFile open(Path path, boolean writable) throws IOException {
     FileChannel channel;
     try {

@@ -119,7 +119,7 @@ public final class SignalGossip {
     return new CborOutput(320).map(1).key(VARIANT).toArray(List.of(SignalCodec.encode(signal)));
   }
 
-  /** Null for a variant of a later version. */
+  /** Returns null for a variant of a later version. */
   private static @Nullable Signal decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {

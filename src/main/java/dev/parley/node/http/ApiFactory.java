@@ -148,10 +148,9 @@ final class ApiFactory {
   private final GuestMailboxes guests;
   private final WriteLimit writeLimit;
 
-  /** Null without HTTPS. */
   private final @Nullable TlsPort tls;
 
-  /** Null at a private node. */
+  /** A private node has no list of blocked users. */
   private final @Nullable BlockedUsers blocked;
 
   /** Blocks on the disk. */

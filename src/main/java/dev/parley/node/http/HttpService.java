@@ -110,7 +110,7 @@ public final class HttpService {
     return operations == null ? -1 : operations.port();
   }
 
-  /** The one-time code that makes a user the operator; null if the node takes none. */
+  /** The one-time code that makes a user the operator. */
   public @Nullable String operatorCode() {
     return factory.operators().code();
   }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the settings of a process connect it with other machines, and what follows for its access.
  *
- * @param reason the first setting that lets other machines reach it, in words; null if none does
- * @param bootstrap a bootstrap address on another machine; null if there is none
+ * @param reason the first setting that lets other machines reach it, in words
+ * @param bootstrap a bootstrap address on another machine
  */
 public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstrap) {
 

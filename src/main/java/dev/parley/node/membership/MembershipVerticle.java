@@ -143,7 +143,7 @@ public final class MembershipVerticle extends VerticleBase {
         done -> context.runOnContext(turn -> admissions.admit(user).onComplete(done)));
   }
 
-  /** Null if the network has an admin, or if this node did not found it. */
+  /** Returns null if the network has an admin, or if this node did not found it. */
   public @Nullable JoinLink firstLink() {
     return adminLinks.first();
   }

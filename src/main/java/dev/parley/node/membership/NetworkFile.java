@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param founding the first ops of the roster and of the first group; empty unless this node is the
  *     founder
- * @param firstLink the address of the newest first link; null if there is none
+ * @param firstLink the address of the newest first link
  * @param stage how far founding or joining has come
  */
 public record NetworkFile(
@@ -52,7 +52,7 @@ public record NetworkFile(
     return data.resolve(NAME);
   }
 
-  /** The id of the private network that a data directory belongs to; null if there is none. */
+  /** The id of the private network that a data directory belongs to. */
   public static @Nullable Hash networkOf(Path data) {
     return read(data).membership().network();
   }

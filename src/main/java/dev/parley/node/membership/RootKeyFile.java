@@ -23,7 +23,6 @@ public final class RootKeyFile {
     return data.resolve(NAME);
   }
 
-  /** Null if the file is not there. */
   public static @Nullable SigningKey read(Path data) throws IOException {
     try {
       return SigningKey.of(HexSecretFile.read(in(data)));

@@ -41,7 +41,7 @@ public final class MetricsScraper {
    * Takes milliseconds, so call it on a worker thread.
    *
    * @param stats null if the store does not answer
-   * @param recovery null then too
+   * @param recovery null if the store does not answer
    */
   public synchronized String scrape(
       @Nullable StoreStats stats,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of the software
  * @param releasedMs when that version was released, in milliseconds since 1970
  * @param listening ports of other servers in the process by name, for {@code /health/ready}
- * @param url where others reach the node; null if the operator has not said it
+ * @param url where others reach the node
  */
 public record NodeDescription(
     NodeId id,

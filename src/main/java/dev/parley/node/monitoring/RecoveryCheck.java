@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * One answer to the question whether the network would survive a loss.
  *
  * @param text what is so, in a sentence or two
- * @param step what mends it; null if nothing has to be done
+ * @param step what mends it
  * @param timeMs the time that the text is about, in milliseconds since 1970; 0 if there is none
  */
 public record RecoveryCheck(

@@ -86,10 +86,10 @@ final class BootstrapPeers implements PeerListener {
     /** Whether it closed the last connection at once. Its refusal comes after the handshake. */
     private boolean refuses;
 
-    /** Why the last dial failed; null if it did not. */
+    /** Why the last dial failed. */
     private @Nullable Throwable failure;
 
-    /** The peer id that answered the last dial instead of this one; null if none did. */
+    /** The peer id that answered the last dial instead of this one. */
     private @Nullable PeerId otherPeer;
 
     private Target(Host host) {
@@ -196,7 +196,7 @@ final class BootstrapPeers implements PeerListener {
     return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
-  /** The peer that a failed dial has reached; null if it has reached none. */
+  /** The peer that a failed dial has reached. */
   static @Nullable PeerId answered(Throwable failure) {
     return failure instanceof Libp2pException known ? known.answered() : null;
   }
@@ -218,7 +218,7 @@ final class BootstrapPeers implements PeerListener {
     return targets.values().stream().anyMatch(target -> target.refuses);
   }
 
-  /** Why the last dial to one of them was denied; null if none was. */
+  /** Why the last dial to one of them was denied. */
   @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(

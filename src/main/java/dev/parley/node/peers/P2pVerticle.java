@@ -81,10 +81,9 @@ public final class P2pVerticle extends VerticleBase {
   @LateInit private FileTransfer transfer;
   @LateInit private Confirmer confirmer;
 
-  /** Null without a secret of a pool. */
   private volatile @Nullable PoolLink pool;
 
-  /** Both are null unless the node is private. */
+  /** Only a private node has these peers and the roster watch. */
   private @Nullable PrivatePeers privatePeers;
 
   @LateInit private RosterWatch roster;

@@ -71,7 +71,6 @@ public final class PoolLink implements Pool, PeerListener {
   /** The connected peers that are being asked for their proof, or have another secret. */
   private final Set<PeerId> asked = new HashSet<>();
 
-  /** Null until the link has started. */
   private Loop.@Nullable Timer timer;
 
   /** Must be called before the host listens. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Options of a node behind a load balancer.
  *
  * @param drain how long a stopping node still serves after it has told the balancer; may be zero
- * @param secret what all nodes behind the balancer know, and no other node; null for none
+ * @param secret what all nodes behind the balancer know, and no other node
  */
 public record PoolOptions(Duration drain, @Nullable String secret) {
 

@@ -25,7 +25,6 @@ final class RecentNotifications {
     }
   }
 
-  /** The news of a chat, or null. */
   synchronized @Nullable Notification in(Hash chat) {
     return all.stream().filter(news -> news.chat().equals(chat)).findAny().orElse(null);
   }

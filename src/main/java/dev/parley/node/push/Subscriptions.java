@@ -314,7 +314,7 @@ public final class Subscriptions {
     return List.copyOf(unshared.keySet());
   }
 
-  /** Null if there is nothing to send about the user. */
+  /** Returns null if there is nothing to send about the user. */
   synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
     Owner owner = owners.get(user);

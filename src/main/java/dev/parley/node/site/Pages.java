@@ -78,7 +78,7 @@ public final class Pages {
     return pages;
   }
 
-  /** The page at a decoded path, null if there is none. */
+  /** The page at a decoded path. */
   public Future<Page> find(String path, Vertx vertx) {
     Page page = pages.get(path);
     if (page != null) {

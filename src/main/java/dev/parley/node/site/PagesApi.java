@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Serves the pages for browsers.
  *
  * @param isLocal whether browsers of this machine reach the node without a proxy
- * @param url where others reach the node; null if that is not known
+ * @param url where others reach the node
  */
 public record PagesApi(Vertx vertx, Pages pages, boolean isLocal, @Nullable URI url) {
 

@@ -51,10 +51,8 @@ public final class HttpPart implements NodePart {
   private final ExtensionsPart extensions;
   private final PrometheusMeterRegistry meters;
 
-  /** Null without the role. */
   private @Nullable HttpService service;
 
-  /** Null without a port for HTTPS. */
   private @Nullable CertificateVerticle certificates;
 
   private FormerUrls formerUrls = FormerUrls.none();

@@ -27,7 +27,6 @@ public final class P2pPart implements NodePart {
   private final StorePart store;
   private final Promise<@Nullable URI> url = Promise.promise();
 
-  /** Null without the role. */
   private @Nullable P2pVerticle verticle;
 
   P2pPart(Vertx vertx, NodeOptions options, KeyPart key, StorePart store) {

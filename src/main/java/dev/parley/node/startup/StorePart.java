@@ -46,7 +46,7 @@ public final class StorePart implements NodePart {
   private final KeyPart key;
   private NodeMembership membership = NodeMembership.LOCAL;
 
-  /** Both are null without the role store. */
+  /** The store and the membership verticle exist only with the role store. */
   private @Nullable Store store;
 
   private @Nullable MembershipVerticle founder;

@@ -199,7 +199,7 @@ public final class Store implements AutoCloseable {
     undo = new Purger.Undo(files, signatures);
   }
 
-  /** The files whose purge can be undone; null if the store keeps no copies. */
+  /** The files whose purge can be undone. */
   public @Nullable PurgedFiles purgedFiles() {
     return undo == null ? null : new PurgedFiles(undo.files());
   }

@@ -92,7 +92,7 @@ final class ComparedNode {
             });
   }
 
-  /** Adds records to {@code found} and returns the key of the last one; null if there is none. */
+  /** Adds records to {@code found} and returns the key of the last one. */
   private @Nullable Hash read(Domain domain, List<byte[]> records, Map<Hash, HashedCopy> found) {
     Hash last = null;
     for (byte[] encoded : records) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerSync {
 
   /**
-   * @param failure why the last session failed in this domain; null if it did not
+   * @param failure why the last session failed in this domain
    * @param failures how many sessions in a row have failed in it
    * @param stalledSessions in how many sessions in a row the peer has not fetched what it lacks
    */
@@ -60,7 +60,7 @@ final class PeerSync {
   /** Whether it announces version 2, but does not answer all its requests. */
   private boolean needsTrees;
 
-  /** How far its clock is ahead of the loop's monotonic clock; null if unknown. */
+  /** How far its clock is ahead of the loop's monotonic clock. */
   private @Nullable Long clockOffset;
 
   private String lastSession = "";
@@ -175,7 +175,7 @@ final class PeerSync {
             .toList());
   }
 
-  /** How far its clock is ahead of {@code wallClock}; null if it did not report its time. */
+  /** How far its clock is ahead of {@code wallClock}. */
   @Nullable Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }

@@ -42,7 +42,7 @@ final class SessionStats {
   private int pushed;
   private int streamed;
 
-  /** The first failure of a range that was given up; null if there is none. */
+  /** The first failure of a range that was given up. */
   private @Nullable Throwable failure;
 
   SessionStats(Domain domain, SyncChannel channel, Listener listener) {

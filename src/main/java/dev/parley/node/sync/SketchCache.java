@@ -45,7 +45,7 @@ final class SketchCache {
     return sessions++;
   }
 
-  /** The session's sketch of these ranges; null if it is not cached. */
+  /** The session's sketch of these ranges. */
   @Nullable Sketch get(int session, Domain domain, List<Range> ranges) {
     Entry entry = entries.get(session);
     return entry != null && entry.domain == domain && entry.ranges.equals(ranges)

@@ -65,7 +65,7 @@ public final class Sync implements PeerListener {
   /** Whether the first of {@link #peers} is next, before all urgent ones. */
   private boolean tickDue;
 
-  /** The peer whose session starts when the running bulk transfer ends; null if none waits. */
+  /** The peer whose session starts when the running bulk transfer ends. */
   private @Nullable PeerSync deferred;
 
   private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
@@ -206,7 +206,7 @@ public final class Sync implements PeerListener {
     }
   }
 
-  /** The peer whose session may start now; null if there is none. */
+  /** The peer whose session may start now. */
   private @Nullable PeerSync next() {
     if (!active) {
       return null;
@@ -364,7 +364,7 @@ public final class Sync implements PeerListener {
     return known == null ? List.of() : known.states();
   }
 
-  /** How far a peer's clock is ahead of this node's; null if it is unknown. */
+  /** How far a peer's clock is ahead of this node's. */
   public @Nullable Long clockOf(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? null : known.clockAhead(loop.now(), verifier.nowMs());

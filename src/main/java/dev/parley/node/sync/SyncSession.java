@@ -50,7 +50,7 @@ final class SyncSession implements SessionStats.Listener {
   private @Nullable StreamChannel channel;
   private long domainStartedAt;
 
-  /** The first failure; null if there is none. */
+  /** The first failure. */
   private @Nullable Throwable failure;
 
   /** Whether the remaining domains are skipped. */

@@ -26,11 +26,7 @@ public record Group(ChatKind kind, String title, boolean takesResponses, boolean
     return new Group(kind, next, takesResponses, isListed);
   }
 
-  /**
-   * Whether a role may write: send files, and messages that are unread.
-   *
-   * @param role null for a non-member
-   */
+  /** Whether a role may write: send files, and messages that are unread. */
   public boolean mayWrite(@Nullable Role role) {
     return role == Role.ADMIN || role == Role.MEMBER && kind == ChatKind.GROUP;
   }

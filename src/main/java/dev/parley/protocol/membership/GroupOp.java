@@ -98,12 +98,12 @@ public record GroupOp(
     return type == OpType.REMOVE && !role.isLimited() && !target.equals(author) && !isByNode;
   }
 
-  /** The new key that a leave names; null for any other op. It has a meaning only in a roster. */
+  /** The new key that a leave names. It has a meaning only in a roster. */
   public @Nullable Address successor() {
     return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
   }
 
-  /** The key that an invitation replaces; null for any other op. The same applies. */
+  /** The key that an invitation replaces. The same applies. */
   public @Nullable Address replaces() {
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }

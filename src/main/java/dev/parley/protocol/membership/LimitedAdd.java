@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * An Add that made a key an invitation or a node, and what has become of it.
  *
  * @param key the op's target
- * @param inviter the member for whom a node signed this invitation; may be null
+ * @param inviter the member for whom a node signed this invitation
  * @param expires in Unix milliseconds, or {@link #NO_LIMIT}
  * @param uses how many may join by it, or {@link #NO_LIMIT}
- * @param group for an invitation in a roster, the group that the link leads to; may be null
+ * @param group for an invitation in a roster, the group that the link leads to
  * @param from the time at which it took effect
  * @param until the time at which another op revoked it, {@link Grant#OPEN} if none did
  * @param ended whether an admin has ended it. If the key only removed itself, its ops still count

@@ -20,11 +20,7 @@ public record Membership(List<Grant> grants) {
 
   public static final Membership NONE = new Membership(List.of());
 
-  /**
-   * A user's role from a given time on.
-   *
-   * @param role null for a non-member
-   */
+  /** A user's role from a given time on. */
   public record Standing(long from, @Nullable Role role) {}
 
   public Membership {
@@ -53,7 +49,7 @@ public record Membership(List<Grant> grants) {
     return !grants.stream().allMatch(Grant::isOpen);
   }
 
-  /** The oldest open grant as admin, null if there is none. */
+  /** The oldest open grant as admin. */
   public @Nullable Grant seniorGrant() {
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.isAdmin())

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Announces a file in a chat, or withdraws it. The file's bytes are not part of the record.
  *
- * @param peer the other user of a dialog; null for groups and channels
+ * @param peer the other user of a dialog
  * @param fileId the hash of the file's list of pieces
  * @param size the sum of the lengths of all pieces; 0 withdraws the file
  */

@@ -29,7 +29,7 @@ public final class Message implements SignedRecord, SignedMessage {
   private final Signed signed;
   private final Hash id;
 
-  /** Null until it is asked for: reading a stored message doesn't need it. */
+  /** Computed on first use: reading a stored message doesn't need it. */
   private @Nullable Hash digest;
 
   private Message(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * items {@code u8 type, u8 length, value}. The node's peer id is the origin of that record.
  *
  * @param name empty if it has none
- * @param url where clients reach it; null if it is not known
+ * @param url where clients reach it
  * @param addresses where nodes reach it, the best first: TCP multiaddresses without a peer id
  */
 public record NodeIdentity(String name, @Nullable String url, List<String> addresses) {

@@ -56,13 +56,11 @@ public record Terms(Bytes bytes) {
     return OptionalLong.of(number < 0 ? Long.MAX_VALUE : number);
   }
 
-  /** An address, null if it is absent. */
   public @Nullable Address address(Term term) {
     byte[] value = value(term);
     return value == null ? null : Address.of(value);
   }
 
-  /** An id, null if it is absent. */
   public @Nullable Hash id(Term term) {
     byte[] value = value(term);
     return value == null ? null : Hash.of(value);

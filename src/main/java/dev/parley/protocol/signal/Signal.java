@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Says that its author is typing in a chat. It is no record: it has no stamp and is never stored.
  * Its signature may be unverified.
  *
- * @param peer the other user of a dialog; null for a group or channel
+ * @param peer the other user of a dialog
  */
 public record Signal(Hash chat, @Nullable Address peer, Signed signed) {
 

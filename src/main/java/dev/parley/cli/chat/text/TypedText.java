@@ -31,7 +31,7 @@ public record TypedText(Markup markup, List<String> warnings) {
    * fit, the longer one counts.
    *
    * @param members those who can be mentioned: the members of a group, or the peer of a dialog
-   * @param name the name of a member, or null
+   * @param name the name of a member
    */
   public static TypedText of(
       String text, Address self, Map<Address, Role> members, Function<Address, String> name) {

@@ -29,6 +29,5 @@ public sealed interface MailQuery {
     }
   }
 
-  /** The value stored for a name, or null. */
   record NameValue(@Nullable Bytes value) {}
 }

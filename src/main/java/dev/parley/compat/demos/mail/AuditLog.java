@@ -89,7 +89,7 @@ public final class AuditLog implements AutoCloseable {
   /**
    * Checks every hash and every signature.
    *
-   * @param noted an earlier end, which the log must still contain; null for none
+   * @param noted an earlier end, which the log must still contain
    * @param problems receives a description of each problem
    */
   public Summary verify(Signatures signatures, @Nullable Head noted, Consumer<String> problems) {

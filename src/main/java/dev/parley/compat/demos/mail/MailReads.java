@@ -103,7 +103,7 @@ final class MailReads {
         row.letter().content());
   }
 
-  /** Null if it was deleted since the iterator was opened. */
+  /** Returns null if it was deleted since the iterator was opened. */
   private @Nullable LetterRow letter(long sequence) {
     byte[] row = database.get(LETTERS, MailKeys.sequence(sequence));
     return row == null ? null : LetterRow.decode(row);

@@ -48,7 +48,7 @@ public final class DeliveryReceipts {
     return acknowledged;
   }
 
-  /** The id with which the client acknowledges a message; null if it doesn't. */
+  /** The id with which the client acknowledges a message. */
   public @Nullable String idOf(long sequence) {
     return acknowledged ? Long.toString(sequence) : null;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param cursor the position in the node's order of arrival, from which a stream can be resumed
  * @param record the record that arrived
  * @param kind the kind of the chat; null for an identity
- * @param peer the other user of the dialog that a read position is about, null otherwise
+ * @param peer the other user of the dialog that a read position is about
  * @param standing for a membership op: the receiver's role after it, null for a non-member
  * @param isSilent whether it causes no push: a response in a channel, or a record that has only got
  *     a lower stamp

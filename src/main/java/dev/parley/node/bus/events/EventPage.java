@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cursor the position of the stream after these events
  * @param live whether the stream has caught up: all later events arrive as {@link LiveEvents}
- * @param resync why events are permanently lost, null if none are
+ * @param resync why events are permanently lost
  * @param session a random number that the feed chooses at a listener's first request. If it
  *     changes, the feed has forgotten the listener's streams, for example after a restart, and the
  *     listener must read all of them again

@@ -54,12 +54,12 @@ public final class FilesClient {
     return ask(new FileRequest.State(file));
   }
 
-  /** The list, null if the node lacks it. */
+  /** The list. */
   public Future<@Nullable Bytes> list(LiveFile file) {
     return piece(file, FileRequest.LIST);
   }
 
-  /** A piece, null if the node lacks it or the file has no such index. */
+  /** A piece. */
   public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);
   }

@@ -72,7 +72,7 @@ public record NetworkState(
    * @param outbound whether this node dialled the peer
    * @param agent name and version of its program, as the peer reports them
    * @param roundTripMs -1 before the first measurement
-   * @param clockMs how far its clock is ahead of this node's; null if unknown
+   * @param clockMs how far its clock is ahead of this node's
    * @param score its score in gossip
    * @param mesh the topics in whose mesh it is
    * @param silentMs how long it has not answered in gossip; 0 if it answers

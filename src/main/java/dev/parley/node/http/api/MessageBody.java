@@ -17,11 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The JSON body of a request to send a message.
- *
- * @param conditions null if there are none
- */
+/** The JSON body of a request to send a message. */
 public record MessageBody(
     int type, String text, Bytes control, Directive directive, @Nullable Conditions conditions) {
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * What became of one op of a request.
  *
  * @param outcome null if the store did not decide
- * @param error null if the op is accepted
  */
 public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpError error) {
 

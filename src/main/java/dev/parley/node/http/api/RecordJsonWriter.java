@@ -131,7 +131,7 @@ public final class RecordJsonWriter {
   /**
    * A read position.
    *
-   * @param peer the other user of the dialog, null in a group
+   * @param peer the other user of the dialog
    */
   public static void read(JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {
     json.object().field("chat_id", mark.chat()).field("kind", kind.toString());

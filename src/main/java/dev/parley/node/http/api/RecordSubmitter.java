@@ -84,7 +84,7 @@ public final class RecordSubmitter {
         : writer.submit(record, untilDurable);
   }
 
-  /** The outcome for a record that is already stored; null if it is not stored. */
+  /** The outcome for a record that is already stored. */
   Future<@Nullable Outcome> known(SignedRecord record) {
     return reader
         .record(record.domain(), record.key())

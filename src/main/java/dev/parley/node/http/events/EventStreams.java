@@ -68,7 +68,7 @@ public final class EventStreams {
   /** Streams whose last read failed. They are retried at the next tick. */
   private final List<ServerSentEvents> failed = new ArrayList<>();
 
-  /** Null until the first stream is read. */
+  /** Fetched when the first stream is read. */
   private @Nullable NodeStatus status;
 
   private long lastNumber;

@@ -79,7 +79,7 @@ public final class GuestMailboxes {
     return isAdded;
   }
 
-  /** The messages of a mailbox, the oldest first; null if there is no such mailbox. */
+  /** The messages of a mailbox, the oldest first. */
   synchronized @Nullable List<Message> messages(Address address) {
     Mailbox mailbox = mailboxes.get(address);
     return mailbox == null || mailbox.expires() <= clock.millis()

@@ -48,12 +48,12 @@ record JoinBody(Address link, List<MemberOp> ops) {
     }
   }
 
-  /** The op for the roster; null if there is none. */
+  /** The op for the roster. */
   @Nullable MemberOp roster() {
     return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
   }
 
-  /** The op for a group or channel; null if there is none. */
+  /** The op for a group or channel. */
   @Nullable MemberOp group() {
     return ops.stream().filter(op -> op.kind() != ChatKind.NETWORK).findAny().orElse(null);
   }

@@ -28,7 +28,7 @@ enum LinkRefusal {
     this.refusal = refusal;
   }
 
-  /** Null if there is no refusal, or it is not about the link. */
+  /** Returns null if there is no refusal, or it is not about the link. */
   static @Nullable LinkRefusal of(@Nullable Refusal refusal) {
     return Stream.of(values())
         .filter(reason -> refusal != null && reason.refusal == refusal)

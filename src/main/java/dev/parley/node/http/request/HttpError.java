@@ -26,7 +26,7 @@ public final class HttpError extends RuntimeException {
 
   private final transient List<String> list;
 
-  /** Tells the cases of a code apart; null if there is nothing more to say. */
+  /** Tells the cases of a code apart. */
   private final @Nullable String reason;
 
   private HttpError(ErrorCode code, @Nullable String field, String detail, int retryAfterSeconds) {

@@ -24,7 +24,7 @@ public final class MessageCursor {
   }
 
   /**
-   * Parses a cursor, null for none.
+   * Parses a cursor.
    *
    * @param ascending whether an hlc alone means the end of its messages, and not their beginning
    */

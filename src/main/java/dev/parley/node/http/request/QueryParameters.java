@@ -27,7 +27,7 @@ public final class QueryParameters {
   private final Map<String, String> values = new HashMap<>();
 
   /**
-   * @param query what follows the question mark, null if there is none
+   * @param query what follows the question mark
    */
   public QueryParameters(@Nullable String query, Set<String> known) {
     if (query == null || query.isEmpty()) {
@@ -44,11 +44,7 @@ public final class QueryParameters {
     }
   }
 
-  /**
-   * Throws if a query has an invalid escape.
-   *
-   * @param query null for none
-   */
+  /** Throws if a query has an invalid escape. */
   public static void requireValidEscapes(@Nullable String query) {
     if (query == null || query.indexOf('%') < 0) {
       return;
@@ -117,12 +113,11 @@ public final class QueryParameters {
     throw HttpError.invalid("only", "must be accepted or requests");
   }
 
-  /** The raw value, null if absent. */
+  /** The raw value. */
   public @Nullable String text(String name) {
     return values.get(name);
   }
 
-  /** An address; null if it is absent. */
   public @Nullable Address address(String name) {
     String text = text(name);
     try {
@@ -132,7 +127,7 @@ public final class QueryParameters {
     }
   }
 
-  /** The cursor of the previous page, null if absent. */
+  /** The cursor of the previous page. */
   public @Nullable Bytes cursor(String name, int bytes) {
     return cursor(name, bytes, 1);
   }

@@ -52,11 +52,7 @@ public final class FormerUrls {
     return new FormerUrls(null, null, List.of());
   }
 
-  /**
-   * Blocks on the disk.
-   *
-   * @param url the node's URL; null if it has none
-   */
+  /** Blocks on the disk. */
   public static FormerUrls read(Path data, @Nullable URI url) {
     URI present = url == null ? null : publicUrl(url.toString());
     if (present == null || !Files.isDirectory(data)) {

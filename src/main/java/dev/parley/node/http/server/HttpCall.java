@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that {@link RequestPipeline} has admitted, with its whole body. Immutable.
  *
- * @param parameter the decoded parameter of the path, null if it has none
+ * @param parameter the decoded parameter of the path
  * @param claimed what the client claims, not yet verified; null if the request is not signed
  */
 public record HttpCall(
@@ -147,7 +147,7 @@ public record HttpCall(
     exchange.fail(error, problem);
   }
 
-  /** Responds with a body, null for none. The caller has already set the headers. */
+  /** Responds with a body. The caller has already set the headers. */
   public void end(int status, @Nullable Buffer content) {
     exchange.end(status, content);
   }

@@ -256,11 +256,7 @@ public final class HttpExchange {
     return HttpError.because(ErrorCode.INTERNAL, "the node's log says why, at request " + id);
   }
 
-  /**
-   * Sends the response, unless one was sent.
-   *
-   * @param content null for none
-   */
+  /** Sends the response, unless one was sent. */
   public void end(int status, @Nullable Buffer content) {
     if (isAnsweredByApplication()) {
       abandon();

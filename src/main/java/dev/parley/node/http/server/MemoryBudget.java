@@ -94,7 +94,7 @@ public final class MemoryBudget {
    * Takes memory without waiting.
    *
    * @param ip the client's IP address
-   * @param user the claimed (unverified) user, null for none
+   * @param user the claimed (unverified) user
    * @param bytes a lower estimate
    * @param body whether the request has a body. Long bodies get at most half of all memory, so that
    *     slow senders cannot starve readers

@@ -299,7 +299,7 @@ public final class RequestPipeline {
   /**
    * Runs the next step when there is memory for it.
    *
-   * @param user the claimed (unverified) user, null for none
+   * @param user the claimed (unverified) user
    */
   private void withMemory(
       HttpExchange exchange,

@@ -67,8 +67,7 @@ public final class ResponseWriter {
   /**
    * Responds to a request.
    *
-   * @param content null for none
-   * @param memory released when the client has received the response, null for none
+   * @param memory released when the client has received the response
    */
   void write(
       HttpServerRequest request,

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isMounted whether the server and its connections belong to an application
  * @param endpoints the endpoints at this path, one for each method; empty if there is an error
- * @param parameter the decoded parameter of the path, null if it has none. Two parameters become
- *     one, with a slash between them
- * @param error why the path leads to no endpoint; null if it does
+ * @param parameter the decoded parameter of the path. Two parameters become one, with a slash
+ *     between them
+ * @param error why the path leads to no endpoint
  */
 public record RoutedRequest(
     RoutingContext routing,
@@ -60,7 +60,7 @@ public record RoutedRequest(
     return request.path().substring(prefix.length()) + query;
   }
 
-  /** The endpoint for the request's method, null if there is none. HEAD is GET without a body. */
+  /** The endpoint for the request's method. HEAD is GET without a body. */
   public @Nullable Endpoint endpoint() {
     HttpMethod method = request().method();
     HttpMethod effective = HttpMethod.HEAD.equals(method) ? HttpMethod.GET : method;

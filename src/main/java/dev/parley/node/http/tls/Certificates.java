@@ -28,7 +28,7 @@ public final class Certificates {
     first.tryComplete();
   }
 
-  /** Null until the first one is set. */
+  /** Returns null until the first one is set. */
   public @Nullable CertifiedKey current() {
     return current;
   }
@@ -38,7 +38,7 @@ public final class Certificates {
     former = Map.copyOf(byName);
   }
 
-  /** The certificate for the name that a client asks for (SNI); null if there is none yet. */
+  /** The certificate for the name that a client asks for (SNI). */
   @Nullable CertifiedKey forName(String name) {
     CertifiedKey own = former.getOrDefault(name, this).current;
     return own == null ? current : own;
@@ -58,7 +58,7 @@ public final class Certificates {
     challenge = null;
   }
 
-  /** Null unless a challenge is open. */
+  /** Returns null unless a challenge is open. */
   @Nullable CertifiedKey challenge() {
     return challenge;
   }

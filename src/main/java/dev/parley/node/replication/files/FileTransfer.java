@@ -43,7 +43,6 @@ public final class FileTransfer implements PeerListener {
   private final Map<PeerId, PeerDownloader> sources = new LinkedHashMap<>();
   private final Alarm ticks;
 
-  /** Null unless it runs. */
   private Loop.@Nullable Timer diskChecks;
 
   private boolean checking;

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LocalFiles {
 
-  /** The file; null if it is not live. */
   Future<@Nullable LiveFile> find(FileRef ref);
 
   /** The live files after a ref, or from the first one if it is null. */
@@ -23,7 +22,7 @@ public interface LocalFiles {
 
   Future<FileState> state(LiveFile file);
 
-  /** A piece; null if the node lacks it. */
+  /** A piece. */
   Future<@Nullable Bytes> read(LiveFile file, int index);
 
   /** Checks a piece and stores it. Fails with the refusals of {@link FilesClient}. */

@@ -135,7 +135,7 @@ final class MissingFiles {
     return schedule.isEmpty() ? Long.MAX_VALUE : schedule.first().dueAt;
   }
 
-  /** Takes the next due file and schedules it again; null if none is due. */
+  /** Takes the next due file and schedules it again. */
   @Nullable Due nextDue() {
     if (schedule.isEmpty() || schedule.first().dueAt > loop.now()) {
       return null;

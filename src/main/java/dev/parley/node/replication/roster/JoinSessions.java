@@ -51,7 +51,7 @@ final class JoinSessions implements JoinSession.Shared {
     }
   }
 
-  /** Null if the connection is admitted or closed. */
+  /** Returns null if the connection is admitted or closed. */
   @Nullable JoinSession of(Connection connection) {
     return visits.get(connection);
   }

@@ -69,7 +69,7 @@ public final class Database implements AutoCloseable {
   private final ReadOptions once;
   private final WriteOptions write;
 
-  /** Null if the database is read-only. */
+  /** A read-only database has no high-water mark. */
   private @Nullable HighWaterMark mark;
 
   private boolean lacksWrites;
@@ -411,7 +411,7 @@ public final class Database implements AutoCloseable {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
   }
 
-  /** Reads a value about the database itself; null if there is none with this name. */
+  /** Reads a value about the database itself. */
   public byte @Nullable [] metadata(byte[] name) {
     try {
       return rocks.get(name);

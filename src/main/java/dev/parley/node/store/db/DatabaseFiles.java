@@ -78,7 +78,7 @@ final class DatabaseFiles {
         defect);
   }
 
-  /** The reason why RocksDB would not find its tables, or null. */
+  /** The reason why RocksDB would not find its tables. */
   static @Nullable String defect(Path directory) {
     Path current = directory.resolve(CURRENT);
     if (!Files.exists(current, LinkOption.NOFOLLOW_LINKS)) {

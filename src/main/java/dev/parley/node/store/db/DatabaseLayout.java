@@ -64,7 +64,6 @@ public record DatabaseLayout(
         .toList();
   }
 
-  /** The column family with this name, or null. */
   @Nullable Family family(String columnName) {
     return families.stream()
         .filter(family -> family.columnName().equals(columnName))

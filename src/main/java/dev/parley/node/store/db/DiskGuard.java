@@ -35,7 +35,6 @@ public final class DiskGuard {
   private final StoreHealth health;
   private final @Nullable Object lock;
 
-  /** Both are null before the start. */
   private @Nullable Alarm checks;
 
   private @Nullable Alarm syncs;

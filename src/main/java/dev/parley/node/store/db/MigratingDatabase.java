@@ -90,7 +90,6 @@ public final class MigratingDatabase implements AutoCloseable {
     }
   }
 
-  /** Null if there is no such row. */
   public byte @Nullable [] get(String column, byte[] key) throws RocksDBException {
     return rocks.get(handle(column), key);
   }

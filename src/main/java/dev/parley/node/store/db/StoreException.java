@@ -7,7 +7,7 @@ public final class StoreException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The damage, without the advice in the message; null if there is none. */
+  /** The damage, without the advice in the message. */
   private final @Nullable String defect;
 
   public StoreException(String message) {

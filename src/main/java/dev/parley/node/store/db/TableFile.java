@@ -101,7 +101,7 @@ public final class TableFile implements AutoCloseable {
     return damages;
   }
 
-  /** The damage at the iterator's position, or null. */
+  /** The damage at the iterator's position. */
   private static @Nullable String damage(SstFileReaderIterator rows) {
     try {
       rows.status();

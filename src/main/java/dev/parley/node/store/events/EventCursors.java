@@ -91,7 +91,7 @@ final class EventCursors {
             .collect(Collectors.joining(".")));
   }
 
-  /** This node's {@link Arrival#cursor} in a client's cursor; null if it has none. */
+  /** This node's {@link Arrival#cursor} in a client's cursor. */
   @Nullable String positionIn(String cursor) {
     return split(cursor)
         .filter(this::isOwn)

@@ -35,7 +35,6 @@ public final class EventVerticle extends VerticleBase {
   private final EventCursors cursors;
   private final RecentPositions positions;
 
-  /** Null while nobody listens. */
   private @Nullable EventFeed feed;
 
   private MessageConsumer<EventQuery> queries;

@@ -27,7 +27,7 @@ final class MissedEvents {
   /**
    * A page of events.
    *
-   * @param last the last arrival that was looked at, null for none
+   * @param last the last arrival that was looked at
    * @param complete whether the stream has caught up
    */
   record Page(List<Event> events, @Nullable Arrival last, boolean complete) {}

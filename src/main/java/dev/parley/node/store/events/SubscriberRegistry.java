@@ -68,7 +68,7 @@ final class SubscriberRegistry {
     listeners.values().removeAll(silent);
   }
 
-  /** A user with live streams, null if there is none. */
+  /** A user with live streams. */
   @Nullable Subscriber user(Address user) {
     return users.get(user);
   }

@@ -44,7 +44,7 @@ final class GroupPermissions {
 
   private boolean lacksCovered;
 
-  /** Null if it is not known what the op has seen; then it is taken to have seen everything. */
+  /** The ancestors of the op. If they are unknown, the op is taken to have seen everything. */
   private @Nullable OpAncestors past;
 
   /**
@@ -59,7 +59,7 @@ final class GroupPermissions {
     this.isReplaying = isReplaying;
   }
 
-  /** The outcome if the op is refused, otherwise null. */
+  /** The outcome if the op is refused. */
   @Nullable Outcome check() {
     Refusal refusal = refusal();
     if (refusal == Refusal.STALE_PREV) {

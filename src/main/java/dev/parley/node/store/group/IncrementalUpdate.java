@@ -149,7 +149,7 @@ final class IncrementalUpdate {
 
   // Ops of invitations and nodes.
 
-  /** The Add by which an op counts as a limited op, null if there is none. */
+  /** The Add by which an op counts as a limited op. */
   private @Nullable LimitedAdd permitOf(GroupOp it) {
     LimitedAdd add =
         it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
@@ -237,7 +237,7 @@ final class IncrementalUpdate {
         && (rows.member(chat, it.author()).mayHavePower() || permitOf(it) != null);
   }
 
-  /** The oldest Add by which the op counts, null if it does not. */
+  /** The oldest Add by which the op counts. */
   private @Nullable Grant powerOf(Membership author) {
     return author.grants().stream()
         .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))

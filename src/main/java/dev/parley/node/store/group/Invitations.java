@@ -120,7 +120,7 @@ public final class Invitations {
     return rows.limited(chat, key).anyMatch(add -> add.role() == Role.NODE && add.isOpen());
   }
 
-  /** The oldest live invitation with this key, or else the oldest; null if there is none. */
+  /** The oldest live invitation with this key, or else the oldest. */
   @Nullable LimitedAdd best(Hash chat, Address key) {
     List<LimitedAdd> adds =
         rows.limited(chat, key)
@@ -134,7 +134,7 @@ public final class Invitations {
         .orElse(adds.isEmpty() ? null : adds.get(0));
   }
 
-  /** Who made the link by which a user has the current role; null if it was no link. */
+  /** Who made the link by which a user has the current role. */
   public @Nullable Address makerOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
     LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);

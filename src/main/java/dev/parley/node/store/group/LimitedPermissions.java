@@ -40,7 +40,7 @@ final class LimitedPermissions {
     this.op = op;
   }
 
-  /** The Add of the op's author in a limited role that the op names, null if there is none. */
+  /** The Add of the op's author in a limited role that the op names. */
   static @Nullable LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
     return op.prev().stream()
         .map(id -> rows.limited(chat, op.author(), id))
@@ -55,7 +55,7 @@ final class LimitedPermissions {
         || group.people() + newcomers <= Limits.GROUP_MEMBERS;
   }
 
-  /** The outcome if the op is not to be stored, otherwise null. */
+  /** The outcome if the op is not to be stored. */
   @Nullable Outcome check(LimitedAdd add) {
     if (add.isRemovedBy(op) && !Invitations.hasPublicKey(rows, roster, chat, add)) {
       return add.isOpen() ? null : Outcome.known(op.id(), add.until());

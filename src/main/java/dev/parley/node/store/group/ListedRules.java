@@ -63,7 +63,7 @@ final class ListedRules {
     this.node = node;
   }
 
-  /** Null unless it is a listed group that a node of the network has created. */
+  /** Returns null unless it is a listed group that a node of the network has created. */
   static @Nullable ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
     GroupRow group = rows.row(chat);
     MemberOp create =
@@ -95,7 +95,7 @@ final class ListedRules {
     return rows.madeBy(chat, node).map(LimitedAdd::key).findFirst();
   }
 
-  /** The add of the open link; null if it has none. Only an admin can end it, not its own key. */
+  /** The add of the open link. Only an admin can end it, not its own key. */
   private @Nullable Hash link() {
     return rows.madeBy(chat, node)
         .filter(add -> !add.ended())
@@ -143,7 +143,7 @@ final class ListedRules {
     return hasLeft ? State.OPEN : State.DUE;
   }
 
-  /** That of the first of these keys that was ever in the group; null if none was. */
+  /** That of the first of these keys that was ever in the group. */
   private @Nullable Membership lastMembership(List<Address> keys) {
     return keys.stream()
         .map(key -> rows.member(chat, key).membership())
@@ -225,7 +225,7 @@ final class ListedRules {
     return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
   }
 
-  /** What the node must do about the group as a whole; null for nothing. */
+  /** What the node must do about the group as a whole. */
   @Nullable Task groupTask() {
     if (link() == null) {
       return task(Action.ADD_LINK, null);
@@ -242,7 +242,7 @@ final class ListedRules {
   }
 
   /**
-   * What the node must do about a member; null for nothing.
+   * What the node must do about a member.
    *
    * @param keys the member's present key, and then the earlier ones
    */

@@ -160,7 +160,7 @@ public final class MemberWrites {
         : stored;
   }
 
-  /** The outcome for a client's op that is not to be stored, otherwise null. */
+  /** The outcome for a client's op that is not to be stored. */
   private @Nullable Outcome check(Hash chat, GroupOp op, boolean undo) {
     if (!ListedRules.isByNodeIfItMustBe(groups, rosterRows, chat, op)) {
       return Outcome.refused(op.id(), Refusal.INVALID);

@@ -85,7 +85,7 @@ final class OpAncestors {
     return ids.stream().map(this::place).toList();
   }
 
-  /** An ancestor that the node lacks, null if none was found. */
+  /** An ancestor that the node lacks. */
   @Nullable Hash missing() {
     return missing;
   }

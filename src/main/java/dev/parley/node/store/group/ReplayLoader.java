@@ -227,7 +227,6 @@ final class ReplayLoader {
         + op.terms().bytes().length();
   }
 
-  /** Null if the node lacks the op. */
   private @Nullable GroupOp stored(Hash id) {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException("interrupted while loading a group");

@@ -150,7 +150,7 @@ public final class RosterHistory {
     return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
   }
 
-  /** Null outside the trunk. */
+  /** Returns null outside the trunk. */
   private @Nullable OpPosition place(Hash op) {
     OpPosition place = groups.place(rosterId(), op);
     return place == null || !place.isInTrunk() ? null : place;

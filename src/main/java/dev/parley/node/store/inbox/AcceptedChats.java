@@ -58,8 +58,8 @@ public final class AcceptedChats {
   }
 
   /**
-   * The chat that the author of {@code record} accepts with it, null for none. Leaving a group
-   * doesn't accept it, so it is a request again when a stranger adds the user again.
+   * The chat that the author of {@code record} accepts with it. Leaving a group doesn't accept it,
+   * so it is a request again when a stranger adds the user again.
    */
   public static @Nullable Hash acceptedBy(SignedRecord record) {
     if (record instanceof Message message) {

@@ -46,7 +46,7 @@ final class ChatSummaries {
    * The number of unread messages.
    *
    * @param capped whether there may be more
-   * @param last the newest message, null if none was found
+   * @param last the newest message
    */
   record Unread(int count, boolean capped, @Nullable Preview last) {}
 

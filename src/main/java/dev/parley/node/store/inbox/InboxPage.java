@@ -29,7 +29,7 @@ final class InboxPage {
     private static final Comparator<Entry> ORDER =
         Comparator.comparingLong(Entry::place).reversed().thenComparing(Entry::chat);
 
-    /** The other user of a dialog, null for a group or channel. */
+    /** The other user of a dialog. */
     @Nullable Address peer() {
       return requireNonNull(value).length == Address.LENGTH ? Address.of(value) : null;
     }
@@ -49,7 +49,7 @@ final class InboxPage {
   /**
    * Creates a page.
    *
-   * @param cursor the cursor of the previous page, null for none
+   * @param cursor the cursor of the previous page
    */
   InboxPage(int limit, @Nullable Bytes cursor) {
     this.limit = limit;
@@ -72,7 +72,7 @@ final class InboxPage {
     return after == null ? Long.MAX_VALUE : after.place();
   }
 
-  /** The cursor's chat if the cursor is at {@code place}, null otherwise. */
+  /** The cursor's chat if the cursor is at {@code place}. */
   @Nullable Hash startingChat(long place) {
     return after != null && after.place() == place ? after.chat() : null;
   }

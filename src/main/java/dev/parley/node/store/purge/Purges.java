@@ -28,7 +28,6 @@ public final class Purges {
     /** Whether the key has no add that counts in the roster. */
     boolean isStranger(Address key);
 
-    /** The create of a chat; null if it is not stored. */
     @Nullable MemberOp create(Hash chat);
   }
 

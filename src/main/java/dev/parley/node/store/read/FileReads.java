@@ -34,7 +34,7 @@ public final class FileReads {
     this.purged = purged;
   }
 
-  /** Null if the file is not live, or the reader may not read it. */
+  /** Returns null if the file is not live, or the reader may not read it. */
   @Nullable LiveFile file(Query.FileOf asked) {
     FileRecord first = files.first(asked.ref());
     return first != null && isLive(first) && mayRead(asked.reader(), first) ? live(first) : null;

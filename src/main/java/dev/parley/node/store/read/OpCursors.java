@@ -49,7 +49,7 @@ final class OpCursors {
   /**
    * The cursor after a page that more pages follow.
    *
-   * @param before the client's cursor, null for none
+   * @param before the client's cursor
    */
   Bytes after(long number, @Nullable Bytes before) {
     return cursor(new byte[PART_BYTES], number, before);

@@ -37,7 +37,6 @@ final class RecoveryReads {
     this.identities = identities;
   }
 
-  /** Null if the node is not private. */
   RecoveryState.@Nullable Roster roster() {
     RosterSummary roster = tracker.current();
     if (roster.id() == null) {

@@ -246,7 +246,6 @@ public final class StoreReads {
     return new MessagesPage(shown, page.next(), page.peerRead());
   }
 
-  /** A user's identity, null if none was published. */
   public @Nullable Identity identity(Address user) {
     byte[] encoded = database.get(Column.IDENTITY, user.view());
     if (encoded == null) {

@@ -69,7 +69,6 @@ public final class ArrivalLog {
     }
   }
 
-  /** The arrival with a number, null if there is none. */
   public static @Nullable Arrival at(Database database, long number) {
     byte[] key = Arrival.keyOf(number);
     byte[] value = database.get(Column.ARRIVALS, key);

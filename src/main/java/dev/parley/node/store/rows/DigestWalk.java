@@ -34,7 +34,6 @@ final class DigestWalk implements AutoCloseable {
   interface Rows {
     Rows NONE = block -> null;
 
-    /** The row of a block; null if there is none. */
     byte @Nullable [] of(Range block);
   }
 

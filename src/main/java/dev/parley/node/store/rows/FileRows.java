@@ -63,7 +63,7 @@ public final class FileRows {
     return (FileRecord) RecordCodec.decode(Domain.FILES, value);
   }
 
-  /** The record that decides about a file; null if the file has none. */
+  /** The record that decides about a file. */
   public @Nullable FileRecord first(FileRef ref) {
     return firstBut(ref, null);
   }

@@ -152,15 +152,12 @@ public final class GroupRows {
     return value == null ? null : OpPosition.of(value);
   }
 
-  /** An op, null if it is not stored. */
   public @Nullable MemberOp op(Hash chat, Hash id) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
     return value == null ? null : decode(value);
   }
 
-  /**
-   * The id of the first group whose id begins with at least 16 given bytes, null if there is none.
-   */
+  /** The id of the first group whose id begins with at least 16 given bytes. */
   public @Nullable Hash groupStartingWith(Bytes start) {
     try (RocksIterator rows = database.scan(Column.CHATS_META)) {
       rows.seek(start.view());
@@ -170,7 +167,7 @@ public final class GroupRows {
     }
   }
 
-  /** The ancestor that an op waits for, null if it does not wait. */
+  /** The ancestor that an op waits for. */
   public @Nullable Hash awaitedBy(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
     return value == null ? null : Hash.of(value);
@@ -182,7 +179,7 @@ public final class GroupRows {
     return value == null ? 0 : Keys.longAt(value, 0);
   }
 
-  /** An Add of a key as invitation or node, null if it has none with this id that counts. */
+  /** An Add of a key as invitation or node. */
   public @Nullable LimitedAdd limited(Hash chat, Address key, Hash add) {
     byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
     byte[] value = database.get(Column.MEMBERS, row);
@@ -255,7 +252,7 @@ public final class GroupRows {
     return ids(GroupKeys.of(roster, GroupKeys.ROSTER_ADD, person));
   }
 
-  /** The invitation by which a grant counts; null if it is an admin's op. */
+  /** The invitation by which a grant counts. */
   public @Nullable LimitedAdd linkOf(Hash chat, Grant grant) {
     OpPosition place = grant.isAdmin() ? null : place(chat, grant.place().op());
     return place == null || place.prev().size() != 1

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the current role, null for a non-member
  * @param since when the unbroken membership began, 0 for a non-member
  * @param by the author of the op that gave the user the current role, null for a non-member
- * @param rank the place of the oldest op that still makes the user admin, null if none does
+ * @param rank the place of the oldest op that still makes the user admin
  * @param hasLostRole whether one of the user's grants has ended
  * @param membership all grants of the user; null if there are too many for a row, which happens
  *     only if an admin or a hostile node adds the same user again and again

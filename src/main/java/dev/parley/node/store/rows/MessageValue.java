@@ -117,7 +117,7 @@ public final class MessageValue {
     return Address.of(in.bytes(Address.LENGTH));
   }
 
-  /** The user to whom a dialog's message is addressed, null in a group. */
+  /** The user to whom a dialog's message is addressed. */
   public static @Nullable Address peer(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();

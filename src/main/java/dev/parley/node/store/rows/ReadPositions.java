@@ -18,7 +18,6 @@ public final class ReadPositions {
     this.database = database;
   }
 
-  /** The position of {@code user}, null for none. */
   public @Nullable ReadPosition of(Address user, Hash chat) {
     return decode(database.get(Column.READS, Keys.readMark(user, chat)));
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The newest visible messages of a chat: a preview of the last one, and what is needed to count the
  * newest few.
  *
- * @param last the newest, null if none was found
+ * @param last the newest
  * @param activity the timestamp of the newest message. If messages of non-members hide it, theirs
  *     is used, so that they can't make a group look inactive.
  * @param lines the newest few, newest first

@@ -36,7 +36,7 @@ public final class RecentMessagesCache {
     return cache.get(chat, read);
   }
 
-  /** The recent messages of {@code chat}, null if they are not cached. */
+  /** The recent messages of {@code chat}. */
   public @Nullable RecentMessages ifKnown(Hash chat) {
     return cache.getIfPresent(chat);
   }

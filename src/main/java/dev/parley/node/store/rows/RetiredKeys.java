@@ -47,7 +47,7 @@ public final class RetiredKeys {
     return groups.member(rosterId(), key).hasLostRole() || groups.hasBan(rosterId(), key);
   }
 
-  /** An op that retires a key; null if it is not retired. */
+  /** An op that retires a key. */
   public @Nullable Hash retiredBy(Address key) {
     if (roster == null) {
       return null;
@@ -118,7 +118,7 @@ public final class RetiredKeys {
         : its.grants().stream().min(Comparator.comparingLong(Grant::from)).orElse(null);
   }
 
-  /** The key as whose successor a key came in; null if there is none. */
+  /** The key as whose successor a key came in. */
   public @Nullable Address predecessor(Address key) {
     Grant first = firstGrant(key);
     if (first == null) {
@@ -140,7 +140,7 @@ public final class RetiredKeys {
         key, one -> Optional.ofNullable(replacedKey(one)).orElseGet(() -> predecessor(one)));
   }
 
-  /** The key that an admin's link has replaced, if this key alone came by it; otherwise null. */
+  /** The key that an admin's link has replaced, if this key alone came by it. */
   private @Nullable Address replacedKey(Address key) {
     Grant first = firstGrant(key);
     LimitedAdd link = first == null ? null : groups.linkOf(rosterId(), first);

@@ -84,7 +84,7 @@ final class ReuploadWriter {
     return records.stream().map(record -> outcomes.get(record.key())).toList();
   }
 
-  /** The outcome of a record that is known, or that nobody may store now; otherwise null. */
+  /** The outcome of a record that is known, or that nobody may store now. */
   private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     Refusal refusal = writes.refusalOfStamped(record);

@@ -125,7 +125,7 @@ final class L2psReplies {
   /**
    * A delivered message, live or from the queue.
    *
-   * @param ackId the id for the client's acknowledgement; null if it doesn't acknowledge
+   * @param ackId the id for the client's acknowledgement
    */
   byte[] message(
       String from, Bytes encrypted, String hash, boolean offline, @Nullable String ackId) {

@@ -37,7 +37,7 @@ final class L2psSession {
     return socket;
   }
 
-  /** The network in which it is registered; null if it isn't. */
+  /** The network in which it is registered. */
   @Nullable Room room() {
     return room;
   }

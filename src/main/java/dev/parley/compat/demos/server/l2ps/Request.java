@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request of a client (specification B.2).
  *
- * @param id the request's id, JSON as it was sent; null for none. The response repeats it, since
- *     the common client recognises responses by it (B.11)
+ * @param id the request's id, JSON as it was sent. The response repeats it, since the common client
+ *     recognises responses by it (B.11)
  */
 record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
 

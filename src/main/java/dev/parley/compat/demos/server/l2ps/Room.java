@@ -41,7 +41,6 @@ final class Room {
     return "l2ps:" + network.uid();
   }
 
-  /** The connected member with an address; null if there is none. */
   @Nullable Member member(@Nullable String address) {
     return members.get(address);
   }

@@ -44,7 +44,6 @@ final class RegisteredClients {
   private byte @Nullable [] listed;
   private volatile int size;
 
-  /** Null if there is none. */
   @Nullable Client get(String id) {
     return clients.get(id);
   }

@@ -71,7 +71,7 @@ final class ServerFrames {
   /**
    * A message from the queue.
    *
-   * @param ackId the id for the client's acknowledgement; null if it doesn't acknowledge
+   * @param ackId the id for the client's acknowledgement
    */
   static byte[] message(Bytes content, String from, long sentAt, @Nullable String ackId) {
     JsonWriter text =

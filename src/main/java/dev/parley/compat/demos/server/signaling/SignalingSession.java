@@ -41,7 +41,7 @@ final class SignalingSession {
     return receipts;
   }
 
-  /** The registered id; null before the registration. */
+  /** The registered id. */
   @Nullable String id() {
     return id;
   }
@@ -51,7 +51,7 @@ final class SignalingSession {
     challenge = null;
   }
 
-  /** The challenge for the registration; null if none was requested. */
+  /** The challenge for the registration. */
   @Nullable String challenge() {
     return challenge;
   }

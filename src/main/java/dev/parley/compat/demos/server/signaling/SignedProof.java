@@ -53,7 +53,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
    * Whether it was signed for this registration.
    *
    * @param publicKey the bytes that are registered
-   * @param challenge that the connection was given, null for none
+   * @param challenge that the connection was given
    */
   boolean covers(String clientId, byte[] publicKey, @Nullable String challenge) {
     if (!isForChallenge()) {
