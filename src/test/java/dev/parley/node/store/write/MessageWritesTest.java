@@ -309,7 +309,7 @@ class MessageWritesTest {
                     List.of(
                         Records.dialog(alice, bob, "hello", later),
                         Records.create(alice, 1, ChatKind.GROUP, "title", later),
-                        known.stamped(1)),
+                        known),
                     Source.LOCAL))
         .isInstanceOf(RuntimeException.class);
     store.writes.reset();
