@@ -16,7 +16,7 @@ import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
 
-const Welcome = lazy(async () => (await import('../pins/description')).Welcome);
+const Welcome = lazy(async () => (await import('../details/description')).Welcome);
 
 /** The top of a chat, and all of an empty one, says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {

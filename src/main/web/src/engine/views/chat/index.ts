@@ -16,26 +16,26 @@ import type {
   QuoteOutcome,
   SearchFilter,
   Time,
-} from '../../model';
-import { pollLine } from '../protocol/poll';
-import { utf8 } from '../base/bytes';
-import { Cache } from '../base/cache';
-import { tolerate } from '../base/errors';
-import { computedList } from '../base/signals';
-import { DAY } from '../base/time';
-import type { MessageActions, Target } from '../features/actions/messages';
-import type { Files } from '../features/files/files';
-import type { PollActions } from '../features/polls/actions';
-import type { Typing } from '../features/typing';
-import { DELETE, MAX_TEXT, TEXT } from '../protocol/content';
-import { actionsOn } from '../protocol/conversation/actions';
-import { NO_REACTIONS } from '../protocol/conversation/reactions';
-import { orderAfter, orderOf } from '../protocol/cursors';
-import { attachmentOf } from '../protocol/files/item';
-import type { Pin } from '../protocol/group-info';
-import { pollText } from '../protocol/poll';
-import { compareHlc, laterHlc, timeOf } from '../protocol/records';
-import type { WireReading } from '../protocol/wire';
+} from '../../../model';
+import { pollLine } from '../../protocol/poll';
+import { utf8 } from '../../base/bytes';
+import { Cache } from '../../base/cache';
+import { tolerate } from '../../base/errors';
+import { computedList } from '../../base/signals';
+import { DAY } from '../../base/time';
+import type { MessageActions, Target } from '../../features/actions/messages';
+import type { Files } from '../../features/files/files';
+import type { PollActions } from '../../features/polls/actions';
+import type { Typing } from '../../features/typing';
+import { DELETE, MAX_TEXT, TEXT } from '../../protocol/content';
+import { actionsOn } from '../../protocol/conversation/actions';
+import { NO_REACTIONS } from '../../protocol/conversation/reactions';
+import { orderAfter, orderOf } from '../../protocol/cursors';
+import { attachmentOf } from '../../protocol/files/item';
+import type { Pin } from '../../protocol/group-info';
+import { pollText } from '../../protocol/poll';
+import { compareHlc, laterHlc, timeOf } from '../../protocol/records';
+import type { WireReading } from '../../protocol/wire';
 import {
   backInList,
   IN_TRANSIT_MS,
@@ -45,29 +45,29 @@ import {
   isVisible,
   unreadAfter,
   unreadOf,
-} from '../store/chat-state';
-import { missingPeriods } from '../store/coverage';
-import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
-import type { Messages } from '../store/messages/messages';
-import { markupOf, newOutgoing } from '../store/messages/outgoing';
-import { idOf } from '../store/messages/stored';
-import { expiryMs } from '../store/retention';
-import type { Status } from '../store/status';
-import type { Written } from '../store/store';
-import { type Chats, withReadings } from '../sync/chats';
-import type { History } from '../sync/history';
-import { floorOf, isComplete, withShown } from '../sync/history-state';
-import { changesOf, discard } from '../sync/outbox';
-import type { People } from '../sync/people';
-import { copiesOf } from '../sync/replication';
-import { isOwn, type Session } from '../sync/session';
-import type { Listed } from './attachments';
-import type { Contents } from './contents';
-import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from './delivery';
-import { Gaps } from './gaps';
-import type { GroupView } from './group';
-import type { Search } from './search';
-import { STEP, Window } from './window';
+} from '../../store/chat-state';
+import { missingPeriods } from '../../store/coverage';
+import type { Chat as StoredChat, Message as Stored, Outgoing } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
+import { markupOf, newOutgoing } from '../../store/messages/outgoing';
+import { idOf } from '../../store/messages/stored';
+import { expiryMs } from '../../store/retention';
+import type { Status } from '../../store/status';
+import type { Written } from '../../store/store';
+import { type Chats, withReadings } from '../../sync/chats';
+import type { History } from '../../sync/history';
+import { floorOf, isComplete, withShown } from '../../sync/history-state';
+import { changesOf, discard } from '../../sync/outbox';
+import type { People } from '../../sync/people';
+import { copiesOf } from '../../sync/replication';
+import { isOwn, type Session } from '../../sync/session';
+import type { Listed } from '../attachments';
+import type { Contents } from '../contents';
+import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from '../delivery';
+import { Gaps } from '../gaps';
+import type { GroupView } from '../group';
+import type { Search } from '../search';
+import { STEP, Window } from '../window';
 
 /** After this time a missing key is unlikely to come. */
 const WAIT_FOR_KEY_MS = 7 * DAY;
@@ -295,7 +295,7 @@ export class ChatView implements Chat {
     const { session, history } = this.parts;
     const found =
       (await this.window.find(id)) ??
-      (await (await import('./quoted')).fetchQuoted(session, history, this.id, id, signal, progress));
+      (await (await import('../quoted')).fetchQuoted(session, history, this.id, id, signal, progress));
     if (typeof found === 'string') return found;
     if (found.erased?.hasDisappeared) return 'gone';
     if (found.closed || !this.isVisible(found)) return 'unreadable';
@@ -410,7 +410,7 @@ export class ChatView implements Chat {
 
   async photos(around: MessageId): Promise<readonly Message[]> {
     const { store } = this.parts.session;
-    const { photosAround } = await import('./attachments');
+    const { photosAround } = await import('../attachments');
     const pages = store.db.pagesBack(this.chats.numberOf(this.id)!);
     const outgoing = this.messages.peek().filter(({ id }) =>
       store.tables.outgoing
@@ -424,7 +424,7 @@ export class ChatView implements Chat {
   }
 
   async attachments(kind: Listed, before?: MessageId): ReturnType<Chat['attachments']> {
-    const { firstWith } = await import('./attachments');
+    const { firstWith } = await import('../attachments');
     const last = before === undefined ? undefined : (this.listed.get(before) ?? (await this.window.find(before)));
     if (before && !last) return { messages: [], more: false };
     const pages = this.parts.session.store.db.pagesBack(this.chats.numberOf(this.id)!, last && orderOf(last));
@@ -538,7 +538,7 @@ export class ChatView implements Chat {
   }
 
   private async withPoll<T>(id: MessageId, act: (poll: PollActions) => T): Promise<Awaited<T> | undefined> {
-    const { PollActions } = await import('../features/polls/actions');
+    const { PollActions } = await import('../../features/polls/actions');
     return this.withTargets([id], (actions, [target]) => act(new PollActions(actions, target)));
   }
 
