@@ -1,4 +1,4 @@
-/** The interface between the UI and the engine for links and private networks. See `model.ts`. */
+/** The interface between the UI and the engine for links and private networks. See `model/`. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
 import type { LostAccount, ReplaceOptions } from './succession';

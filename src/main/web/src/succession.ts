@@ -1,4 +1,4 @@
-/** The interface between the UI and the engine for lost devices and new accounts. See `model.ts`. */
+/** The interface between the UI and the engine for lost devices and new accounts. See `model/`. */
 import type { Address, ChatId, Conversation, Person, Role, Time } from './model';
 
 /** Somebody has lost an account. All of it follows from the roster's signed ops. */

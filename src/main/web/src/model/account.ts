@@ -1,0 +1,108 @@
+/** The user's account and keys. */
+import type { DeviceOffer } from './devices';
+import type { Address, PictureUrl } from './values';
+
+export interface Me {
+  readonly address: Address;
+  readonly name: string;
+  readonly picture?: PictureUrl;
+  /** Set if a passkey gives the recovery words. */
+  readonly passkey?: OwnPasskey;
+  readonly locked: boolean;
+  /** False while the user should write down recovery words: those that this device has, and an admin's in any case. */
+  readonly saved: boolean;
+  /** Why the user should write them down now: others have answered, or the browser may delete its data. */
+  readonly copyDue?: 'answered' | 'may_forget';
+  /** Set while a lost device is being locked out, and after that or a former member's return until `LostDevice.dismiss`. */
+  readonly lockOut?: 'running' | 'done' | 'returned';
+  /** The id of this browser's push subscription at the node; undefined if push is off. */
+  readonly push?: string | undefined;
+  /** The user's invitation: a link, or only the address if the link would point to localhost. */
+  readonly invitation: string;
+}
+
+export interface OwnPasskey {
+  /** The credential id, in base64. */
+  readonly id: string;
+  /** Whether the user has typed its words back on this device. */
+  readonly areWordsSaved: boolean;
+}
+
+/** A passkey, after the user has unlocked it. */
+export interface UnlockedPasskey {
+  readonly id: string;
+  /** The result of its PRF. */
+  readonly secret: Uint8Array;
+  /** Whether it outlives this device, as in the keychain of Apple or Google. */
+  readonly isBackedUp: boolean;
+}
+
+/** The recovery words that this device has, and the user has not written down yet. Twelve each, with spaces. */
+export interface UnsavedWords {
+  readonly first?: string | undefined;
+  /** After a reset of the encryption key, or for a signing key that has no words. */
+  readonly second?: string | undefined;
+}
+
+/** Creates, imports, exports and locks the user's keys. */
+export interface Account {
+  /**
+   * Chooses the keys and the picture of the account that `start` or `Joining.join` will create. Without a passkey the
+   * keys are random. Keys that were chosen before stay: the server may know them already.
+   */
+  prepare(passkey: UnlockedPasskey | undefined, picture?: Uint8Array): Promise<void>;
+  /** Whether keys were chosen, also before a reload. */
+  isPrepared(): Promise<boolean>;
+  /** Creates a new user. */
+  start(name: string): Promise<void>;
+  /** Signs in. Rejects with `passkey_no_account` if the node does not know its user. */
+  startWithPasskey(passkey: UnlockedPasskey): Promise<void>;
+  rename(name: string): Promise<void>;
+  /** Sets or removes the picture. It must pass `profilePictureIn`. */
+  setPicture(picture: Uint8Array | undefined): Promise<void>;
+
+  /** Checks an archive or a key file, and finds out whose it is. `progress` gets a share from 0 to 1. */
+  readCopy(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
+  /** An archive with the keys, the history and the saved files, encrypted with `passphrase`. */
+  saveCopy(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
+  /** Six random words. */
+  proposePassphrase(): Promise<string>;
+
+  words(): Promise<UnsavedWords>;
+  /** Rejects with `passkey_wrong` unless they are the user's. */
+  wordsOfPasskey(passkey: UnlockedPasskey): Promise<string>;
+  /** Checks that these are the user's first or second words. Then this device forgets them. */
+  confirmWords(words: string): Promise<void>;
+  /** Rejects with `words_no_account` if the node does not know their user, unless `anyway` is set. */
+  startWithWords(words: string, options?: { anyway?: boolean }): Promise<void>;
+  /** Imports the encryption key that another device uses now, from the words that it derives from. */
+  useWords(words: string): Promise<void>;
+  /** Replaces the encryption key with one from a second set of words. Others then give the chat keys again. */
+  resetEncryptionKey(): Promise<void>;
+
+  /** Encrypts keys and history on this device; an empty passphrase removes the encryption. */
+  lock(passphrase: string): Promise<void>;
+  unlock(passphrase: string): Promise<void>;
+
+  /**
+   * Starts to link another device of the user. For a move that is the page of the node in use, and this page deletes
+   * itself afterwards.
+   */
+  offerDevice(purpose?: 'link' | 'move'): Promise<DeviceOffer>;
+  /**
+   * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it.
+   * `show` gets the digits that the user compares on both devices. After `signal` is aborted, it rejects and takes no keys.
+   */
+  joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void>;
+
+  /** Deletes everything of Parley in this browser, in all tabs. */
+  remove(): Promise<void>;
+}
+
+export interface Copy {
+  readonly address: Address;
+  /** Whether this browser already has another user's key; `use` then fails with `other_user`. */
+  readonly replaces: boolean;
+  /** Takes the account, and merges what an archive holds. A failure changes nothing. */
+  use(progress?: (share: number) => void): Promise<void>;
+}

@@ -1,0 +1,142 @@
+/** The open chat. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Replacement } from '../succession';
+import type { Conversation } from './conversations';
+import type { Draft, DraftMention } from './drafts';
+import type { ChatFile } from './files';
+import type { Member } from './groups';
+import type { Message, PinnedQuote, Voters } from './messages';
+import type { Person } from './people';
+import type { Problem } from './problems';
+import type { Found, SearchFilter } from './search';
+import type { ChatId, MessageId, Time } from './values';
+
+/** The open conversation. It has separate signals, so that a new message is rendered without the others. */
+export interface Chat {
+  readonly id: ChatId;
+  readonly conversation: ReadonlySignal<Conversation>;
+  /** A window of at most 300 messages, oldest first. */
+  readonly messages: ReadonlySignal<readonly Message[]>;
+  readonly members: ReadonlySignal<readonly Member[]>;
+  /** Of a group; empty if it has none. */
+  readonly description: ReadonlySignal<string>;
+  /**
+   * The pinned messages of a group, the newest pin first, without those that are gone or unreadable. One without an
+   * author is not on this device yet: `showQuoted` fetches it.
+   */
+  readonly pins: ReadonlySignal<readonly PinnedQuote[]>;
+  /** The members whose new account the user, as an admin, can put in the place of the old one. */
+  readonly replacements: ReadonlySignal<readonly Replacement[]>;
+  /**
+   * Set if nobody can manage the group any more, so that a member has to recreate it. `newAccounts` are those of members
+   * who are out.
+   */
+  readonly withoutAdmin: ReadonlySignal<{ readonly newAccounts: readonly Replacement[] } | undefined>;
+  /** What an admin should decide: old links that are not revoked yet, or a former admin whom nobody can shut out. */
+  readonly housekeeping: ReadonlySignal<{ readonly isOverdue?: boolean; readonly departedSenior?: Person }>;
+  /** `end`: the device and the node have nothing earlier. */
+  readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
+  /** Whether the window ends before the newest message. */
+  readonly later: ReadonlySignal<boolean>;
+  /** The others who are typing. Always empty without read receipts. */
+  readonly typing: ReadonlySignal<readonly Person[]>;
+  /** The first message that was unread when the conversation was opened, or when many came at once. */
+  readonly firstUnread?: MessageId;
+  /** The late messages before the read position that the user has not seen, oldest first. They count as unread. */
+  readonly unseen: ReadonlySignal<readonly MessageId[]>;
+
+  showEarlier(): Promise<void>;
+  showLater(): Promise<void>;
+  showNewest(): Promise<void>;
+  /** Moves the window to a message on this device, such as a search result. */
+  show(message: MessageId): Promise<void>;
+  /**
+   * Moves the window to a quoted message. If this device lacks it, earlier messages are fetched until it comes or
+   * `signal` is aborted. `progress` is called before each request, with the time that was reached so far.
+   */
+  showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
+  /** Moves the window to the first unread message that mentions the user, and returns it. */
+  showMention(): Promise<MessageId | undefined>;
+  /** A file of a message, or its thumbnail. It is the same object each time, and fetches nothing by itself. */
+  file(message: MessageId, index: number, part?: 'thumbnail'): ChatFile;
+  /**
+   * A page of the messages on this device that have a file of a kind, newest first. `media` are pictures and videos,
+   * `files` documents and sounds with a name. It loads no files.
+   */
+  attachments(
+    kind: 'media' | 'files' | 'voice',
+    before?: MessageId,
+  ): Promise<{ readonly messages: readonly Message[]; readonly more: boolean }>;
+  /**
+   * The messages on this device that have a picture or a video, oldest first, also outside the window: at most 1000
+   * on each side of `around`. It loads no files.
+   */
+  photos(around: MessageId): Promise<readonly Message[]>;
+
+  /** Like `Parley.search`, for the messages of this conversation. */
+  search(text: string, filter?: SearchFilter): void;
+  readonly found: ReadonlySignal<Found | undefined>;
+
+  /**
+   * Resolves when the message is stored on this device; its `delivery` shows the further progress. Its files are
+   * encrypted and uploaded afterwards, and later texts do not wait for that.
+   */
+  send(message: Draft): Promise<MessageId>;
+  /** By how many bytes a text is too long for one message; 0 if it fits. */
+  excess(text: string): number;
+  /** Retries a failed message. */
+  retry(message: MessageId): Promise<void>;
+  /** Deletes a message of the user that failed, or whose file is still being sent. False if the message stays. */
+  discard(message: MessageId): Promise<boolean>;
+
+  /** What the user may do with a message now. It reads signals, so it is reactive. */
+  can(message: Message): { react: boolean; edit: boolean; delete: boolean; forward: boolean };
+  /** Sets the user's reaction; an empty `emoji` takes it back. Like all changes it shows at once, also offline. */
+  react(message: MessageId, emoji: string): Promise<void>;
+  /** Who has reacted to a message, and how. */
+  reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
+  /** Sets the user's vote in a poll: the indexes of the chosen options. None takes it back. */
+  vote(message: MessageId, options: readonly number[]): Promise<void>;
+  voters(message: MessageId): Promise<Voters | undefined>;
+  /** An event as an iCalendar file; undefined if the message is gone. */
+  calendarFile(message: MessageId): Promise<Blob | undefined>;
+  edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
+  /** Deletes messages for everybody: the user's own, or as an admin those of others. */
+  delete(messages: readonly MessageId[]): Promise<void>;
+  /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
+  forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
+  /** Pins a sent message for everybody, or unpins it. It needs an admin and a node. A sixth pin replaces the oldest. */
+  pin(message: MessageId, isPinned: boolean): Promise<void>;
+  /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
+  setTimer(seconds: number): Promise<void>;
+  /** The latest change that could not be sent and was taken back, until `dismissRefused`. */
+  readonly refused: ReadonlySignal<RefusedChange | undefined>;
+  dismissRefused(): void;
+
+  /** Tells the others that the user is typing, and prepares the send. Call it for each keystroke. */
+  typed(): void;
+  saveDraft(text: string, mentions?: readonly DraftMention[]): void;
+  /** Marks all messages up to this row as read. A request gets no read receipt before `people.accept`. */
+  markRead(message: MessageId): void;
+  /** Notes that some messages of `unseen` were on the screen. */
+  markSeen(messages: readonly MessageId[]): void;
+  /** Asks whether a second node has a sent message of the user. If so, its `delivery` says it. Never fails. */
+  checkCopies(message: MessageId): Promise<Copies>;
+  /** Asks who in a group has read how far. Before that, the readers in a `delivery` are only some. Never fails. */
+  askReaders(): Promise<void>;
+}
+
+/** A message is `missing` if the node does not have it: it has expired, or was lost with the node that took it. */
+export type Copies = 'replicated' | 'missing' | 'unknown';
+
+/**
+ * `unreadable`: it is on this device, but cannot be shown. `gone`: the node does not have it either. `further_back`: it
+ * was not among the messages that one call fetches; another call continues.
+ */
+export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
+
+/** `delete` is that of an admin; the user's own messages show their failed changes in `delivery`. */
+export interface RefusedChange {
+  readonly change: 'reaction' | 'vote' | 'timer' | 'delete';
+  readonly problem: Problem;
+}

@@ -1,0 +1,105 @@
+/** The list of chats. */
+import type { NewAccount } from '../succession';
+import type { DraftMention } from './drafts';
+import type { Role } from './groups';
+import type { Content, Delivery } from './messages';
+import type { Person } from './people';
+import type { ChatId, PictureUrl, Time } from './values';
+
+export interface Conversation {
+  readonly id: ChatId;
+  readonly kind: 'dialog' | 'group' | 'channel';
+  /** The other user of a dialog. */
+  readonly peer?: Person;
+  /** The title of a group or channel, sanitized like a name. */
+  readonly title: string;
+  /** Of a group or channel that is no request. */
+  readonly picture?: PictureUrl;
+  /** The others who are typing; absent if nobody is. */
+  readonly typing?: readonly Person[];
+  /** The user's own role in a group or channel, absent after leaving it. */
+  readonly role?: Role;
+  /** The group is open to all people of the private network. */
+  readonly listed?: true;
+  /** The user has a new account, which no admin of this group has added yet. */
+  readonly awaitsAdmin?: true;
+  /** The server has lost that the user joined this group. Messages wait until it knows that again. */
+  readonly joinLost?: true;
+  /** Set in a dialog until the user has accepted the peer's new account. */
+  readonly newAccount?: NewAccount;
+  /** Set in a dialog of a replaced account: the dialog that shows it, and in which the user writes now. */
+  readonly continuedIn?: ChatId;
+  /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
+  readonly returning?: Person;
+  readonly last?: Line;
+  readonly time: Time;
+  readonly unread: number;
+  /** There are more than `unread`. */
+  readonly unreadCapped: boolean;
+  /** The user has marked it as unread, and has not opened it since. */
+  readonly markedUnread?: boolean;
+  /** An unread message mentions the user. */
+  readonly mentioned: boolean;
+  /** After how many seconds new messages disappear; 0 if they stay. */
+  readonly timer: number;
+  /** Whether new members see earlier messages. */
+  readonly history: boolean;
+  readonly encryption: Encryption;
+  readonly pinned: boolean;
+  readonly archived: boolean;
+  /** Turns false by itself at `mutedUntil`. */
+  readonly muted: boolean;
+  /** Set while it is muted; `Infinity` for always. */
+  readonly mutedUntil?: Time;
+  readonly draft: string;
+  readonly draftMentions?: readonly DraftMention[];
+}
+
+/** A conversation's last message, shortened for the list. In a group without one to show, how the user joined. */
+export interface Line {
+  readonly author: Person;
+  readonly own: boolean;
+  readonly content: Content;
+  readonly time: Time;
+  /** Set only for the user's own message. */
+  readonly delivery?: Delivery;
+}
+
+export type Encryption =
+  /** In a group, `without` are the members who have no key, and cannot read it yet. */
+  | { readonly state: 'encrypted'; readonly without: readonly Person[] }
+  /** Not known before the node has answered for the first time. */
+  | { readonly state: 'unknown' }
+  /** The other user of a dialog has no key. Messages wait until there is one. */
+  | { readonly state: 'no_key' };
+
+/** What an exported page says, in the user's language. */
+export type ExportWords = Readonly<
+  Record<'title' | 'locale' | 'unknown' | 'edited' | 'forwarded' | 'deleted' | 'reply', string>
+>;
+
+/** Organizes the list of conversations, on all of the user's devices. */
+export interface Chats {
+  /** The texts of a chat on this device, without those that disappear. */
+  exportPage(chat: ChatId, words: ExportWords): Promise<Blob>;
+  exportJson(chat: ChatId): Promise<Blob>;
+  /** Pinning also takes a chat out of the archive. */
+  pin(chat: ChatId, pinned: boolean): void;
+  /** Archiving also unpins. A new message takes a chat out of the archive, unless it is muted. */
+  archive(chat: ChatId, archived: boolean): void;
+  /** @param until 0 unmutes, `Infinity` is always */
+  mute(chat: ChatId, until: Time): void;
+  /** Marks all messages as read. */
+  markRead(chat: ChatId): void;
+  /** Marks a chat on all the user's devices, until it is opened or marked as read. Others are not told. */
+  markUnread(chat: ChatId): void;
+  /** Hides a chat from the lists and the search at once. A new message brings it back, without the older ones. */
+  delete(chat: ChatId): Deletion;
+}
+
+/** Call exactly one of the two. If the page closes before that, the deletion is completed at a later start. */
+export interface Deletion {
+  undo(): void;
+  /** Erases the chat's messages and files from this device, and then from the user's others. */
+  commit(): Promise<void>;
+}

@@ -1,0 +1,94 @@
+/** Attachments and their local copies. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Conversation } from './conversations';
+import type { ChatId, MessageId, Time } from './values';
+
+/** A file attached to a message. */
+export interface Attachment {
+  /** Without paths, and without characters that could hide or reverse text. May be empty. */
+  readonly name: string;
+  /** In bytes. */
+  readonly size: number;
+  /** Of a picture or a video; 0 for other files. Like the following fields, it is only the author's claim. */
+  readonly width: number;
+  readonly height: number;
+  /** The duration of a video or a sound, 1 if it is unknown; 0 for other files. */
+  readonly milliseconds: number;
+  /** At most 32 bytes in base64: a ThumbHash, or the levels of a sound. May be empty. */
+  readonly preview: string;
+  /** A small copy of a picture, or a frame of a video, which stands in for it until the user opens it. */
+  readonly thumbnail?: { readonly size: number };
+}
+
+export interface NewFile extends Omit<Attachment, 'size' | 'thumbnail'> {
+  readonly blob: Blob;
+  /** It is left out if it has more than `MAX_THUMBNAIL_BYTES`. */
+  readonly thumbnail?: Blob | undefined;
+}
+
+/**
+ * What a file is by its bytes. A file of the kind `other` must only be saved: if opened, it would run with this page's
+ * origin.
+ */
+export interface Format {
+  readonly kind: 'picture' | 'playable' | 'other';
+  /** A MIME type. */
+  readonly type: string;
+  /** Of a picture. */
+  readonly width?: number;
+  readonly height?: number;
+}
+
+export type FileState =
+  /** It is not loaded. `stored`: all of it is on this device, so loading needs no connection. */
+  | { readonly state: 'absent'; readonly stored: boolean }
+  /** In bytes. `arriving`: the node does not have the next piece yet. */
+  | { readonly state: 'loading' | 'arriving'; readonly done: number; readonly of: number }
+  | { readonly state: 'here'; readonly file: Blob; readonly format: Format }
+  /** `gone`: the nodes no longer keep it. `no_space`: the browser's storage is full. */
+  | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' };
+
+/** One file of a message. */
+export interface ChatFile {
+  readonly state: ReadonlySignal<FileState>;
+  /** Loads the whole file, without the pieces that the device has. It also retries after a failure. */
+  load(): void;
+  /** Stops loading. The state is `absent` again. */
+  cancel(): void;
+  /** Fetches only the first piece. Show a picture only by the format in `state`, which has seen all of it. */
+  format(): Promise<Format>;
+  /** The bytes from `from` to before `to`, or to the end. Fetches only their pieces. Rejects with a `Refusal`. */
+  read(from: number, to: number): Promise<Uint8Array>;
+}
+
+/** The files on this device. */
+export interface Files {
+  /** The size in bytes of the largest file that can be sent. */
+  readonly largest: ReadonlySignal<number>;
+  /** For how many days the nodes keep files, which may be infinite; undefined if the node has not said it yet. */
+  readonly days: ReadonlySignal<number | undefined>;
+  /**
+   * The bytes that files take, without those that are not sent yet. The largest chat comes first. `expired` is the part
+   * that is older than `days`, and so cannot be loaded again.
+   */
+  usage(): Promise<{
+    readonly total: number;
+    readonly chats: readonly { readonly chat: ChatId; readonly bytes: number; readonly expired: number }[];
+  }>;
+  /** Deletes the files of a chat, or of all chats. They can be loaded again while the nodes keep them. */
+  clear(chat?: ChatId): Promise<void>;
+  /** The user's largest messages with files that the nodes still keep and the user may delete, the largest first. */
+  sent(): Promise<readonly SentFiles[]>;
+}
+
+/** The files of one message of the user. */
+export interface SentFiles {
+  readonly id: MessageId;
+  readonly chat: Conversation;
+  readonly time: Time;
+  readonly files: readonly Attachment[];
+  /** In bytes, with the thumbnails. */
+  readonly size: number;
+  /** Deletes the message for everybody, which frees that much of the quota. */
+  delete(): Promise<void>;
+}

@@ -1,0 +1,59 @@
+/** Groups and their members. */
+import type { Person } from './people';
+import type { Address, ChatId, Time } from './values';
+
+export type Role = 'member' | 'admin';
+
+export interface Member {
+  readonly person: Person;
+  readonly role: Role;
+  /** An admin's rank: 1 for the most senior one, who can remove all others. */
+  readonly rank?: number;
+  readonly since: Time;
+  /** For somebody who came by a link, its maker. Who has joined a listed group has added themselves. */
+  readonly addedBy: Person;
+  /** An admin has removed this member, who is back without a later add or a newer link. */
+  readonly hasReturned?: boolean;
+  /** What the user may do with this member now. */
+  readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };
+}
+
+export interface Groups {
+  /** @param history whether new members see earlier messages */
+  create(kind: 'group' | 'channel', title: string, members: readonly Address[], history?: boolean): Promise<ChatId>;
+  add(chat: ChatId, people: readonly Address[], role?: Role): Promise<void>;
+  setRole(chat: ChatId, member: Address, role: Role): Promise<void>;
+  remove(chat: ChatId, member: Address): Promise<void>;
+  /**
+   * Previews the removal of an admin that also reverts the admin's ops since `since`. Nothing changes before `apply`.
+   */
+  undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
+  /** Clears `Member.hasReturned` on this device. */
+  keep(chat: ChatId, members: readonly Address[]): Promise<void>;
+  rename(chat: ChatId, title: string): Promise<void>;
+  /** At most 500 bytes; an empty one removes it. It is not encrypted. */
+  setDescription(chat: ChatId, text: string): Promise<void>;
+  /** Decides whether new members see the messages that were written while this was on. */
+  setHistory(chat: ChatId, isOn: boolean): Promise<void>;
+  /** As `Account.setPicture`. */
+  setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
+  leave(chat: ChatId): Promise<void>;
+  /**
+   * Creates a new group, and announces it in the old one. It has the same members, except `without` and those who are out
+   * of the network, and `also`.
+   */
+  recreate(chat: ChatId, without: readonly Address[], also?: readonly Address[]): Promise<ChatId>;
+  /** Revokes what `Chat.housekeeping` calls overdue. */
+  revokeOverdue(chat: ChatId): Promise<void>;
+  /** Declines to replace a group whose most senior admin has left. */
+  trustSenior(chat: ChatId): Promise<void>;
+}
+
+export interface Undo {
+  readonly back: readonly Person[];
+  readonly gone: readonly Person[];
+  /** Everybody else whom the admin has let in. An op's date proves nothing, so the user decides about them. */
+  readonly staying: readonly Person[];
+  /** @param alsoRemoved some of `staying` */
+  apply(alsoRemoved?: readonly Address[]): Promise<void>;
+}

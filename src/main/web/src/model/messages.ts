@@ -1,0 +1,147 @@
+/** Messages as the UI shows them. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Poll } from './drafts';
+import type { Attachment } from './files';
+import type { Person } from './people';
+import type { Problem } from './problems';
+import type { ChatId, MessageId, Period, Time } from './values';
+
+export interface Message {
+  readonly id: MessageId;
+  readonly author: Person;
+  readonly own: boolean;
+  readonly time: Time;
+  readonly content: Content;
+  readonly encrypted: boolean;
+  /** Set only for the user's own messages. */
+  readonly delivery?: Delivery;
+  /** It arrived after this device had shown its part of the conversation without it. */
+  readonly late?: true;
+  /** When it was last edited. */
+  readonly edited?: Time;
+  /** At most 20, the most used first. */
+  readonly reactions?: readonly Reaction[];
+  /** Set for a poll. */
+  readonly votes?: VoteCounts;
+  /** When it is erased from this device. */
+  readonly disappears?: Time;
+}
+
+export interface Reaction {
+  readonly emoji: string;
+  readonly count: number;
+  /** The user is among those who chose it. */
+  readonly own: boolean;
+}
+
+/** A part of a text that names somebody, in UTF-16 indexes. */
+export interface Mention {
+  readonly start: number;
+  readonly end: number;
+  /** Absent for `@all`. */
+  readonly person?: Person;
+  /** It names the user, or everybody. */
+  readonly me: boolean;
+}
+
+export type Content =
+  | {
+      readonly type: 'text';
+      readonly text: string;
+      readonly replyTo?: Quote;
+      readonly files?: readonly Attachment[];
+      readonly markdown?: true;
+      readonly mentions?: readonly Mention[];
+      readonly forwarded?: true;
+      /** The text has its question and its options too. */
+      readonly poll?: Poll;
+    }
+  /** The author has deleted the message, or `admin` has. */
+  | { readonly type: 'deleted'; readonly admin?: Person }
+  /** The author has set the timer for disappearing messages; 0 turns it off. */
+  | { readonly type: 'timer'; readonly seconds: number }
+  /** The author wrote a message here that this device cannot get. */
+  | { readonly type: 'missing' }
+  /** Messages of this period had expired before this device could fetch them, if there were any. */
+  | ({ readonly type: 'expired' } & Period)
+  /** It is undecrypted. `waiting`: another member's device may still give its key. */
+  | { readonly type: 'closed'; readonly reason: 'waiting' | 'unavailable' | 'newer_version' | 'damaged' }
+  /** The author has decided whether new members see earlier messages. */
+  | { readonly type: 'history'; readonly isOn: boolean }
+  /** The author has replaced their encryption key. */
+  | { readonly type: 'reset' }
+  /** The author says that the group continues as another group. */
+  | { readonly type: 'moved'; readonly to: ChatId }
+  /**
+   * A membership change. `whom` is absent if it concerns the author. `joined`: the author came by a link, and `whom` is
+   * its maker; it is absent in a listed group. `gained_access` and `lost_access`: the author has become a reader, or is
+   * none any more, without an add or a removal by a person.
+   */
+  | {
+      readonly type: 'member';
+      readonly change:
+        | 'created'
+        | 'added'
+        | 'joined'
+        | 'removed'
+        | 'left'
+        | 'made_admin'
+        | 'made_member'
+        | 'gained_access'
+        | 'lost_access';
+      readonly whom?: Person;
+    }
+  | { readonly type: 'title'; readonly title: string }
+  /** The author has changed the group's description, or its pinned messages. */
+  | { readonly type: 'description' | 'pins' }
+  /** The author has changed or removed the group's picture. */
+  | { readonly type: 'picture'; readonly removed: boolean }
+  /** The author has a new account. In a group, `addedBy` has put it in the place of the old one. */
+  | { readonly type: 'new_account'; readonly confirmedBy?: Person; readonly addedBy?: Person }
+  /** The person has changed their name. */
+  | { readonly type: 'renamed'; readonly from: string; readonly to: string };
+
+export interface Quote {
+  readonly id: MessageId;
+  /** Absent if this device does not have the message, or if it is `unavailable`. */
+  readonly author?: Person;
+  /** It was deleted, has disappeared or cannot be read, so there is nothing to fetch. */
+  readonly unavailable?: true;
+  readonly text: string;
+  readonly files?: readonly Attachment[];
+}
+
+export type Delivery =
+  /**
+   * In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer.
+   * `uploaded` is the part of its files that was sent before the connection broke, from 0 to 1. With `reader`, it
+   * waits until that person has a key.
+   */
+  | { readonly state: 'waiting'; readonly offline: boolean; readonly uploaded?: number; readonly reader?: Person }
+  /** This many bytes of its files have been sent. */
+  | { readonly state: 'sending'; readonly done: number; readonly of: number }
+  | { readonly state: 'sent' }
+  /** It was sent, but the server has lost it and does not take it back yet. The device keeps trying. */
+  | { readonly state: 'lost' }
+  | { readonly state: 'on_nodes'; readonly nodes: number }
+  /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
+  | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
+  /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
+  | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };
+
+export interface PinnedQuote extends Quote {
+  /** Set for an admin if the node no longer has the message, so that new devices and newcomers do not get it. */
+  readonly hasExpired?: true;
+}
+
+export interface VoteCounts {
+  /** For each option. */
+  readonly counts: readonly number[];
+  /** The indexes of the options that the user has chosen. */
+  readonly own: readonly number[];
+  /** How many people have voted. */
+  readonly people: number;
+}
+
+/** For each option of a poll, who has chosen it. It changes while their names are fetched. */
+export type Voters = ReadonlySignal<readonly (readonly Person[])[]>;

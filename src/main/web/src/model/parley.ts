@@ -1,0 +1,113 @@
+/** The root object of the engine. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Admin, Colleagues, Joining, Links, ListedGroups, Network } from '../network';
+import type { LostDevice } from '../succession';
+import type { Operator } from '../operator';
+import type { Account, Me } from './account';
+import type { Chat } from './chat';
+import type { Access, Backfill, Connection } from './connection';
+import type { Chats, Conversation } from './conversations';
+import type { Devices } from './devices';
+import type { Files } from './files';
+import type { Groups } from './groups';
+import type { Message } from './messages';
+import type { People, Person } from './people';
+import type { Problem } from './problems';
+import type { Found, SearchFilter } from './search';
+import type { Settings } from './settings';
+import type { ChatId, MessageId } from './values';
+
+export interface Parley {
+  /**
+   * `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was
+   * deleted.
+   */
+  readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed' | 'failed'>;
+  readonly me: ReadonlySignal<Me | undefined>;
+  readonly connection: ReadonlySignal<Connection>;
+  /** Who may use the node. It is known in every phase, once the node has answered. */
+  readonly access: ReadonlySignal<Access | undefined>;
+  /** For a visitor without an account: the node's new base URL, if the page is at a former one. */
+  readonly newUrl: ReadonlySignal<string | undefined>;
+  /** Set at a private node, once the user is in its network. It is kept on the device. */
+  readonly network: ReadonlySignal<Network | undefined>;
+  /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
+  readonly conversations: ReadonlySignal<readonly Conversation[]>;
+  /** True after signing in, until the server's list of chats has arrived. An empty list means nothing then. */
+  readonly isLoadingChats: ReadonlySignal<boolean>;
+  /** Latest activity first. */
+  readonly archived: ReadonlySignal<readonly Conversation[]>;
+  /** Conversations that strangers began and the user has neither accepted nor blocked. They cause no notifications. */
+  readonly requests: ReadonlySignal<readonly Conversation[]>;
+  /**
+   * People with an accepted dialog, and the members of the accepted groups (not channels) that the user is in. Sorted by
+   * name, without the user and blocked people.
+   */
+  readonly contacts: ReadonlySignal<readonly Person[]>;
+  readonly blocked: ReadonlySignal<readonly Person[]>;
+  /** Groups to which a blocked person has added the user, until the user accepts them. */
+  readonly hidden: ReadonlySignal<readonly Conversation[]>;
+  readonly opened: ReadonlySignal<Chat | undefined>;
+  readonly found: ReadonlySignal<Found | undefined>;
+  readonly backfill: Backfill;
+  readonly settings: ReadonlySignal<Settings>;
+  /** Current problems that concern the whole page, at most one for each code. */
+  readonly problems: ReadonlySignal<readonly Problem[]>;
+
+  /** Loads a newer version of the page; undefined if none is ready. */
+  readonly update: ReadonlySignal<(() => void) | undefined>;
+
+  readonly account: Account;
+  readonly chats: Chats;
+  readonly devices: Devices;
+  readonly files: Files;
+  readonly people: People;
+  readonly groups: Groups;
+  readonly joining: Joining;
+  readonly links: Links;
+  readonly listed: ListedGroups;
+  readonly colleagues: Colleagues;
+  readonly lostDevice: LostDevice;
+  /** The private network as its admins see it. */
+  admin(): Promise<Admin>;
+  /** The node as its operators see it. */
+  operate(): Promise<Operator>;
+
+  open(chat: ChatId): Promise<void>;
+  close(): void;
+  /**
+   * Searches names, titles and messages on this device; with a filter, only messages. The answer is `found`. An empty
+   * text without a filter ends the search.
+   */
+  search(text: string, filter?: SearchFilter): void;
+  change(settings: Partial<Settings>): void;
+  /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
+  setPush(on: boolean): Promise<void>;
+  /**
+   * Calls `listener` for each incoming live message, only in the tab that should announce it. Not for
+   * requests. For a muted chat only while it is open, or if the message mentions the user.
+   */
+  onArrival(listener: (arrival: Arrival) => void): () => void;
+  /** Calls `listener` for messages that were edited, deleted or have disappeared, so that their notifications can go. */
+  onOutdated(listener: (chat: ChatId, messages: readonly MessageId[]) => void): () => void;
+  /**
+   * Resolves when this tab has no background work, request, received event or send in progress. Work that waits for a
+   * timer, such as the next attempt, does not count.
+   */
+  idle(): Promise<void>;
+  /** The engine's state for a bug report. */
+  diagnostics(): Diagnostics;
+}
+
+/** Only codes and numbers: no texts, names, keys or addresses. */
+export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | 'origin'> {
+  /** The node's version, once it has answered. */
+  readonly version?: string;
+  readonly phase: Parley['phase']['value'];
+  readonly problems: readonly Problem['code'][];
+}
+
+export interface Arrival {
+  readonly chat: Conversation;
+  readonly message: Message;
+}

@@ -1,0 +1,53 @@
+/** Other users. */
+import type { Conversation } from './conversations';
+import type { Address, ChatId, PictureUrl, Time } from './values';
+
+export interface Person {
+  readonly address: Address;
+  /**
+   * The person's chosen name, without characters that could hide or reverse text. Empty if it is unknown, if it imitates
+   * a word of the page (such as "You"), an address or a tag, or if the person is blocked.
+   */
+  readonly name: string;
+  /** Set if `name` is the user's own name for the person: the name that the person has chosen, which may be empty. */
+  readonly profileName?: string;
+  /** It is the user. The dialog with this person is the Note to self. */
+  readonly isMe?: true;
+  /**
+   * Four or more decimal digits that derive from the address, to be shown beside the name. All people whose names look
+   * alike have one, and their tags differ.
+   */
+  readonly tag?: string;
+  /** Absent for strangers and blocked people. */
+  readonly picture?: PictureUrl;
+  /** It says that it is a program. */
+  readonly bot?: true;
+  /** When the user has compared the safety number. */
+  readonly verified?: Time;
+  readonly blocked?: true;
+  /** Not in the private network. It is checked for the open dialog, and by `Colleagues.checkDepartures`. */
+  readonly outside?: true;
+  /** The person has lost this account. It is never verified. */
+  readonly replaced?: true;
+}
+
+export interface People {
+  /** The address in an invitation or a text, undefined if there is none. */
+  readInvitation(text: string): Address | undefined;
+  /** Looks up a person at the node. The person is not notified. */
+  lookUp(address: Address): Promise<Person>;
+  /** The conversation with this person, which may have no message yet. */
+  dialog(address: Address): Promise<ChatId>;
+  /** Moves a conversation from `requests` to the others. */
+  accept(chat: ChatId): Promise<void>;
+  /** Hides this person's messages, and moves groups to which the person adds the user to `hidden`. */
+  block(address: Address): Promise<void>;
+  unblock(address: Address): Promise<void>;
+  /** 12 groups of 5 digits, the same on both sides. */
+  safetyNumber(address: Address): string;
+  /** Gives a person a name that only the user sees; an empty one removes it. */
+  setNickname(address: Address, name: string): Promise<void>;
+  setVerified(address: Address, verified: boolean): Promise<void>;
+  /** The accepted groups (not channels) that the user shares with this person. It reads signals, so it is reactive. */
+  commonGroups(address: Address): readonly Conversation[];
+}

@@ -1,0 +1,26 @@
+/** The user's preferences. */
+import type { Time } from './values';
+
+export const DEFAULT_FILE_BUDGET = 500_000_000;
+
+export interface Settings {
+  /** A language tag, empty for the browser's. */
+  readonly language: string;
+  readonly theme: 'system' | 'day' | 'night';
+  readonly enterSends: boolean;
+  readonly singleKeys: boolean;
+  readonly notify: boolean;
+  readonly notifyWithText: boolean;
+  /** Whether to send read receipts, and to send and show that somebody is typing. */
+  readonly tellReads: boolean;
+  /** Whether the page has offered to turn on notifications. */
+  readonly notificationsOffered: boolean;
+  /** The reminder to save the recovery words is put off until then. */
+  readonly remindAfter: Time;
+  /** The emoji that the user has picked last, the latest first and without skin tones. */
+  readonly recentEmoji: readonly string[];
+  /** Of emoji: 1 to 5 from light to dark, or 0 for none. */
+  readonly skinTone: number;
+  /** How many bytes of files the device keeps. Within that, it fetches pictures and voice messages by itself. */
+  readonly fileBudget: number;
+}
