@@ -8,7 +8,8 @@ import { tolerate } from '../base/errors';
 import { orderAfter } from '../protocol/cursors';
 import { hlcAt } from '../protocol/records';
 import { deleteAll, IN_TRANSIT_MS, isDeleted, withRecheck } from '../store/chat-state';
-import type { Chat, Deleted } from '../store/documents';
+import type { Deleted } from '../store/chat/deletion';
+import type { Chat } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import type { Session } from '../sync/session';
 

@@ -3,7 +3,9 @@ import type { Address, Time } from '../../model';
 import { messageKind, TEXT } from '../protocol/content';
 import { type ChatFacts, isForOthers, isHidden, mayWrite } from '../protocol/conversation/chat-facts';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
-import type { Chat, Deleted, ListedUnread, Message, Outgoing } from './documents';
+import type { Deleted } from './chat/deletion';
+import type { ListedUnread } from './chat/reading';
+import type { Chat, Message, Outgoing } from './documents';
 
 type Stamped = Pick<Message, 'author' | 'hlc'>;
 

@@ -2,15 +2,12 @@
 import type {
   Access,
   Address,
-  Attachment,
   ChatId,
-  DraftMention,
   MessageId,
   OwnPasskey,
   Period,
   Poll,
   Problem,
-  RefusedChange,
   Settings,
   Time,
   TransferOutcome,
@@ -22,13 +19,23 @@ import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
-import type { Markup, Previous } from '../protocol/items';
+import type { Markup } from '../protocol/items';
 import type { Offer } from '../protocol/offer';
 import type { Kind } from '../protocol/records';
 import type { Succession } from '../protocol/rules/key-changes';
 import type { Entry } from '../protocol/shared-entries';
 import type { SignedWrite } from '../protocol/signing';
 import type { WireMessage, WireOp } from '../protocol/wire';
+import type { DeletionFields } from './chat/deletion';
+import type { DraftFields } from './chat/draft';
+import type { GroupFields } from './chat/group';
+import type { HousekeepingFields } from './chat/housekeeping';
+import type { ListFields } from './chat/list';
+import type { MembershipFields } from './chat/membership';
+import type { ReadingFields } from './chat/reading';
+import type { RenewalFields } from './chat/renewals';
+import type { Closed, SummaryFields } from './chat/summary';
+import type { SyncFields } from './chat/sync';
 
 /** The document types; the comment on each names its id. */
 export interface Documents {
@@ -197,107 +204,22 @@ export interface JoinAttempt {
   readonly offer?: Offer | undefined;
 }
 
-export interface Chat {
+/** One flat document. Each subject declares its fields in the folder `chat`. */
+export interface Chat
+  extends
+    DeletionFields,
+    DraftFields,
+    GroupFields,
+    HousekeepingFields,
+    ListFields,
+    MembershipFields,
+    ReadingFields,
+    RenewalFields,
+    SummaryFields,
+    SyncFields {
   readonly id: ChatId;
   readonly kind: Kind;
   readonly peer?: Address | undefined;
-  readonly title: string;
-  /** The picture of a group, as a `data:` URL. */
-  readonly picture?: string | undefined;
-  /**
-   * The user has begun it, written in it or accepted it, or has opened it when it came from a contact. In a group this
-   * holds for one membership.
-   */
-  readonly accepted: boolean;
-  /** Set if the user was added to a group again. The user's records and read positions before this hlc accept nothing. */
-  readonly rejoined?: string | undefined;
-  readonly role?: 'member' | 'admin' | undefined;
-  /** Set if a former key of the user was in the group: `waiting` until the present key is in it too. */
-  readonly handover?: 'waiting' | 'done' | undefined;
-  /** Who added the user to a group, whoever has changed the user's role since. */
-  readonly addedBy?: Address | undefined;
-  /** Whether the user came by a link; `addedBy` is then its maker. */
-  readonly byLink?: boolean | undefined;
-  /** Whether the group is open to all people of the network. */
-  readonly listed?: boolean | undefined;
-  /** How many admins have left or stepped down. */
-  readonly resignations?: number | undefined;
-  /** Whether dead links or departed admins could not be revoked without asking the user. */
-  readonly isHousekeepingOverdue?: boolean | undefined;
-  /** A former admin whose power no present admin can end. */
-  readonly departedSenior?: Address | undefined;
-  readonly pinCheck?: PinCheck | undefined;
-  /** Whether the user has chosen to keep the group in spite of {@link departedSenior}. */
-  readonly isSeniorTrusted?: boolean | undefined;
-  /** The hlc at which the user last joined a group. */
-  readonly joined?: string | undefined;
-  /** The node has never heard of the membership that the ops on this device prove. */
-  readonly joinLost?: boolean | undefined;
-  /** The user is back in the group. While she was out, she could not hand back what the node may have lost. */
-  readonly isHandBackDue?: true | undefined;
-  /** In a group without history, a day before the user first joined. Earlier messages are not fetched. */
-  readonly readableFrom?: Time | undefined;
-  /** How many ops the group had when this document was derived from them, and how many of them counted. */
-  readonly derivedFrom?: OpCounts | undefined;
-  /** The signed time of the group's newest op. */
-  readonly lastOp?: Time | undefined;
-  readonly last?: Preview | undefined;
-  /** The hlc of the oldest message that this device has stored. */
-  readonly oldest?: string | undefined;
-  /** The user's newest text, from any device. The next one names it. */
-  readonly lastText?: Previous | undefined;
-  /** Whether both sides have written. */
-  readonly answered?: boolean | undefined;
-  /** The sort key of the conversation in the list. */
-  readonly time: Time;
-  /** How many stored messages after the read position are unread. */
-  readonly unread: number;
-  /** The user wants to come back to it. This leaves the read position where it is. */
-  readonly markedUnread?: boolean | undefined;
-  /** The node's count of them. It is shown until this device has fetched them all. */
-  readonly listedUnread?: ListedUnread | undefined;
-  /** The hlcs between which this device has shown the chat as complete. A text that arrives there is late. */
-  readonly shown?: { readonly from: string; readonly upTo: string } | undefined;
-  /** The late texts before the read position that the user has not seen yet. */
-  readonly late?: readonly Pick<Message, 'id' | 'hlc'>[] | undefined;
-  /** The user's messages that the node has lost, and has not taken back yet. */
-  readonly undelivered?: readonly MessageId[] | undefined;
-  /** The newest messages that mentioned the user while they were unread. */
-  readonly mentions?: readonly Pick<Message, 'author' | 'hlc'>[] | undefined;
-  /** The timer of a group, in seconds. */
-  readonly timer?: number | undefined;
-  /** Whether the new members of a group see earlier messages. */
-  readonly history?: boolean | undefined;
-  /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
-  readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
-  /** The hlc up to which the user has read. */
-  readonly position: string;
-  /** Whether the read position still has to be sent to the node. */
-  readonly untold?: boolean | undefined;
-  /** How far others have read. */
-  readonly reads: { readonly [address: Address]: Reading };
-  /** Counts the reasons to compare this chat with the node again, apart from a new epoch. */
-  readonly rechecks?: number | undefined;
-  /** This device has all that the node lists from a cursor on. That holds for one round: see `history-state.ts`. */
-  readonly synced?: { readonly round: string; readonly from: string } | undefined;
-  /** True for always, or until when. */
-  readonly muted: boolean | Time;
-  /** When the user pinned it. */
-  readonly pinned?: Time | undefined;
-  readonly archived?: boolean | undefined;
-  /** The hlc of its newest message when the user archived it. It stays when a later message brings the chat back. */
-  readonly archivedUpTo?: string | undefined;
-  /** The messages that the user has deleted. They are never stored again. */
-  readonly deleted?: Deleted | undefined;
-  /** Set until the deleted messages are erased. */
-  readonly deleting?: Deleting | undefined;
-  /** The chat was deleted, and nothing new has happened in it since. */
-  readonly unlisted?: boolean | undefined;
-  readonly draft: string;
-  readonly draftMentions?: readonly DraftMention[] | undefined;
-  readonly refused?: RefusedChange;
-  /** The messages whose pictures or voice messages the device has yet to fetch. */
-  readonly unfetched?: readonly MessageId[] | undefined;
 }
 
 export interface StandingRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
@@ -333,31 +255,6 @@ export interface KeyRequests {
   readonly failedSearch?: FailedSearch | undefined;
 }
 
-/** The last time that this device has compared a group's old pins with the node. */
-export interface PinCheck {
-  readonly time: Time;
-  /** Describes the pins and what the device had of them. A change makes the next check due. */
-  readonly state: string;
-  /** The records that the node has in renewals. Their keys are still worth asking for. */
-  readonly renewed: readonly MessageId[];
-  /** The pins whose text or last edit only devices have. */
-  readonly expired: readonly MessageId[];
-}
-
-export interface OpCounts {
-  readonly all: number;
-  readonly counting: number;
-}
-
-export interface ListedUnread {
-  readonly count: number;
-  /** Whether the node has stopped counting. */
-  readonly isCapped: boolean;
-  /** The hlcs between which it has counted. The count is void once the read position has moved. */
-  readonly after: string;
-  readonly upTo: string;
-}
-
 export interface Coverage {
   /** The periods of which this device has all messages, oldest first. */
   readonly periods: readonly Period[];
@@ -367,54 +264,6 @@ export interface Coverage {
 
 /** How requests name a chat. */
 export type ChatAddress = Pick<Chat, 'id' | 'kind' | 'peer'>;
-
-export interface Deleted {
-  /** All messages up to this hlc. */
-  readonly upTo: string;
-  /** Single messages with later stamps, each as its hlc and author. */
-  readonly also: readonly string[];
-  /** When the user deleted them. */
-  readonly time: Time;
-}
-
-export interface Deleting {
-  /** What an undo restores. */
-  readonly before: Pick<
-    Chat,
-    'deleted' | 'unlisted' | 'untold' | 'draft' | 'draftMentions' | 'pinned' | 'archived' | 'archivedUpTo'
-  >;
-  /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
-  readonly outgoing: readonly string[];
-}
-
-export interface Reading {
-  readonly position: string;
-  /** When the reader reported it. */
-  readonly time: Time;
-}
-
-/** A message after its changes, shortened. */
-export interface Preview {
-  readonly id: MessageId;
-  readonly local?: string | undefined;
-  readonly author: Address;
-  readonly hlc: string;
-  readonly type: number;
-  readonly text: string;
-  readonly files?: readonly Attachment[] | undefined;
-  /** Whom each `MENTION_MARK` in the text stands for. */
-  readonly mentioned?: readonly Address[] | undefined;
-  /** What a message of the type `TIMER` sets. */
-  readonly seconds?: number | undefined;
-  readonly disappears?: Time | undefined;
-  readonly deleted?: { readonly admin?: Address | undefined } | undefined;
-  readonly encrypted?: boolean | undefined;
-  readonly shared?: boolean | undefined;
-  readonly closed?: Closed | undefined;
-}
-
-/** Why a message is undecrypted. `waiting`: its key may still come. `unavailable`: an earlier version encrypted it. */
-export type Closed = 'waiting' | 'unavailable' | 'newer_version' | 'damaged';
 
 export interface Message {
   readonly id: MessageId;

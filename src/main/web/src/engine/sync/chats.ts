@@ -19,8 +19,9 @@ import { compareHlc, dialogId, isLimited, laterHlc, pathOf, readContent, timeOf 
 import { resolved } from '../protocol/rules/resolve';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from '../protocol/wire';
 import { accepts, backInList, IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
+import type { OpCounts } from '../store/chat/group';
 import type { Edit } from '../store/database';
-import type { Chat, OpCounts } from '../store/documents';
+import type { Chat } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from './groups';
 import { ApiError } from './node/api';

@@ -5,10 +5,11 @@ import { isDeleted, mutedUntil } from '../../store/chat-state';
 import { TIMER } from '../../protocol/content';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { bySignedTime } from '../../protocol/conversation/posted';
+import type { Deleted } from '../../store/chat/deletion';
 import { DEFAULT_SETTINGS } from '../../store/default-settings';
 import { clean } from '../../protocol/names';
 import { compareHlc, dialogId, laterHlc, timeOf, LATEST } from '../../protocol/records';
-import type { Chat, Deleted, Person } from '../../store/documents';
+import type { Chat, Person } from '../../store/documents';
 import { type Entry, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
 
 const MAX_NAME_BYTES = 256;

@@ -19,7 +19,8 @@ import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
 import { pollLine } from '../../protocol/poll';
 import { compareHlc } from '../../protocol/records';
-import type { Change, Message, Preview } from '../documents';
+import type { Preview } from '../chat/summary';
+import type { Change, Message } from '../documents';
 
 const PREVIEW_CHARS = 140;
 /** Larger pictures and voice messages are fetched only when the user opens them. */
