@@ -1,38 +1,68 @@
-// Checks that the engine imports only from the same or a lower layer, and that no files import each other in a circle.
-// Imports of types and `import()` count too: node layers.mjs
+// Checks the imports of the web client: node layers.mjs. Imports of types and `import()` count too.
+// - The engine imports only from the same or a lower layer, never from the UI, and without cycles.
+// - Only the registry imports from the folders of a feature.
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
 /** The folders of the engine, from the bottom up. The files beside them are the top layer, which wires the others up. */
 const LAYERS = ['base', 'browser', 'protocol', 'store', 'sync', 'features', 'views'];
 const IMPORT = /\b(?:from|import)[\s(]+'(\.[^']*)'/g;
+const SUFFIXES = ['', '.ts', '.tsx', '/index.ts', '/index.tsx'];
 
-const engine = new URL('src/engine/', import.meta.url);
-const files = readdirSync(engine, { recursive: true })
+const root = new URL('src/', import.meta.url);
+const files = readdirSync(root, { recursive: true })
   .map(path => path.replaceAll('\\', '/'))
-  .filter(path => path.endsWith('.ts'));
+  .filter(path => /\.(tsx?|css)$/.test(path));
 
-const layerOf = file => (file.includes('/') ? LAYERS.indexOf(file.split('/')[0]) : LAYERS.length);
+const importsOf = file =>
+  [...readFileSync(new URL(file, root), 'utf8').matchAll(IMPORT)].flatMap(([, relative]) => {
+    const name = posix.join(posix.dirname(file), relative);
+    return SUFFIXES.map(suffix => name + suffix).find(one => files.includes(one)) ?? [];
+  });
+
+const isRegistry = file => file.startsWith('registry/');
+const isUi = file => file.startsWith('ui/') || file === 'registry/ui.ts';
+const isEngine = file => file.startsWith('engine/') || (isRegistry(file) && file.endsWith('.ts') && !isUi(file));
+const folderOf = file => file.match(/^(?:engine\/features|ui)\/([^/]+)\//)?.[1];
+
+/** A feature is a folder from which the registry imports more than the interfaces in a `feature.ts`. */
+const registered = files.filter(isRegistry).flatMap(importsOf);
+const features = new Set(registered.flatMap(file => (file.endsWith('/feature.ts') ? [] : (folderOf(file) ?? []))));
+
+function layerOf(file) {
+  const isFormat = features.has(folderOf(file)) && file.endsWith('/format.ts');
+  if (isFormat || file === 'registry/formats.ts') return LAYERS.indexOf('protocol');
+  if (isRegistry(file)) return LAYERS.indexOf('features');
+  const [, folder, rest] = file.split('/');
+  return rest ? LAYERS.indexOf(folder) : LAYERS.length;
+}
 
 const problems = [];
 const checked = new Set();
 
 /** @param path the files whose imports have led here */
-function check(file, path) {
-  if (path.includes(file)) problems.push(`a circle: ${[...path.slice(path.indexOf(file)), file].join(' -> ')}`);
+function checkLayers(file, path) {
+  if (path.includes(file)) problems.push(`import cycle: ${[...path.slice(path.indexOf(file)), file].join(' -> ')}`);
   if (checked.has(file)) return;
   checked.add(file);
   if (layerOf(file) < 0) problems.push(`${file} is in no layer`);
-  for (const [, relative] of readFileSync(new URL(file, engine), 'utf8').matchAll(IMPORT)) {
-    const name = posix.join(posix.dirname(file), relative);
-    if (name.startsWith('../ui/')) problems.push(`${file} imports ${name} from the interface`);
-    const target = [name, `${name}.ts`, posix.join(name, 'index.ts')].find(one => files.includes(one));
-    if (!target) continue;
+  for (const target of importsOf(file)) {
+    if (isUi(target)) problems.push(`${file} imports ${target} from the UI`);
+    if (!isEngine(target)) continue;
     if (layerOf(target) > layerOf(file)) problems.push(`${file} imports ${target} from a higher layer`);
-    else check(target, [...path, file]);
+    else checkLayers(target, [...path, file]);
   }
 }
 
-for (const file of files) check(file, []);
+function checkFeatures(file) {
+  for (const target of importsOf(file))
+    if (features.has(folderOf(target)) && folderOf(target) !== folderOf(file))
+      problems.push(`${file} imports ${target}, but only the registry may import a feature`);
+}
+
+for (const file of files) {
+  if (isEngine(file)) checkLayers(file, []);
+  if (!isRegistry(file)) checkFeatures(file);
+}
 for (const problem of problems) console.error(problem);
 process.exitCode = problems.length > 0 ? 1 : 0;

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, hex, unhex } from 'engine/base/bytes';
+import { hashOfPoll, pollFormat, voteFor } from 'engine/features/polls/format';
 import {
   decodeContent,
   encodeContent,
   MAX_TEXT,
+  RESPONSE,
   targetsOf,
   type Text,
   TEXT,
   TIMER,
-  VOTE,
 } from 'engine/protocol/content';
 import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
 import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
 import { ALL, MAX_MENTIONS } from 'engine/protocol/items';
-import { hashOfPoll } from 'engine/protocol/poll';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';
@@ -51,9 +51,14 @@ for (const example of vectors('content').messages) {
       example.mentions,
     );
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
-    assert.deepEqual(items.poll, example.poll);
-    assert.deepEqual(content.type === VOTE ? content.options : undefined, example.options);
-    assert.equal(content.type === VOTE ? content.pollHash : items.poll && hashOfPoll(items.poll), example.poll_hash);
+    const poll = content.type === TEXT ? pollFormat.decode(content) : undefined;
+    assert.deepEqual(poll, example.poll);
+    if (content.type === RESPONSE) {
+      const { kind, subKey, hash, payload } = content;
+      if (example.is === 'vote')
+        assert.deepEqual({ kind, subKey, hash, payload }, { ...voteFor(example.options), hash: example.poll_hash });
+      else assert.deepEqual({ kind, sub_key: subKey, hash, payload }, example.response);
+    } else assert.equal(poll && hashOfPoll(poll), example.poll_hash);
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);

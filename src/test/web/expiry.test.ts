@@ -38,7 +38,7 @@ after(closeAll);
 async function pinned(group: ChatId, text: string, author = admin): Promise<MessageId> {
   await say(await openGroup(author, group), text);
   const [record] = await allRecords(group);
-  await (await openGroup(admin, group)).pin(await idOf(admin, group, text), true);
+  await (await openGroup(admin, group)).features.pins.set(await idOf(admin, group, text), true);
   return record!.msg_id;
 }
 
@@ -52,7 +52,9 @@ async function idOf(one: Parley, group: ChatId, text: string): Promise<MessageId
 async function seesPins(one: Parley, group: ChatId, ...expected: string[]): Promise<void> {
   const chat = await openGroup(await synced(one), group);
   const shown = () =>
-    chat.pins.value.map(({ author, text, hasExpired }) => `${author?.name}: ${text}${hasExpired ? ' (expired)' : ''}`);
+    chat.features.pins.all.value.map(
+      ({ author, text, hasExpired }) => `${author?.name}: ${text}${hasExpired ? ' (expired)' : ''}`,
+    );
   await eventually(() => assert.deepEqual(shown(), expected));
 }
 

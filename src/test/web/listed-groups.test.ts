@@ -253,10 +253,10 @@ test('a member carries on a closed group whose admin is out, and a new account c
 test('an admin describes a listed group and pins in it, and who joins later sees both', async () => {
   const chat = await openGroup(ada, general);
   await say(chat, 'The door code is 1234');
-  await chat.pin(chat.messages.value[texts(chat).indexOf('The door code is 1234')]!.id, true);
+  await chat.features.pins.set(chat.messages.value[texts(chat).indexOf('The door code is 1234')]!.id, true);
   await ada.groups.setDescription(general, 'For everybody');
 
   const joined = await openGroup(await colleague('Pia'), general);
-  await until(() => joined.pins.value[0]?.text === 'The door code is 1234', 'the pin');
+  await until(() => joined.features.pins.all.value[0]?.text === 'The door code is 1234', 'the pin');
   await eventually(() => assert.equal(joined.description.value, 'For everybody'));
 });

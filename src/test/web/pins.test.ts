@@ -13,7 +13,7 @@ after(closeAll);
 
 const idOf = (chat: Chat, text: string) => chat.messages.value[texts(chat).indexOf(text)]!.id;
 const hasPins = (chat: Chat, ...expected: string[]) =>
-  until(() => chat.pins.value.map(({ text }) => text).join() === expected.join(), `the pins ${expected}`);
+  until(() => chat.features.pins.all.value.map(({ text }) => text).join() === expected.join(), `the pins ${expected}`);
 
 async function club(hasHistory: boolean) {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
@@ -29,7 +29,7 @@ test('a sixth pin replaces the oldest, a pin follows edits and deletes, and none
   await say(atAda, ...'abcdef');
   await until(() => arrivals.value.length === 6, 'the texts');
 
-  for (const text of 'abcdef') await atAda.pin(idOf(atAda, text), true);
+  for (const text of 'abcdef') await atAda.features.pins.set(idOf(atAda, text), true);
   await ada.groups.setDescription(id, 'Tuesdays');
   await until(() => atBen.description.value === 'Tuesdays', 'the description');
   await hasPins(atBen, ...'fedcb');
@@ -39,14 +39,14 @@ test('a sixth pin replaces the oldest, a pin follows edits and deletes, and none
   // The last row on the screen is no message.
   atBen.markRead(atBen.messages.value.findLast(({ content }) => content.type === 'description')!.id);
   await until(() => rowOf(ben, id)!.unread === 0, 'that all is read');
-  await assert.rejects(atBen.pin(idOf(atBen, 'a'), true));
+  await assert.rejects(atBen.features.pins.set(idOf(atBen, 'a'), true));
 
   await atAda.edit(idOf(atAda, 'c'), { text: 'C' });
   await atAda.delete([idOf(atAda, 'e')]);
   await Promise.all([hasPins(atAda, ...'fdCb'), hasPins(atBen, ...'fdCb')]);
   // The deleted one makes room.
-  await atAda.pin(idOf(atAda, 'a'), true);
-  await atAda.pin(idOf(atAda, 'd'), false);
+  await atAda.features.pins.set(idOf(atAda, 'a'), true);
+  await atAda.features.pins.set(idOf(atAda, 'd'), false);
   await hasPins(atBen, ...'afCb');
 });
 
@@ -56,15 +56,21 @@ test('a newcomer gets the description, and of the pins those that she may read',
   await say(atAda, 'secret');
   await ada.groups.setHistory(id, true);
   await say(atAda, 'door code', ...Array.from({ length: 120 }, (_, i) => `chatter ${i}`));
-  for (const text of ['secret', 'door code']) await atAda.pin(idOf(atAda, text), true);
+  for (const text of ['secret', 'door code']) await atAda.features.pins.set(idOf(atAda, text), true);
   await ada.groups.setDescription(id, 'Tuesdays');
 
   await ada.groups.add(id, [addressOf(cem)]);
   const atCem = await openGroup(cem, id);
   await cem.people.accept(id);
-  await until(() => atCem.description.value === 'Tuesdays' && atCem.pins.value[0], 'the description and the pins');
+  await until(
+    () => atCem.description.value === 'Tuesdays' && atCem.features.pins.all.value[0],
+    'the description and the pins',
+  );
   await until(() => texts(atCem).includes('chatter 119'), 'the history');
-  assert.equal(await atCem.showQuoted(atCem.pins.value[0]!.id, new AbortController().signal, () => undefined), 'shown');
+  assert.equal(
+    await atCem.showQuoted(atCem.features.pins.all.value[0]!.id, new AbortController().signal, () => undefined),
+    'shown',
+  );
   await hasPins(atCem, 'door code');
   assert.ok(!atCem.messages.value.some(({ content }) => content.type === 'pins' || content.type === 'description'));
 });
@@ -89,16 +95,16 @@ test('the pin of a message that an admin has deleted makes room', async () => {
   await say(atBen, 'spam');
   await until(() => texts(atAda).includes('spam'), 'the spam');
   await say(atAda, ...'abcde');
-  for (const text of [...'abcd', 'spam']) await atAda.pin(idOf(atAda, text), true);
+  for (const text of [...'abcd', 'spam']) await atAda.features.pins.set(idOf(atAda, text), true);
   await atAda.delete([idOf(atAda, 'spam')]);
   await hasPins(atAda, ...'dcba');
 
-  await atAda.pin(idOf(atAda, 'e'), true);
+  await atAda.features.pins.set(idOf(atAda, 'e'), true);
 
-  await until(() => atAda.pins.value[0]?.text === 'e', 'the new pin');
+  await until(() => atAda.features.pins.all.value[0]?.text === 'e', 'the new pin');
   await eventually(() =>
     assert.deepEqual(
-      atAda.pins.value.map(({ text }) => text),
+      atAda.features.pins.all.value.map(({ text }) => text),
       [...'edcba'],
     ),
   );

@@ -3,12 +3,23 @@ import 'fake-indexeddb/auto';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { base64, unhex } from 'engine/base/bytes';
+import { base64, hex, uint, unhex } from 'engine/base/bytes';
 import { Eraser } from 'engine/features/eraser';
 import { HeldFiles } from 'engine/features/files/held-files';
-import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT, VOTE } from 'engine/protocol/content';
+import { hashOfPoll, pollFormat, voteFor } from 'engine/features/polls/format';
+import {
+  type Content,
+  DELETE,
+  EDIT,
+  encodeContent,
+  MAX_TARGETS,
+  REACTION,
+  RESPONSE,
+  type Text,
+  TEXT,
+} from 'engine/protocol/content';
+import { MAX_RESPONSES } from 'engine/protocol/conversation/responses';
 import { LAST, orderOf } from 'engine/protocol/cursors';
-import { hashOfPoll, pollText } from 'engine/protocol/poll';
 import { hlcAt, messageIdOf } from 'engine/protocol/records';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
@@ -29,6 +40,7 @@ import { openDB } from 'idb';
 import { env, random } from './environment';
 import { heldBy, NOTHING_HELD } from './files';
 import { copyOf } from './people';
+import { votesIn } from './votes';
 import { until } from './wait.mjs';
 
 const DAY = 86_400_000;
@@ -133,7 +145,7 @@ test('a text with other words is no repeat', async context => {
 
 const pollOf = (question: string) => {
   const poll = { question, options: ['Yes', 'No'], several: false };
-  return { type: TEXT, text: pollText(poll), poll } as const;
+  return { type: TEXT, ...pollFormat.encode(poll) } as const;
 };
 
 /** Each poll with its counts, after these pages have come. */
@@ -141,7 +153,7 @@ async function countsAfter(context: TestContext, ...pages: Message[][]): Promise
   const { messages, views } = await device(context);
   for (const page of pages) await messages.add(CHAT, page);
   return (await views()).map(
-    view => `${textIn(view)?.split('\n')[0]} ${view.votes?.byOption.map(({ length }) => length)}`,
+    view => `${textIn(view)?.split('\n')[0]} ${votesIn(view)?.byOption.map(({ length }) => length)}`,
   );
 }
 
@@ -149,10 +161,10 @@ test('a poll that claims to repeat another does not get its votes', async contex
   const repeats = { digest: 'd'.repeat(64), ts: env.now() };
   const asked = { ...message(BEN, pollOf('Pizza?')), id: messageIdOf(BEN, repeats.ts, unhex(repeats.digest)) };
   const vote = message(ADA, {
-    type: VOTE,
+    type: RESPONSE,
     target: asked.id,
-    options: [0],
-    pollHash: hashOfPoll(pollOf('Pizza?').poll),
+    ...voteFor([0]),
+    hash: hashOfPoll(pollFormat.decode(pollOf('Pizza?'))!),
   });
   const other = message(BEN, { ...pollOf('Sell the boats?'), repeats });
 
@@ -204,6 +216,42 @@ test('10 000 reactions to one message take the room of one, and harm no other me
   );
 });
 
+const responseTo = ({ id }: Message, author: string, week: number, payload = ''): Message =>
+  message(author, { type: RESPONSE, target: id, kind: 200, subKey: hex(uint(week, 2)), hash: id, payload });
+
+test('the latest responses of an unknown kind are stored in any order, up to the limit of each author', async context => {
+  const text = message(BEN, { type: TEXT, text: 'Training' });
+  const ofAda = responseTo(text, ADA, 0);
+  const weeks = Array.from({ length: MAX_RESPONSES + 2 }, (_, week) => responseTo(text, BEN, week));
+  const corrections = [responseTo(text, BEN, 0, '01'), responseTo(text, BEN, MAX_RESPONSES + 1, '01')];
+  const expected = [ofAda, ...weeks.slice(3, -1), ...corrections].map(({ id }) => id);
+
+  for (const pages of ordersOf([[text, ofAda], weeks, corrections])) {
+    const { messages, rows, store } = await device(context);
+    for (const page of pages) await messages.add(CHAT, page);
+
+    assert.deepEqual(
+      (await rows()).map(({ changes }) => changes!.map(({ id }) => id).sort()),
+      [expected],
+    );
+    assert.equal(store.tables.chat.get(CHAT)!.unread, 1);
+    await messages.add(CHAT, [message(BEN, { type: DELETE, targets: [text.id] })]);
+    assert.equal((await rows())[0]!.changes, undefined);
+  }
+});
+
+test('the unknown items of a text and of its edit are stored', async context => {
+  const { messages, rows, views } = await device(context);
+  const extensions = base64(unhex('6302ffff6300'));
+  const text = message(BEN, { type: TEXT, text: 'Training', extensions });
+  const edit = { type: EDIT, target: text.id, text: 'No training', extensions: base64(unhex('640101')) } as const;
+
+  await messages.add(CHAT, [text, message(BEN, edit)]);
+
+  assert.equal(((await views())[0]!.content as Text).extensions, extensions);
+  assert.deepEqual((await rows())[0]!.changes![0]!.content, edit);
+});
+
 test('all of 1 000 votes count, and a page of them rewrites its poll once', async context => {
   const { messages, store, rows } = await device(context, { isGroup: true });
   const members = Array.from({ length: 1_000 }, (_, i) => `0x${(i + 1).toString(16).padStart(40, '0')}`);
@@ -212,9 +260,9 @@ test('all of 1 000 votes count, and a page of them rewrites its poll once', asyn
     return { ...old!, ops: [...old!.ops, ...adds] };
   });
   const poll = { question: 'Day?', options: ['Sat', 'Sun'], several: false };
-  const text = message(BEN, { type: TEXT, text: pollText(poll), poll });
+  const text = message(BEN, { type: TEXT, ...pollFormat.encode(poll) });
   const votes = members.map((one, i) =>
-    message(one, { type: VOTE, target: text.id, options: [i % 2], pollHash: hashOfPoll(poll) }),
+    message(one, { type: RESPONSE, target: text.id, ...voteFor([i % 2]), hash: hashOfPoll(poll) }),
   );
   const [put, opened] = [
     context.mock.method(IDBObjectStore.prototype, 'put'),
@@ -233,7 +281,7 @@ test('all of 1 000 votes count, and a page of them rewrites its poll once', asyn
   const blocked = context.mock.fn(() => false);
   const view = viewOf((await rows())[0]!, { ...messages.facts(CHAT), blocked }, env.now());
   assert.deepEqual(
-    view.votes?.byOption.map(({ length }) => length),
+    votesIn(view)?.byOption.map(({ length }) => length),
     [500, 500],
   );
   assert.equal(blocked.mock.callCount(), 1_000);
@@ -319,7 +367,7 @@ test('no old version of a deleted text, its edits, its preview or the key of its
   const item = { ...about, key: '1'.repeat(64), id: '2'.repeat(64) };
   const text = message(BEN, { type: TEXT, text: 'secret text', files: [item] });
   const [absent, late] = [message(BEN, { type: TEXT, text: 'never' }), message(BEN, { type: TEXT, text: 'late' })];
-  const unsent = newOutgoing(env, CHAT, { text: 'secret unsent' });
+  const unsent = newOutgoing(env, CHAT, { type: TEXT, text: 'secret unsent' });
   await messages.add(CHAT, [text]);
   const source = { chat: CHAT, author: BEN, item, message: text.id, time: 0 };
   const storePiece = () => new HeldFiles(store).put(source, 0, new Uint8Array(1040), true);

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { concat, hex, uint, unhex, utf8 } from 'engine/base/bytes';
+import { hashOfPoll, pollFormat, voteFor } from 'engine/features/polls/format';
 import {
   type Content,
   decodeContent,
@@ -12,11 +13,11 @@ import {
   encodeContent,
   MAX_TARGETS,
   REACTION,
+  RESPONSE,
   targetsOf,
   type Text,
   TEXT,
   TIMER,
-  VOTE,
 } from 'engine/protocol/content';
 import { actionsOn } from 'engine/protocol/conversation/actions';
 import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
@@ -26,11 +27,11 @@ import type { Posted } from 'engine/protocol/conversation/posted';
 import { MAX_EMOJI } from 'engine/protocol/conversation/reactions';
 import type { Op } from 'engine/protocol/group';
 import { decodeFiles, MAX_MENTIONS } from 'engine/protocol/items';
-import { hashOfPoll } from 'engine/protocol/poll';
 import { hash, hlcAt } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { writeTerms } from 'engine/protocol/terms';
 import { chatView, type Row } from './chat-view';
+import { votesIn } from './votes';
 
 declare const SOURCES: string;
 
@@ -43,7 +44,7 @@ const nameOf = (user: string | undefined): string | undefined => Object.keys(use
 
 /** Zeros if the message is no poll. */
 function pollHashOf(message: any): string {
-  const { poll } = postedOf(message).content as Text;
+  const poll = pollFormat.decode(postedOf(message).content as Text);
   return poll ? hashOfPoll(poll) : idOf(0);
 }
 
@@ -51,9 +52,11 @@ function contentOf(message: any, all: any[]): Content {
   const { type, text, timer, markdown, forwarded, previous } = message;
   const mentions = message.mentions?.map(([start, end, name]: any) => ({ start, end, user: users[name] }));
   if (type === REACTION) return { type, target: idOf(message.target), emoji: text };
-  if (type === VOTE) {
+  if (type === RESPONSE) {
     const seen = all.find(({ id }) => id === (message.seen ?? message.target));
-    return { type, target: idOf(message.target), options: message.options, pollHash: pollHashOf(seen) };
+    const { kind, sub_key: subKey, payload, options } = message;
+    const answer = options ? voteFor(options) : { kind, subKey, payload };
+    return { type, target: idOf(message.target), ...answer, hash: pollHashOf(seen) };
   }
   if (type === EDIT) return { type, target: idOf(message.target), text, markdown, mentions };
   if (type === DELETE) return { type, targets: message.targets.map(idOf) };
@@ -61,7 +64,8 @@ function contentOf(message: any, all: any[]): Content {
   return {
     ...{ type, text, timer, markdown, mentions, forwarded },
     // Only its item is written. The rest is read from the text.
-    poll: message.poll && { question: '', options: [], several: message.poll === 'several' },
+    extensions:
+      message.poll && pollFormat.encode({ question: '', options: [], several: message.poll === 'several' }).extensions,
     replyTo: message.reply_to && idOf(message.reply_to),
     files: message.file && decodeFiles(unhex(file.file)),
     previous: previous && { id: idOf(previous[0]), ts: previous[1] },
@@ -130,7 +134,7 @@ function describe({ message, view, missingBefore }: Row): object {
     missing: numberOf(missingBefore?.id),
     mentions_reader: view.mentionsUser,
     reactions: view.reactions.counts.map(({ emoji, count, own }) => [emoji, count, own]),
-    votes: view.votes?.byOption.map(voters => voters.map(nameOf)),
+    votes: votesIn(view)?.byOption.map(voters => voters.map(nameOf)),
     text: text?.text,
     reply_to: numberOf(text?.replyTo),
     file: !!text?.files,

@@ -1,5 +1,7 @@
 /** The sample's reactions, votes, edits, deletes, forwarding and timers. */
 import { signal } from '@preact/signals';
+import { chosenIn } from 'engine/features/polls/format';
+import { isEditable } from 'engine/protocol/extensions';
 import {
   type Chat,
   type Draft,
@@ -10,7 +12,7 @@ import {
   type RefusedChange,
   type Role,
 } from 'model';
-import { mara, message, person, type Scene } from './people';
+import { mara, message, type Scene } from './people';
 
 interface Parts {
   called(name: string, ...values: unknown[]): void;
@@ -23,18 +25,7 @@ interface Parts {
 
 type Changes = Pick<
   Chat,
-  | 'can'
-  | 'react'
-  | 'reactors'
-  | 'vote'
-  | 'voters'
-  | 'calendarFile'
-  | 'edit'
-  | 'delete'
-  | 'forward'
-  | 'setTimer'
-  | 'refused'
-  | 'dismissRefused'
+  'can' | 'react' | 'reactors' | 'respond' | 'edit' | 'delete' | 'forward' | 'setTimer' | 'refused' | 'dismissRefused'
 >;
 
 function withOwnReaction(reactions: readonly Reaction[], chosen: string): Reaction[] {
@@ -60,7 +51,7 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
       const isText = content.type === 'text';
       return {
         react: isText,
-        edit: isText && own && !content.poll,
+        edit: isText && own && isEditable(content),
         delete: isText && (own || role() === 'admin'),
         forward: isText,
       };
@@ -78,29 +69,11 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
         [...(own ? [mara] : []), ...others.splice(0, own ? count - 1 : count)].map(person => ({ person, emoji })),
       );
     },
-    vote: async (id, own) => {
-      call('vote', own);
-      replace(id, old => {
-        const before = old.votes!;
-        const counts = before.counts.map(
-          (count, i) => count + Number(own.includes(i)) - Number(before.own.includes(i)),
-        );
-        const people = before.people + Math.sign(own.length) - Math.sign(before.own.length);
-        return { ...old, votes: { counts, own, people } };
-      });
+    respond: async (id, answer) => {
+      call('vote', chosenIn(answer));
+      const response = { ...answer, author: mara.address, own: true };
+      replace(id, old => ({ ...old, responses: [response, ...old.responses!.filter(({ own }) => !own)] }));
     },
-    voters: async id => {
-      const others = scene().members.flatMap(({ person }) => (person === mara ? [] : person));
-      let next = 0;
-      const other = (): Person => others[next++] ?? person(`0x${String(next).padStart(40, '0')}`, `Rower ${next}`);
-      const { counts, own } = find(id).votes!;
-      return signal(
-        counts.map((length, option) =>
-          Array.from({ length }, (_, i) => (i === 0 && own.includes(option) ? mara : other())),
-        ),
-      );
-    },
-    calendarFile: async () => new Blob(),
     edit: async (id, to) => {
       call('edit', JSON.stringify(to));
       replace(id, old => ({

@@ -6,6 +6,7 @@ import { go } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';
 import { sample } from './sample';
+import { samplePoll } from './sample-polls';
 
 /** The interface with sample people. `?welcome` and `?locked` begin before the first screen. */
 const phase = (['welcome', 'locked'] as const).find(one => location.search === `?${one}`) ?? 'ready';
@@ -14,5 +15,5 @@ const chatNamed = (name: string) =>
   [parley.conversations, parley.archived, parley.requests]
     .flatMap(list => list.value)
     .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
-Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast, incoming });
+Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast, incoming, samplePoll });
 show(parley, document.getElementById('parley')!);

@@ -1,4 +1,5 @@
 import { computed, type Signal, signal } from '@preact/signals';
+import { pollFormat } from 'engine/features/polls/format';
 import {
   type Account,
   type Arrival,
@@ -51,6 +52,7 @@ import { sampleDevices } from './sample-devices';
 import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
 import { indexIn, wantedBy, wordsOf } from '../../../main/web/src/search-words';
+import { samplePolls } from './sample-polls';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';
@@ -317,10 +319,16 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         await chat.show(which);
         return 'shown';
       },
-      pin: async (which, isPinned) => {
-        const old = scenes.get(id)!;
-        const others = (old.pinned ?? []).filter(one => one !== which);
-        put({ ...old, pinned: isPinned ? [which, ...others].slice(0, 5) : others });
+      features: {
+        polls: samplePolls(() => scenes.get(id)!),
+        pins: {
+          all: shown.pins,
+          set: async (which, isPinned) => {
+            const old = scenes.get(id)!;
+            const others = (old.pinned ?? []).filter(one => one !== which);
+            put({ ...old, pinned: isPinned ? [which, ...others].slice(0, 5) : others });
+          },
+        },
       },
       showMention: async () => {
         const { messages: all, conversation: about } = scenes.get(id)!;
@@ -331,11 +339,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       file: (which, index, part) => files.of(which, index, part),
       attachments: async (kind, before) => files.attachments(id, kind, before),
       photos: async () => scenes.get(id)!.messages.filter(one => filesIn(one).some(({ width }) => width > 0)),
-      send: async ({ text: words, replyTo, files: chosen = [], poll, ...markup }) => {
+      send: async ({ text: words, replyTo, files: chosen = [], extensions, ...markup }) => {
+        const poll = pollFormat.decode({ text: words, extensions });
         if (poll) {
           called('poll', JSON.stringify(poll));
-          const votes = { counts: poll.options.map(() => 0), own: [], people: 0 };
-          const next = message(mara, Date.now(), { type: 'text', text: poll.question, poll }, { votes });
+          const next = message(mara, Date.now(), { type: 'text', text: words, extensions }, { responses: [] });
           append(id, next, 0);
           return next.id;
         }

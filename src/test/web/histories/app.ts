@@ -1,12 +1,13 @@
 /** A program that runs on a device: a tab with the page, or the Java client. Deeds, faults and views use only this. */
+import type { Poll } from 'engine/features/polls/format';
 import type { Op } from 'engine/protocol/group';
-import type { Address, ChatId, Conversation, Message, MessageId, Poll, Problem } from 'model';
+import type { Address, ChatId, Conversation, Message, MessageId, Problem } from 'model';
 import type { Device } from './device';
 
 const never = () => new Promise<never>(() => undefined);
 
 /** A message as both programs show it. */
-export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'votes'> {
+export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'responses'> {
   readonly author: { readonly address: Address };
   readonly votes?: { readonly own: readonly number[] };
   /** For each option of a poll. Only a `WholeChat` has them. */

@@ -1,8 +1,10 @@
 /** A tab with the page's engine. */
 import type { Environment } from 'engine/base/environment';
+import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
 import type { Address, ChatId, Conversation, MessageId, Parley } from 'model';
 import { random } from '../environment';
+import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
 import { App, type OpenChat, type Shown, type WholeChat } from './app';
 import { engineWith } from './engine';
@@ -98,7 +100,7 @@ export class Tab extends App {
       title: chat.conversation.value.title,
       hasTimer: chat.conversation.value.timer > 0,
       members: chat.members.value.map(({ person }) => person.address),
-      messages,
+      messages: messages.map(message => ({ ...message, votes: votesIn(message) })),
       offers: (action, id) => action === 'reply' || chat.can(messages.find(one => one.id === id)!)[action],
       send: (text, replyTo, file) =>
         chat.send({
@@ -106,12 +108,12 @@ export class Tab extends App {
           replyTo,
           files: file ? [{ ...about, blob: new Blob([file]), thumbnail: new Blob([file]) }] : undefined,
         }),
-      sendPoll: poll => chat.send({ text: '', poll }),
-      vote: (id, options) => chat.vote(id, options),
+      sendPoll: poll => chat.send(pollFormat.encode(poll)),
+      vote: (id, options) => chat.respond(id, voteFor(options)),
       edit: (id, text) => chat.edit(id, { text }),
       react: (id, emoji) => chat.react(id, emoji),
       delete: id => chat.delete([id]),
-      pin: (id, isPinned) => chat.pin(id, isPinned),
+      pin: (id, isPinned) => chat.features.pins.set(id, isPinned),
       setTimer: seconds => chat.setTimer(seconds),
     };
   }
@@ -146,7 +148,7 @@ export class Tab extends App {
       }
       const shown: Shown[] = [];
       for (const message of chat.messages.value) {
-        const voters = message.votes && (await this.finish(chat.voters(message.id)));
+        const voters = votesIn(message) && (await this.finish(chat.features.polls.voters(message.id)));
         shown.push({ ...message, voters: voters?.value.map(people => people.map(({ address }) => address)) });
       }
       const window = new Set(shown.map(({ id }) => id));
@@ -156,9 +158,9 @@ export class Tab extends App {
     }
     const members = chat.members.value.map(({ person }) => person.address);
     // A pinned message outside the window is read from the disk when somebody asks for it.
-    chat.pins.peek();
+    chat.features.pins.all.peek();
     await this.device.world.clock.quiet();
-    const pins = chat.pins.value.flatMap(({ id, author }) => (author ? id : []));
+    const pins = chat.features.pins.all.value.flatMap(({ id, author }) => (author ? id : []));
     parley.close();
     return { row, members, messages, pins, files };
   }

@@ -1,5 +1,5 @@
 /** What people do with their devices. Each deed goes into the record and the story. */
-import { optionsIn, pollText } from 'engine/protocol/poll';
+import { optionsIn, pollText } from 'engine/features/polls/format';
 import type { Address } from 'model';
 import type { Node } from '../nodes.mjs';
 import { type App, isSent, nameIn, type OpenChat, type Shown } from './app';

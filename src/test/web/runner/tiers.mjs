@@ -23,6 +23,7 @@ const GATE = [
   'schema',
   'stories',
   'talk',
+  'upgrade',
   'wait',
   'words',
 ];

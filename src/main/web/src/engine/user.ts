@@ -1,6 +1,7 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Arrival, ChatId, Conversation, Me } from '../model';
+import { BACKGROUND_JOBS } from '../registry/engine';
 import { Activity } from './base/activity';
 import { unhex } from './base/bytes';
 import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
@@ -15,7 +16,6 @@ import { watchDueGroups } from './features/listed/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
 import { watchJoins, watchNetworkName, watchQuota } from './features/network/watchers';
-import { watchPins } from './features/pins/watcher';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -275,7 +275,7 @@ export class User {
       watchPeople(session, status, people, () => [...contacts.coMembers.value, ...this.waiting.value]),
       watchDueGroups(this),
       watchHousekeeping(this),
-      watchPins(this, end),
+      ...BACKGROUND_JOBS.map(start => start(this, end)),
       watchNetworkName(this),
       watchJoins(this),
       watchQuota(this),

@@ -3,9 +3,10 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Replacement } from '../succession';
 import type { Conversation } from './conversations';
 import type { Draft, DraftMention } from './drafts';
+import type { Answer, ChatFeatures, ResponseNames } from './features';
 import type { ChatFile } from './files';
 import type { Member } from './groups';
-import type { Message, PinnedQuote, Voters } from './messages';
+import type { Message } from './messages';
 import type { Person } from './people';
 import type { Problem } from './problems';
 import type { Found, SearchFilter } from './search';
@@ -20,11 +21,7 @@ export interface Chat {
   readonly members: ReadonlySignal<readonly Member[]>;
   /** Of a group; empty if it has none. */
   readonly description: ReadonlySignal<string>;
-  /**
-   * The pinned messages of a group, the newest pin first, without those that are gone or unreadable. One without an
-   * author is not on this device yet: `showQuoted` fetches it.
-   */
-  readonly pins: ReadonlySignal<readonly PinnedQuote[]>;
+  readonly features: ChatFeatures;
   /** The members whose new account the user, as an admin, can put in the place of the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /**
@@ -95,18 +92,13 @@ export interface Chat {
   react(message: MessageId, emoji: string): Promise<void>;
   /** Who has reacted to a message, and how. */
   reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
-  /** Sets the user's vote in a poll: the indexes of the chosen options. None takes it back. */
-  vote(message: MessageId, options: readonly number[]): Promise<void>;
-  voters(message: MessageId): Promise<Voters | undefined>;
-  /** An event as an iCalendar file; undefined if the message is gone. */
-  calendarFile(message: MessageId): Promise<Blob | undefined>;
+  /** Replaces the user's response with the same kind and sub-key. Rejects if the message does not allow it. */
+  respond(message: MessageId, answer: Answer): Promise<void>;
   edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
   /** Deletes messages for everybody: the user's own, or as an admin those of others. */
   delete(messages: readonly MessageId[]): Promise<void>;
   /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
-  /** Pins a sent message for everybody, or unpins it. It needs an admin and a node. A sixth pin replaces the oldest. */
-  pin(message: MessageId, isPinned: boolean): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
   setTimer(seconds: number): Promise<void>;
   /** The latest change that could not be sent and was taken back, until `dismissRefused`. */
@@ -137,6 +129,6 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 
 /** `delete` is that of an admin; the user's own messages show their failed changes in `delivery`. */
 export interface RefusedChange {
-  readonly change: 'reaction' | 'vote' | 'timer' | 'delete';
+  readonly change: 'reaction' | 'timer' | 'delete' | keyof ResponseNames;
   readonly problem: Problem;
 }

@@ -1,6 +1,7 @@
 /** A message that the user is about to send. */
+import type { Extensions } from './features';
 import type { NewFile } from './files';
-import type { Address, MessageId, Time } from './values';
+import type { Address, MessageId } from './values';
 
 export interface Draft {
   /** May be empty if there is a file. */
@@ -10,8 +11,7 @@ export interface Draft {
   /** At most 32. */
   readonly files?: readonly NewFile[];
   readonly replyTo?: MessageId;
-  /** It takes the place of the text. */
-  readonly poll?: Poll;
+  readonly extensions?: Extensions;
 }
 
 /** In UTF-16 indexes of the draft's text; `@all` has no address. */
@@ -19,20 +19,4 @@ export interface DraftMention {
   readonly start: number;
   readonly end: number;
   readonly address?: Address;
-}
-
-export interface Poll {
-  /** Like each option, it is one line of 1 to 600 bytes. */
-  readonly question: string;
-  /** 2 to 12. Those of an event stand for yes, maybe and no, whatever their words are. */
-  readonly options: readonly string[];
-  /** Whether a vote may choose more than one. */
-  readonly several: boolean;
-  readonly event?: PollEvent;
-}
-
-export interface PollEvent {
-  readonly start: Time;
-  /** 0 if it has no end. */
-  readonly minutes: number;
 }

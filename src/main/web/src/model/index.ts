@@ -9,6 +9,7 @@ export type * from './connection';
 export type * from './conversations';
 export type * from './devices';
 export type * from './drafts';
+export type * from './features';
 export type * from './files';
 export type * from './groups';
 export type * from './messages';

@@ -1,6 +1,5 @@
 /** Messages as the UI shows them. */
-import type { ReadonlySignal } from '@preact/signals';
-import type { Poll } from './drafts';
+import type { CountedResponse, Extensions } from './features';
 import type { Attachment } from './files';
 import type { Person } from './people';
 import type { Problem } from './problems';
@@ -21,8 +20,8 @@ export interface Message {
   readonly edited?: Time;
   /** At most 20, the most used first. */
   readonly reactions?: readonly Reaction[];
-  /** Set for a poll. */
-  readonly votes?: VoteCounts;
+  /** The responses that count, oldest first. Absent unless its feature takes responses. */
+  readonly responses?: readonly CountedResponse[];
   /** When it is erased from this device. */
   readonly disappears?: Time;
 }
@@ -53,8 +52,7 @@ export type Content =
       readonly markdown?: true;
       readonly mentions?: readonly Mention[];
       readonly forwarded?: true;
-      /** The text has its question and its options too. */
-      readonly poll?: Poll;
+      readonly extensions?: Extensions;
     }
   /** The author has deleted the message, or `admin` has. */
   | { readonly type: 'deleted'; readonly admin?: Person }
@@ -128,20 +126,3 @@ export type Delivery =
   | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
   /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
   | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };
-
-export interface PinnedQuote extends Quote {
-  /** Set for an admin if the node no longer has the message, so that new devices and newcomers do not get it. */
-  readonly hasExpired?: true;
-}
-
-export interface VoteCounts {
-  /** For each option. */
-  readonly counts: readonly number[];
-  /** The indexes of the options that the user has chosen. */
-  readonly own: readonly number[];
-  /** How many people have voted. */
-  readonly people: number;
-}
-
-/** For each option of a poll, who has chosen it. It changes while their names are fetched. */
-export type Voters = ReadonlySignal<readonly (readonly Person[])[]>;

@@ -8,7 +8,10 @@ export const pinned =
     await page.evaluate(async beginnings => {
       const open = window.parley.opened.value;
       for (const words of beginnings)
-        await open.pin(open.messages.value.find(({ content }) => content.text?.startsWith(words))?.id ?? words, true);
+        await open.features.pins.set(
+          open.messages.value.find(({ content }) => content.text?.startsWith(words))?.id ?? words,
+          true,
+        );
     }, beginnings);
     await page.locator('.pin-bar').waitFor();
   };
@@ -24,7 +27,7 @@ const club = chat('Rowing club');
 
 const expirePins = page =>
   page.evaluate(() => {
-    const { pins } = window.parley.opened.value;
+    const pins = window.parley.opened.value.features.pins.all;
     pins.value = pins.value.map(pin => ({ ...pin, hasExpired: true }));
   });
 

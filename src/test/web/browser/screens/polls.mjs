@@ -8,8 +8,8 @@ export const arrivingPoll =
     await page.evaluate(
       ({ author, poll, counts, own }) => {
         const { parley, people } = window;
-        const votes = { counts, own, people: poll.several ? Math.max(...counts) : counts.reduce((a, b) => a + b) };
-        parley.arrive(people[author], parley.opened.value.id, { type: 'text', text: poll.question, poll }, { votes });
+        const { content, responses } = window.samplePoll(poll, counts, own);
+        parley.arrive(people[author], parley.opened.value.id, content, { responses });
       },
       { author, poll, counts, own },
     );

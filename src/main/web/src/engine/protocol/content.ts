@@ -1,10 +1,12 @@
 /** The kinds of message: their numbers, what they say, and one table of how a device treats each. */
-import type { MessageId, Poll, Time } from '../../model';
-import { concat, hex, Reader, uint, unbase64, unhex } from '../base/bytes';
+import type { Extensions, MessageId, Time } from '../../model';
+import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
 import { isOneEmoji } from './conversation/emoji';
+import { formatPreview, hasFormat } from './extensions';
 import { encodeFileItem, encodeThumbnailItem, type FileItem } from './files/item';
 import {
   decodeDated,
+  decodeExtensions,
   decodeFiles,
   decodeMarkup,
   decodeReplyTo,
@@ -20,7 +22,7 @@ import {
   NOTHING,
   type Previous,
 } from './items';
-import { decodePoll, encodePoll, maskOf, optionsIn } from './poll';
+import { decodeResponseItem, encodeResponseItem, type ResponseItem } from './response-item';
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
@@ -43,7 +45,7 @@ export const TIMER = 14;
 export const SHARED = 16;
 export const GRANT = 17;
 export const KEY_REQUEST = 18;
-export const VOTE = 19;
+export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
 
@@ -65,8 +67,8 @@ export interface Text extends Markup {
   readonly previous?: Previous | undefined;
   /** The first attempt to send this text, if it had to be signed again. */
   readonly repeats?: Attempt | undefined;
-  /** What its lines say, if it is a poll. Then it has no files and no markup. */
-  readonly poll?: Poll | undefined;
+  /** If a registered format decodes them, the text has no markup. */
+  readonly extensions?: Extensions | undefined;
 }
 
 export interface Reaction {
@@ -76,19 +78,17 @@ export interface Reaction {
   readonly emoji: string;
 }
 
-export interface Vote {
-  readonly type: typeof VOTE;
+export interface Response extends ResponseItem {
+  readonly type: typeof RESPONSE;
   readonly target: MessageId;
-  /** The indexes of the chosen options, ascending. None takes the vote back. */
-  readonly options: readonly number[];
-  /** The hash of the poll that its author has seen. */
-  readonly pollHash: string;
 }
 
 export interface Edit extends Markup {
   readonly type: typeof EDIT;
   readonly target: MessageId;
   readonly text: string;
+  /** Stored for later versions. They do not replace those of the target. */
+  readonly extensions?: Extensions | undefined;
 }
 
 export interface Delete {
@@ -103,7 +103,7 @@ export interface Timer {
 }
 
 /** What the rules of a conversation read. For a new member, the compiler names each table that lacks its row. */
-export type Content = Text | Reaction | Vote | Edit | Delete | Timer;
+export type Content = Text | Reaction | Response | Edit | Delete | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
@@ -128,22 +128,23 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
   if (!text && files.length === 0) return undefined;
   const [replyTo, timer] = [decodeReplyTo(control), decodeTimer(control)];
   const [previous, first] = [decodeDated(control, Item.previous), decodeDated(control, Item.repeats)];
-  const poll = files.length === 0 && decodePoll(text, control);
+  const extended = decodeExtensions(control);
   return {
     type: TEXT,
     text,
     ...(replyTo && { replyTo }),
     ...(files.length > 0 && { files }),
-    ...(poll ? { poll } : decodeMarkup(text, control)),
+    ...(!hasFormat({ text, files, ...extended }) && decodeMarkup(text, control)),
     ...(findItem(control, Item.forwarded, 0) && { forwarded: true }),
     ...(timer && { timer }),
     ...(previous && { previous }),
     ...(first && { repeats: { digest: first.id, ts: first.ts } }),
+    ...extended,
   };
 }
 
 function encodeText(content: Text): Encoded {
-  const { text, replyTo, files = [], timer, forwarded, repeats, previous, poll } = content;
+  const { text, replyTo, files = [], timer, forwarded, repeats, previous, extensions = '' } = content;
   return [
     text,
     encodeReplyTo(replyTo),
@@ -156,7 +157,7 @@ function encodeText(content: Text): Encoded {
     forwarded ? encodeItem(Item.forwarded, NOTHING) : NOTHING,
     repeats ? encodeItem(Item.repeats, concat(unhex(repeats.digest), uint(repeats.ts, 8))) : NOTHING,
     previous ? encodeItem(Item.previous, concat(unhex(previous.id), uint(previous.ts, 8))) : NOTHING,
-    poll ? encodePoll(poll) : NOTHING,
+    unbase64(extensions),
   ];
 }
 
@@ -203,7 +204,7 @@ const KINDS = {
     isUnread: true,
     decode: decodeText,
     encode: encodeText,
-    preview: text => text,
+    preview: content => ({ ...content, text: formatPreview(content) ?? content.text }),
   },
   [NOT_FOR_READING]: { stored: 'row', shown: 'no' },
   [LINKING]: { stored: 'row', shown: 'no' },
@@ -218,30 +219,31 @@ const KINDS = {
     },
     encode: ({ emoji, target }) => [emoji, encodeReplyTo(target)],
   },
-  [VOTE]: {
+  [RESPONSE]: {
     stored: 'target',
     shown: 'no',
     isResponse: true,
     decode(_, control) {
-      const [target, value] = [decodeReplyTo(control), findItem(control, Item.vote, 34)];
-      if (!target || !value) return undefined;
-      const reader = new Reader(value);
-      return { type: VOTE, target, options: optionsIn(reader.uint(2)), pollHash: hex(reader.rest()) };
+      const [target, item] = [decodeReplyTo(control), decodeResponseItem(control)];
+      return target && item ? { type: RESPONSE, target, ...item } : undefined;
     },
-    encode: ({ target, options, pollHash }) => [
-      '',
-      encodeReplyTo(target),
-      encodeItem(Item.vote, concat(uint(maskOf(options), 2), unhex(pollHash))),
-    ],
+    encode: response => ['', encodeReplyTo(response.target), encodeResponseItem(response)],
   },
   [EDIT]: {
     stored: 'target',
     shown: 'no',
     decode(text, control) {
       const target = decodeReplyTo(control);
-      return target ? { type: EDIT, target, text, ...decodeMarkup(text, control) } : undefined;
+      return target
+        ? { type: EDIT, target, text, ...decodeMarkup(text, control), ...decodeExtensions(control) }
+        : undefined;
     },
-    encode: edit => [edit.text, encodeReplyTo(edit.target), encodeMarkup(edit.text, edit)],
+    encode: edit => [
+      edit.text,
+      encodeReplyTo(edit.target),
+      encodeMarkup(edit.text, edit),
+      unbase64(edit.extensions ?? ''),
+    ],
   },
   [DELETE]: {
     stored: 'target',

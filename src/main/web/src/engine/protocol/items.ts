@@ -1,14 +1,14 @@
 /** The items in the `control` of a message, each encoded as type, length and value (TLV). */
 import { MAX_FILES } from '../../file-format';
-import type { Address, MessageId, Time } from '../../model';
-import { concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
+import type { Address, Extensions, MessageId, Time } from '../../model';
+import { base64, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
 import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
 /** Further mentions in a message stay plain text. */
 export const MAX_MENTIONS = 64;
 
-/** The types of items. `target` is the message that a text replies to, or that a change changes. */
+/** The types of the core items. `target` is the message that a text replies to, or that a change changes. */
 export const Item = {
   target: 1,
   file: 3,
@@ -19,10 +19,11 @@ export const Item = {
   forwarded: 8,
   repeats: 9,
   previous: 10,
-  poll: 11,
-  event: 12,
-  vote: 13,
+  shortResponse: 13,
+  response: 14,
 } as const;
+
+const CORE_ITEMS: ReadonlySet<number> = new Set(Object.values(Item));
 
 /** The address of `@all`. */
 export const ALL: Address = `0x${'00'.repeat(20)}`;
@@ -65,6 +66,17 @@ export function findItems(control: Uint8Array, wanted: number, limit: number): U
 export function findItem(control: Uint8Array, wanted: number, length: number): Uint8Array | undefined {
   const [value] = findItems(control, wanted, 1);
   return value?.length === length ? value : undefined;
+}
+
+/** All complete items that are not core items, unchanged. The size limit of a message bounds them. */
+export function decodeExtensions(control: Uint8Array): { extensions?: Extensions } {
+  const bytes: number[] = [];
+  for (let at = 0; at + 2 <= control.length;) {
+    const end = at + 2 + control[at + 1]!;
+    if (!CORE_ITEMS.has(control[at]!) && end <= control.length) bytes.push(...control.subarray(at, end));
+    at = end;
+  }
+  return bytes.length > 0 ? { extensions: base64(Uint8Array.from(bytes)) } : {};
 }
 
 export const NOTHING = new Uint8Array();

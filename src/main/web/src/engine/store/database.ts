@@ -4,12 +4,14 @@ import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
 import { OutdatedDatabase } from '../base/errors';
+import { TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './held';
+import { upgradeOutgoing } from './legacy';
 import type { RowCipher, Sealed } from './row-cipher';
-import { documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
+import { documentRow, openMessage, openWaiting, Rows, shredCopies, type Waiting, waitingTag } from './rows';
 import { isTooOld, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
 import { LOCK, Transactions } from './transactions';
 import type { Lock, Vault } from './vault';
@@ -29,11 +31,12 @@ const PAGE = 500;
 const VERY_LAST = LAST + LAST;
 
 function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
-  const [id, value] = cipher.open<[string, Documents[T]]>(row);
+  const [id, stored] = cipher.open<[string, unknown]>(row);
+  const value = (row.type === 'outgoing' ? upgradeOutgoing(stored as Outgoing) : stored) as Documents[T];
   return { number: row.number!, id, value };
 }
 
-const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => rows.map(row => cipher.open(row));
+const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => rows.map(row => openMessage(cipher, row));
 
 export class Database {
   private readonly transactions: Transactions;
@@ -156,7 +159,7 @@ export class Database {
   waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
     return this.transactions.read(async cipher => {
       const row = await this.db.get('changes', waitingTag(cipher, chat, target));
-      return row ? cipher.open<Waiting>(row).changes : [];
+      return row ? openWaiting(cipher, row).changes : [];
     });
   }
 
@@ -190,9 +193,9 @@ export class Database {
       const rowOf = (id: string) => this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
       let row = await rowOf(id);
       const waiting = !row && (await this.db.get('changes', waitingTag(cipher, chat, id)));
-      const { storedAs } = waiting ? cipher.open<Waiting>(waiting) : {};
+      const { storedAs } = waiting ? openWaiting(cipher, waiting) : {};
       if (storedAs) row = await rowOf(storedAs);
-      return row?.chat === chat ? cipher.open<Message>(row) : undefined;
+      return row?.chat === chat ? openMessage(cipher, row) : undefined;
     });
   }
 
@@ -200,7 +203,7 @@ export class Database {
   anyMessage(id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
       const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
-      return row && cipher.open<Message>(row);
+      return row && openMessage(cipher, row);
     });
   }
 
@@ -280,12 +283,13 @@ export async function changeDocument<T extends DocumentType>(
  */
 async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
   const { tx, cipher } = write;
-  const { id, chat, files, announced, withdraws = [], signed, problem } = outgoing;
+  const { id, chat, content, announced, withdraws = [], signed, problem } = outgoing;
+  const files = content.type === TEXT ? content.files : undefined;
   const isSent = signed && !problem;
   if (!isSent) shredCopies(write, chat);
   if (files) {
     const row = signed && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', signed.id)));
-    if (row && !cipher.open<Message>(row).erased) await markSent(tx, id);
+    if (row && !openMessage(cipher, row).erased) await markSent(tx, id);
     else await deleteUnsent(tx, id).then(() => shredCopies(write, chat));
   }
   const withdrawn = isSent ? withdraws : announced ? encryptedFiles(files!).map(({ id }) => id) : [];

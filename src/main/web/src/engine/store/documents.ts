@@ -6,20 +6,18 @@ import type {
   MessageId,
   OwnPasskey,
   Period,
-  Poll,
   Problem,
   Settings,
   Time,
   TransferOutcome,
 } from '../../model';
 import type { Network } from '../../network';
-import type { Attempt, Content } from '../protocol/content';
+import type { Attempt, Content, MOVED } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
-import type { Markup } from '../protocol/items';
 import type { Offer } from '../protocol/offer';
 import type { Kind } from '../protocol/records';
 import type { Succession } from '../protocol/rules/key-changes';
@@ -290,7 +288,7 @@ export interface Message {
   readonly attempts?: readonly MessageId[] | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
-  /** Its reactions, edits and deletes, without those that later ones have replaced. */
+  /** Its reactions, responses, edits and deletes, without those that later ones have replaced. */
   readonly changes?: readonly Change[] | undefined;
   /** Of the user's own text: the ids of the edits that later ones have replaced. A delete erases them on the nodes. */
   readonly replacedEdits?: readonly MessageId[] | undefined;
@@ -298,7 +296,7 @@ export interface Message {
   readonly erased?: Erased | undefined;
 }
 
-/** A reaction, an edit or a delete, as it is stored with its target. A delete names only that target. */
+/** A reaction, a response, an edit or a delete, as it is stored with its target. A delete names only that target. */
 export interface Change extends Posted {
   readonly content: Content;
   readonly receivedAt: Time;
@@ -439,26 +437,20 @@ export interface AccessChange extends LogEntry {
   readonly hasAccess: boolean;
 }
 
+/** A message whose type has no `Content`. */
+export interface RawContent {
+  readonly type: typeof MOVED;
+  readonly text: string;
+  /** In base64. */
+  readonly control: string;
+}
+
 /** A message that waits to be sent. */
 export interface Outgoing {
   readonly id: string;
   readonly chat: ChatId;
-  readonly type: number;
-  readonly text: string;
-  /** Only for types that `Content` does not have. */
-  readonly control: string;
-  readonly replyTo?: MessageId | undefined;
-  /** The messages that it changes. Like `replyTo`, it can name a message that is in the outbox. */
-  readonly targets?: readonly MessageId[] | undefined;
-  readonly markup?: Markup | undefined;
-  readonly poll?: Poll | undefined;
-  /** What a vote chooses, and in which poll. */
-  readonly options?: readonly number[] | undefined;
-  readonly pollHash?: string | undefined;
-  readonly forwarded?: boolean | undefined;
-  /** In seconds: the timer of a text, or what a message of the type `TIMER` sets. */
-  readonly timer?: number | undefined;
-  readonly files?: readonly FileItem[] | undefined;
+  /** A reply or a change can name a message that is still in the outbox. */
+  readonly content: Content | RawContent;
   /** Set before the records of its files are sent. */
   readonly announced?: boolean | undefined;
   /** When the node had all of its files. */

@@ -5,7 +5,8 @@ import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles, heldName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
 import { deleteNamed } from './held';
-import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
+import { upgradeChanges } from './legacy';
+import { OUTBOX_SLOT, type RowCipher, type Sealed } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
 import { blockRow } from './search/blocks';
 import { filterOf, haveSameFilter } from './search/filter';
@@ -24,6 +25,10 @@ export interface Waiting {
 /** Messages that are never shown are sorted after `LAST`, so that no page of a chat has to skip them. */
 export const isAside = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
+
+export const openMessage = (cipher: RowCipher, row: Sealed): Message => upgradeChanges(cipher.open<Message>(row));
+
+export const openWaiting = (cipher: RowCipher, row: Sealed): Waiting => upgradeChanges(cipher.open<Waiting>(row));
 
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
   return {
@@ -127,7 +132,7 @@ export class Rows {
     const stored = await this.messages.index('tag').get(this.cipher.tag('message', id));
     if (stored?.chat !== this.number) return undefined;
     this.places.set(id, stored.order);
-    return this.cipher.open<Message>(stored);
+    return openMessage(this.cipher, stored);
   }
 
   async hasUndecrypted(): Promise<boolean> {
@@ -138,7 +143,7 @@ export class Rows {
   async newest(fits: (message: Message) => boolean): Promise<Message | undefined> {
     let cursor = await this.messages.openCursor(IDBKeyRange.bound([this.number, ''], [this.number, LAST]), 'prev');
     for (let read = 0; cursor && read < LOOK_BACK; read++, cursor = await cursor.continue()) {
-      const message = this.cipher.open<Message>(cursor.value);
+      const message = openMessage(this.cipher, cursor.value);
       if (fits(message)) return message;
     }
     return undefined;
@@ -147,12 +152,12 @@ export class Rows {
   /** Up to `limit` messages after a sort position. */
   async after(order: string, limit: number): Promise<Message[]> {
     const rows = await this.messages.getAll(IDBKeyRange.bound([this.number, order], [this.number, LAST], true), limit);
-    return rows.map(row => this.cipher.open<Message>(row));
+    return rows.map(row => openMessage(this.cipher, row));
   }
 
   /**
    * Stores a message. If it has an earlier version, `get` must have read that.
-   * @param before that version; with it, a reaction or a vote does not build the filter again
+   * @param before that version; with it, a reaction or a response does not build the filter again
    */
   async put(message: Message, due: Time | undefined, before?: Message): Promise<void> {
     const row = messageRow(this.cipher, this.number, message, due);
@@ -198,12 +203,12 @@ export class Rows {
 
   async waiting(target: MessageId): Promise<Waiting> {
     const stored = await this.tx.objectStore('changes').get(waitingTag(this.cipher, this.number, target));
-    return stored ? this.cipher.open<Waiting>(stored) : { target, changes: [] };
+    return stored ? openWaiting(this.cipher, stored) : { target, changes: [] };
   }
 
   async allWaiting(): Promise<Waiting[]> {
     const all = await this.tx.objectStore('changes').index('chat').getAll(this.number);
-    return all.map(row => this.cipher.open<Waiting>(row));
+    return all.map(row => openWaiting(this.cipher, row));
   }
 
   async putWaiting(waiting: Waiting, due?: Time): Promise<void> {

@@ -140,6 +140,8 @@ const STEPS: readonly Step[] = [
     signed.createIndex('slot', 'slot');
     db.createObjectStore('search', { keyPath: ['chat', 'last'] }).createIndex('slot', 'slot');
   },
+  // Only the shape of some rows changes: see `legacy.ts`. The new version makes tabs with older code reload.
+  () => undefined,
 ];
 
 export const VERSION = OLDEST + STEPS.length - 1;

@@ -7,12 +7,12 @@ import { reportIfUnexpected, tolerate } from '../base/errors';
 import { computedList } from '../base/signals';
 import { HOUR } from '../base/time';
 import {
-  type Attempt,
-  type Content,
   DELETE,
   encodeContent,
+  type Fields,
   filesOf,
   messageKind,
+  MOVED,
   NOT_FOR_READING,
   TEXT,
   TIMER,
@@ -28,7 +28,15 @@ import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat, Message, Outgoing, Signed } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { contentToSend, needsUpload, sendingOf, timerOf } from '../store/messages/outgoing';
+import {
+  changedBy,
+  filesToSend,
+  mapReferences,
+  needsUpload,
+  referencesOf,
+  refusedAs,
+  timerOf,
+} from '../store/messages/outgoing';
 import { viewOf } from '../store/messages/stored';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
@@ -80,12 +88,11 @@ export class Outbox {
     const { chat } = this.session.store.tables;
     if (!announcedSecret(this.session)) return [];
     // A message waits for its files, and its replies and changes wait for it. All others pass it.
-    const waiting = new Set<string | undefined>();
+    const waiting = new Set<string>();
     return this.table.ids.value.filter(id => {
       const one = this.table.get(id)!;
       if (one.problem || isHeld(chat.get(one.chat), one) || chat.get(one.chat)?.joinLost) return false;
-      if (needsUpload(one) || waiting.has(one.replyTo) || one.targets?.some(target => waiting.has(target)))
-        waiting.add(id);
+      if (needsUpload(one) || referencesOf(one).some(other => waiting.has(other))) waiting.add(id);
       return !waiting.has(id);
     });
   }
@@ -106,7 +113,8 @@ export class Outbox {
   async prepare(chat: Chat): Promise<void> {
     // Grants reveal that the user types, and the first one in a dialog would create that dialog for the other user.
     if (!chat.accepted || !this.chats.tellsReads || !(chat.peer ? chat.last : chat.role)) return;
-    if (!this.session.api.isClockWrong) await this.sealer.prepare(chat, this.sharingOf(chat, { type: TEXT }, []));
+    if (!this.session.api.isClockWrong)
+      await this.sealer.prepare(chat, this.sharingOf(chat, { content: { type: TEXT, text: '' } }, []));
   }
 
   /** Sends the messages of a chat in the order in which they were written. Returns when to try again. */
@@ -184,10 +192,12 @@ export class Outbox {
    * A failed edit or delete of the user's own message stays, and shows at that message. Other changes have no place to
    * show a failure, so they are taken back, and the chat says so.
    */
-  private async fail({ id, chat, type, targets }: Outgoing, problem: Problem): Promise<void> {
+  private async fail(outgoing: Outgoing, problem: Problem): Promise<void> {
+    const { id, chat } = outgoing;
     const { store, self } = this.session;
-    const target = targets && (await store.db.message(store.tables.chat.numberOf(chat)!, targets[0]!));
-    const change = sendingOf(type)?.refusedAs ?? (target && target.author !== self ? 'delete' : undefined);
+    const [targetId] = changedBy(outgoing);
+    const target = targetId && (await store.db.message(store.tables.chat.numberOf(chat)!, targetId));
+    const change = refusedAs(outgoing) ?? (target && target.author !== self ? 'delete' : undefined);
     if (change) await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
     await this.table.change(id, old => (old && !change ? { ...old, problem } : undefined));
   }
@@ -196,8 +206,10 @@ export class Outbox {
     const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
     if (!chat) throw new Refusal({ code: 'not_member' });
     // Its target comes first in the outbox, so it has failed if it is still there.
-    const unsent = outgoing.targets && this.table.at(outgoing.targets[0]!).peek();
-    if (unsent && outgoing.type === DELETE) return discard(this.session, unsent.id, () => true).then(() => undefined);
+    const [target] = changedBy(outgoing);
+    const unsent = target ? this.table.at(target).peek() : undefined;
+    if (unsent && outgoing.content.type === DELETE)
+      return discard(this.session, unsent.id, () => true).then(() => undefined);
     if (unsent?.problem) throw new Refusal(unsent.problem);
     // Another node may lack the files.
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
@@ -207,10 +219,11 @@ export class Outbox {
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
     // A second copy of a change would undo what another device has changed since.
-    if (signed && !mayResend && outgoing.type !== TEXT && (await this.isAtNode(signed))) return this.finish(outgoing);
+    if (signed && !mayResend && outgoing.content.type !== TEXT && (await this.isAtNode(signed)))
+      return this.finish(outgoing);
     let wire = mayResend && (await this.sendAgain(chat, signed));
     if (!wire) {
-      if (outgoing.files && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
+      if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
           outgoing.id,
           old => old && { ...old, signed: undefined, uploaded: undefined },
@@ -265,7 +278,7 @@ export class Outbox {
     await api.node(api.isClockWrong);
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
     const outgoing = this.withSentIds(unsent);
-    const { type, text } = outgoing;
+    const { type } = outgoing.content;
     const targets = await this.targetsOf(outgoing);
     if (type === DELETE && targets.every(({ author }) => author === self))
       return this.signErasure(chat, outgoing, targets);
@@ -275,8 +288,7 @@ export class Outbox {
       throw new Refusal({ code: 'not_admin' });
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
     const timer = this.timerFor(chat, outgoing, choice.audience);
-    const content = contentToSend({ ...outgoing, timer: type === TIMER ? outgoing.timer : timer });
-    const control = content ? controlOf(content, chat.lastText, outgoing.first) : unbase64(outgoing.control);
+    const { text, control } = encode(outgoing, timer, chat.lastText);
     const bytes = utf8(text).length + control.length + FRAME_BYTES;
     if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
     const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
@@ -289,8 +301,8 @@ export class Outbox {
   }
 
   /** The user's delete of their own messages. The nodes see what it names, so it is not encrypted. */
-  private signErasure(chat: Chat, { targets = [] }: Outgoing, stored: readonly Message[]): Promise<Signed> {
-    const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
+  private signErasure(chat: Chat, outgoing: Outgoing, stored: readonly Message[]): Promise<Signed> {
+    const all = new Set([...changedBy(outgoing), ...stored.flatMap(({ attempts = [] }) => attempts)]);
     const erases = [...all].slice(0, MAX_NAMED).sort();
     return signMessage(this.session, chat, { msg_type: DELETE, text: '', control: new Uint8Array(), erases });
   }
@@ -298,21 +310,23 @@ export class Outbox {
   /** Those of the messages that a change targets which are stored. */
   private async targetsOf(outgoing: Outgoing): Promise<Message[]> {
     const { db, tables } = this.session.store;
-    const { chat, targets = [] } = this.withSentIds(outgoing);
+    const { chat } = outgoing;
+    const targets = changedBy(this.withSentIds(outgoing));
     const found = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
     return found.flatMap(message => message ?? []);
   }
 
   /** The timer of a text in seconds; else 0. A text that was written to disappear does so, even if the timer is off now. */
-  private timerFor(chat: Chat, { type, timer }: Pick<Outgoing, 'type' | 'timer'>, audience: Snapshot): number {
-    return type === TEXT ? timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
+  private timerFor(chat: Chat, { content }: Pick<Outgoing, 'content'>, audience: Snapshot): number {
+    return content.type === TEXT ? content.timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
   }
 
   /** Later members may read what is written while the history is on: the texts that stay, and their changes. */
-  private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'type' | 'timer'>, targets: readonly Message[]): Sharing {
-    if (outgoing.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
+  private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
+    if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
     // Whoever may read a text must learn of its delete, even if the history is off now.
-    return ({ history }) => (history || outgoing.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
+    return ({ history }) =>
+      (history || outgoing.content.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
   /** When the last of some texts disappears; undefined if one stays. */
@@ -323,9 +337,7 @@ export class Outbox {
   }
 
   private withSentIds(outgoing: Outgoing): Outgoing {
-    const sent = (id: string): MessageId => this.sentAs.get(id) ?? id;
-    const { replyTo, targets } = outgoing;
-    return { ...outgoing, replyTo: replyTo && sent(replyTo), targets: targets?.map(sent) };
+    return mapReferences(outgoing, id => this.sentAs.get(id) ?? id);
   }
 
   /** The signed time of what a change or a timer replaces; 0 if nothing. */
@@ -336,15 +348,10 @@ export class Outbox {
   }
 
   /** The ids of the user's files that a delete takes with it. They must be read before it erases their messages. */
-  private async filesDeletedBy({
-    chat,
-    type,
-    targets = [],
-    withdraws,
-  }: Outgoing): Promise<readonly string[] | undefined> {
-    if (type !== DELETE || withdraws) return withdraws;
+  private async filesDeletedBy({ chat, content, withdraws }: Outgoing): Promise<readonly string[] | undefined> {
+    if (content.type !== DELETE || withdraws) return withdraws;
     const { store, self } = this.session;
-    const found = await Promise.all(targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
+    const found = await Promise.all(content.targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
     const files = found.flatMap(message => (message?.author === self ? filesOf(message) : []));
     return encryptedFiles(files).map(({ id }) => id);
   }
@@ -356,8 +363,8 @@ export class Outbox {
     this.listener.sent(outgoing);
     this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {
-      const { replyTo, targets } = this.table.at(later).peek() ?? {};
-      if (replyTo === local || targets?.includes(local))
+      const entry = this.table.at(later).peek();
+      if (entry && referencesOf(entry).includes(local))
         await this.table.change(later, old => old && this.withSentIds(old));
     }
     await this.table.change(local, () => undefined);
@@ -366,7 +373,7 @@ export class Outbox {
 
 /** Notes a new signature. Of a text it keeps what the next attempt must name. */
 function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
-  if (outgoing.type !== TEXT) return { ...outgoing, signed };
+  if (outgoing.content.type !== TEXT) return { ...outgoing, signed };
   const {
     first = { digest: hex(blake3(contentOfRecord(chat, fieldsOf(signed)))), ts: signed.write.ts },
     attempts = [],
@@ -375,16 +382,17 @@ function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
 }
 
 /** A text has room for only one of `previous` and `repeats` if it is as long as it may be. */
-function controlOf(content: Content, previous: Previous | undefined, repeats: Attempt | undefined): Uint8Array {
-  if (content.type !== TEXT) return encodeContent(content).control;
-  const { control } = encodeContent({ ...content, previous, repeats });
-  const fits = utf8(content.text).length + control.length + FRAME_BYTES <= MAX_CONTENT;
-  return fits || !repeats ? control : encodeContent({ ...content, repeats }).control;
+function encode({ content, first: repeats }: Outgoing, timer: number, previous: Previous | undefined): Fields {
+  if (content.type === MOVED) return { ...content, control: unbase64(content.control) };
+  if (content.type !== TEXT) return encodeContent(content);
+  const fields = encodeContent({ ...content, timer, previous, repeats });
+  const fits = utf8(fields.text).length + fields.control.length + FRAME_BYTES <= MAX_CONTENT;
+  return fits || !repeats ? fields : encodeContent({ ...content, timer, repeats });
 }
 
 /** The ids of the changes in the outbox that target a message. */
 export const changesOf = ({ store: { tables } }: Session, target: MessageId): string[] =>
-  tables.outgoing.ids.peek().filter(id => tables.outgoing.at(id).peek()!.targets?.includes(target));
+  tables.outgoing.ids.peek().filter(id => changedBy(tables.outgoing.at(id).peek()!).includes(target));
 
 /** Takes a message out of the outbox if `mayGo` says so, and its changes with it. Returns whether it is gone. */
 export async function discard(session: Session, id: string, mayGo: (outgoing: Outgoing) => boolean): Promise<boolean> {

@@ -16,6 +16,7 @@ import { isSigned, opsToReupload } from '../protocol/rules/reupload';
 import { resolved } from '../protocol/rules/resolve';
 import { require, type WireMessage } from '../protocol/wire';
 import type { Group, NodeState, Outgoing } from '../store/documents';
+import { filesToSend } from '../store/messages/outgoing';
 import { eraseSigned, expireSigned, REUPLOAD_MS, signedCopyOf, signedSince } from '../store/signed';
 import { ChatJobs } from './chat-jobs';
 import type { Groups } from './groups';
@@ -108,9 +109,9 @@ export class Reupload {
   }
 
   /** Called when a node has confirmed a message of the user. */
-  wrote({ files, time }: Outgoing): void {
+  wrote(outgoing: Outgoing): void {
     // A run asks only about the files of sent texts, but a node can also lose those of a text that still waits.
-    if (files && time <= this.lastRun) this.runSoon();
+    if (filesToSend(outgoing) && outgoing.time <= this.lastRun) this.runSoon();
     if (!this.session.api.siblings.isBalanced) return;
     this.cancelCheck ??= this.session.env.after(CHECK_AFTER_WRITE_MS, () => {
       this.cancelCheck = undefined;

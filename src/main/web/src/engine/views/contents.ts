@@ -14,13 +14,13 @@ import { timeOf } from '../protocol/records';
 import type { Preview } from '../store/chat/summary';
 import type { Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { isUnsigned, postedToBe } from '../store/messages/outgoing';
+import { changedBy, isUnsigned, mapReferences, postedToBe } from '../store/messages/outgoing';
 import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
 import type { People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
 import type { Clock } from './clock';
 
-type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control'>>;
+type Fields = Pick<Stored, 'type' | 'closed'> & Partial<Pick<Stored, 'text' | 'control'>>;
 type QuoteOf = (id: MessageId) => Quote;
 
 /** How the user sees the people that a message names. */
@@ -37,11 +37,11 @@ const NONE: readonly Outgoing[] = [];
 export class Contents {
   private readonly changes = computedList(() => {
     const { outgoing } = this.session.store.tables;
-    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(({ targets }) => targets);
+    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(one => changedBy(one).length > 0);
   });
   private readonly byTarget = computed(() => {
     const found = new Map<MessageId, Outgoing[]>();
-    for (const change of this.changes.value) change.targets!.forEach(target => append(found, target, change));
+    for (const change of this.changes.value) changedBy(change).forEach(target => append(found, target, change));
     return found;
   });
   private readonly rewrites = signal(0);
@@ -72,7 +72,12 @@ export class Contents {
 
   private pending(id: MessageId, unsent: readonly Outgoing[]): Posted[] {
     return unsent.map((one, place) =>
-      postedToBe({ ...one, targets: [id] }, this.session.self, this.session.env.now(), place),
+      postedToBe(
+        mapReferences(one, () => id),
+        this.session.self,
+        this.session.env.now(),
+        place,
+      ),
     );
   }
 
@@ -112,15 +117,13 @@ export class Contents {
     fields: Fields,
     view: MessageView,
     quoteOf?: QuoteOf,
-  ): Pick<Message, 'content' | 'edited' | 'reactions' | 'votes' | 'disappears'> {
-    const { editedAt, reactions, votes, disappearsAt } = view;
+  ): Pick<Message, 'content' | 'edited' | 'reactions' | 'responses' | 'disappears'> {
+    const { editedAt, reactions, responses, disappearsAt } = view;
     return {
       content: contentOf(fields, view, this.reader, quoteOf),
       ...(editedAt !== undefined && { edited: isUnsigned(editedAt) ? this.session.env.now() : editedAt }),
       ...(reactions.counts.length > 0 && { reactions: reactions.counts }),
-      ...(votes && {
-        votes: { counts: votes.byOption.map(users => users.length), own: votes.own, people: votes.people },
-      }),
+      ...(responses && { responses }),
       ...(disappearsAt !== undefined && !isUnsigned(disappearsAt) && { disappears: disappearsAt }),
     };
   }
@@ -190,7 +193,7 @@ export function contentOf(
 }
 
 function textOf(
-  { text, replyTo, files, markdown, mentions, forwarded, poll }: Text,
+  { text, replyTo, files, markdown, mentions, forwarded, extensions }: Text,
   reader: Reader,
   quoteOf?: QuoteOf,
 ): Content {
@@ -205,6 +208,6 @@ function textOf(
     ...(markdown && { markdown: true }),
     ...(named?.length && { mentions: named }),
     ...(forwarded && { forwarded: true }),
-    ...(poll && { poll }),
+    ...(extensions && { extensions }),
   };
 }

@@ -3,7 +3,8 @@ import { computed } from '@preact/signals';
 import type { Chat, ChatId, Message, MessageId } from '../../model';
 import type { Successors } from '../features/succession/successors';
 import type { Session } from '../sync/session';
-import { ChatView, type Parts } from './chat';
+import { ChatView } from './chat';
+import type { Parts } from './chat/scope';
 
 /** So many messages leave room on a screen for those of the earlier dialog. */
 const FEW = 50;
@@ -148,12 +149,8 @@ class ContinuedChat extends ChatView {
     return this.isAbove(id) ? this.before.reactors(id) : super.reactors(id);
   }
 
-  override voters(id: MessageId): ReturnType<Chat['voters']> {
-    return this.isAbove(id) ? this.before.voters(id) : super.voters(id);
-  }
-
-  override calendarFile(id: MessageId): ReturnType<Chat['calendarFile']> {
-    return this.isAbove(id) ? this.before.calendarFile(id) : super.calendarFile(id);
+  override find(id: MessageId): ReturnType<ChatView['find']> {
+    return this.isAbove(id) ? this.before.find(id) : super.find(id);
   }
 
   override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {

@@ -74,18 +74,20 @@ export class Conversations {
     const { outgoing } = this.session.store.tables;
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
-      .filter(one => isShown(one) && !isHeld(this.chats.get(one.chat), one));
+      .filter(one => isShown(one.content) && !isHeld(this.chats.get(one.chat), one));
     return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
 
   private readonly timers = computed(() => {
     const { outgoing } = this.session.store.tables;
-    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(({ type }) => type === TIMER);
+    return outgoing.ids.value
+      .map(id => outgoing.get(id)!)
+      .flatMap(({ chat, content }) => (content.type === TIMER ? { chat, seconds: content.seconds } : []));
   });
 
   // These keep a row from changing with every change of the outbox or the status.
   private readonly waitingIn = computedFor(id => this.outbox.value.get(id));
-  private readonly timerToSend = computedFor(id => this.timers.value.findLast(({ chat }) => chat === id)?.timer);
+  private readonly timerToSend = computedFor(id => this.timers.value.findLast(({ chat }) => chat === id)?.seconds);
   private readonly changesOfLast = computedFor(id => this.contents.unsent(this.chats.get(id)!.last ?? {}));
   private readonly nodesWithLast = computedFor(id =>
     nodesWith(this.chats.get(id)!.last?.hlc ?? '0', this.status.value),
@@ -217,7 +219,7 @@ export class Conversations {
       return {
         author: this.people.at(self).value,
         own: true,
-        content: this.contents.shown(outgoing, this.contents.viewOfOutgoing(outgoing)).content,
+        content: this.contents.shown(outgoing.content, this.contents.viewOfOutgoing(outgoing)).content,
         time: outgoing.time,
         delivery,
       };

@@ -56,7 +56,6 @@ export class GroupView {
   readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
 
   readonly description = computed(() => this.state.value?.description ?? '');
-  readonly pins = computed(() => this.state.value?.pins ?? []);
 
   readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
     const state = this.state.value;

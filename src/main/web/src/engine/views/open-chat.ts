@@ -8,7 +8,8 @@ import { unreadOf } from '../store/chat-state';
 import type { Chat } from '../store/documents';
 import type { Status } from '../store/status';
 import { watchPeople } from '../sync/watchers';
-import { ChatView, type Parts } from './chat';
+import { ChatView } from './chat';
+import type { Parts } from './chat/scope';
 import { watchReads } from './delivery';
 import { GroupView } from './group';
 import { Search, type SearchParts } from './search';
@@ -65,6 +66,7 @@ export class OpenChat {
     const { session, people, chats, history, messages, contents, files, status, typing, conversations } = this.parts;
     return {
       ...{ session, people, chats, history, messages, contents, files, status, typing, group },
+      groups: this.parts.groups,
       prepareSend: () => this.parts.prepareSend(id),
       conversation: conversations.at(id),
       finder: new Search(() => this.parts, id),

@@ -51,7 +51,7 @@ function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonl
 /** The sort positions of the messages with an edit in the outbox. It is shown already, but is not in the index. */
 async function beingEdited({ store: { db, tables } }: Session, chat: ChatId): Promise<string[]> {
   const outbox = tables.outgoing.ids.peek().map(id => tables.outgoing.at(id).peek()!);
-  const targets = outbox.flatMap(one => (one.chat === chat && one.type === EDIT ? one.targets! : []));
+  const targets = outbox.flatMap(one => (one.chat === chat && one.content.type === EDIT ? one.content.target : []));
   const stored = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
   return stored.flatMap(message => (message ? orderOf(message) : []));
 }

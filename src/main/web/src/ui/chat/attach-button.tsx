@@ -1,33 +1,32 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Poll } from '../../model';
+import type { Draft } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { IconButton } from '../components/button';
 import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
-import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
-
-const NewPoll = lazy(async () => (await import('../polls/new-poll')).NewPoll);
-const NewEvent = lazy(async () => (await import('../polls/new-poll')).NewEvent);
 
 interface Props {
   disabled: boolean;
   onFiles: (files: FileList | null) => void;
-  onPoll: (poll: Poll) => Promise<void>;
+  onSend: (draft: Draft) => Promise<void>;
 }
 
 /** The paper clip, with its menu of all that is no text. */
-export function AttachButton({ disabled, onFiles, onPoll }: Props): JSX.Element {
+export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element {
   const picker = useRef<HTMLInputElement>(null);
-  const showForm = (Form: typeof NewPoll) => () => present(close => <Form onSend={onPoll} onClose={close} />);
   const showMenu = (anchor: Element): void =>
     openMenu({
       title: t('attach'),
       anchor,
       items: [
         { icon: 'image', label: t('file.attach'), select: () => picker.current?.click() },
-        { icon: 'poll', label: t('poll'), select: showForm(NewPoll) },
-        { icon: 'calendar', label: t('event'), select: showForm(NewEvent) },
+        ...UI_FEATURES.flatMap(({ attachEntries = [] }) => attachEntries).map(({ icon, label, Form }) => ({
+          icon,
+          label: t(label),
+          select: () => present(close => <Form onSend={onSend} onClose={close} />),
+        })),
       ],
     });
   return (

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { RefusedChange } from '../changes/refused';
 import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
@@ -25,7 +26,6 @@ const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewA
 const DepartedPrompt = lazy(async () => (await import('../lost/prompts')).DepartedPrompt);
 const ReturnedPrompt = lazy(async () => (await import('../lost/prompts')).ReturnedPrompt);
 const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
-const PinBar = lazy(async () => (await import('../pins/pin-bar')).PinBar);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The chat that is open. Give it the chat's id as its key. */
@@ -43,7 +43,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
     <section class="chat" aria-label={titleOf(chat.conversation.value)}>
       <Header chat={chat} isSearching={isSearching} />
       <div class={isSearching ? 'chat-body covered' : 'chat-body'}>
-        <Pins chat={chat} />
+        {UI_FEATURES.map(({ ChatBar }) => ChatBar && <ChatBar chat={chat} />)}
         {columns.value === 1 && <OfflineStrip />}
         <RepairStrips chat={chat} />
         <HousekeepingStrip chat={chat} />
@@ -63,9 +63,6 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
     </section>
   );
 }
-
-/** A component of its own, so that a change of the pins does not render the whole chat. */
-const Pins = ({ chat }: { chat: Chat }) => chat.pins.value.length > 0 && <PinBar chat={chat} />;
 
 /** One at a time. Its key gives each its own guard against a click that was meant for the one before. */
 function Prompts({ chat }: { chat: Chat }): JSX.Element | null {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Chat, Message, Person, Poll } from '../../model';
+import type { Chat, Draft, Message, Person } from '../../model';
 import { currentOf } from '../changes/current';
 import { EditBar, editLastMessage, isEditing, stopEditing, useEditing } from '../changes/editing';
 import { Button, IconButton } from '../components/button';
@@ -117,8 +117,8 @@ function Form({ chat, onSend }: Props): JSX.Element {
     replyTarget.value = null;
     onSend();
   });
-  const sendPoll = async (poll: Poll): Promise<void> => {
-    await chat.send({ text: '', poll, ...(answered && { replyTo: answered.id }) });
+  const sendAttached = async (attached: Draft): Promise<void> => {
+    await chat.send({ ...attached, ...(answered && { replyTo: answered.id }) });
     replyTarget.value = null;
     onSend();
   };
@@ -161,7 +161,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
       <DropTarget onDrop={addFiles} />
       {recording.bar}
       <div class="composer-row">
-        <AttachButton disabled={edited !== undefined} onFiles={files.add} onPoll={sendPoll} />
+        <AttachButton disabled={edited !== undefined} onFiles={files.add} onSend={sendAttached} />
         <div class="growing-field" data-text={text.slice(0, COPIED_LENGTH)}>
           <textarea
             id="composer"

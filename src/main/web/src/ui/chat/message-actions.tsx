@@ -1,13 +1,13 @@
 /** What the user can do with a message. */
 import type { Signal } from '@preact/signals';
 import type { Chat, Message, MessageId, Parley } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { startEditing, stopEditing } from '../changes/editing';
 import { quickReactions, showReactors } from '../changes/reactions';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { fileActions } from '../files/file-actions';
 import { moderateMessage } from '../network/moderation';
-import { pinMessageAction } from '../pins/pin-action';
 import { copyText } from '../shared/clipboard';
 import { describeDelivery } from '../shared/descriptions';
 import { focusComposer } from '../shared/focus';
@@ -72,7 +72,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
         select: () => void copyText(textToCopy(content)),
       },
     can.forward && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
-    pinMessageAction(context, message),
+    ...UI_FEATURES.map(feature => feature.messageAction?.(context, message)),
     ...fileActions(chat, message),
     !!message.reactions?.length && {
       icon: 'smile',

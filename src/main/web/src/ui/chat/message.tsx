@@ -2,6 +2,7 @@ import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { isOneEmoji } from '../../engine/protocol/conversation/emoji';
 import type { Message, Quote as Quoted } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
 import { PersonFlag } from '../components/flag';
@@ -9,7 +10,6 @@ import { Icon } from '../components/icon';
 import { describeFiles, isVisual } from '../files/describe-files';
 import { MessageFiles } from '../files/message-files';
 import { describeDeleted } from '../shared/descriptions';
-import { lazy } from '../shared/lazy';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
@@ -21,8 +21,6 @@ import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
 import { canReact, canReply } from './read-only';
 import { SendFailure } from './send-failure';
-
-const PollOptions = lazy(async () => (await import('../polls/poll')).PollOptions);
 
 /** Only such texts are clipped, since clipping makes a row more expensive to paint. */
 const STACKED_MARKS = /\p{M}[\p{M}\p{Cf}]/u;
@@ -42,7 +40,10 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
   const { id, own, author, content, delivery } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
   const written = content.type === 'text' ? content : undefined;
-  const { text = '', files, replyTo, forwarded, poll } = written ?? {};
+  const { text = '', files, replyTo, forwarded, extensions } = written ?? {};
+  const body =
+    extensions &&
+    UI_FEATURES.map(one => one.messageBody?.({ context, message, searched, isTabbable: hasTools })).find(Boolean);
   const hasReactions = !!message.reactions?.length;
   const hasMarks = message.edited !== undefined || message.disappears !== undefined;
   const isIndented = inGroup && !own;
@@ -89,12 +90,9 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
             </span>
             {meta}
           </p>
-        ) : poll ? (
+        ) : body ? (
           <>
-            <p class="words clipped" dir="auto">
-              <b class="text">{messageText({ text: poll.question }, searched)}</b>
-            </p>
-            <PollOptions context={context} message={message} poll={poll} isTabbable={hasTools} />
+            {body}
             {!hasReactions && <p class="words">{meta}</p>}
           </>
         ) : written && text ? (

@@ -1,5 +1,6 @@
 import { MAX_PINS } from '../../engine/protocol/group-info';
-import type { Chat, Message, Parley } from '../../model';
+import type { Message } from '../../model';
+import type { FeatureContext } from '../chat/feature';
 import { canReply } from '../chat/read-only';
 import type { MenuItem } from '../components/menu';
 import { showToast } from '../components/toast';
@@ -8,12 +9,12 @@ import { problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
 
 /** The entry in the menu of a message, for the admins of a group. */
-export function pinMessageAction(context: { parley: Parley; chat: Chat }, message: Message): MenuItem | undefined {
+export function pinMessageAction(context: FeatureContext, message: Message): MenuItem | undefined {
   const { chat } = context;
   const isSent = !['waiting', 'sending', 'failed'].includes(message.delivery?.state ?? '');
   const isAdmin = chat.conversation.value.role === 'admin' && canReply(context);
   if (message.content.type !== 'text' || !isSent || !isAdmin) return undefined;
-  const pins = chat.pins.value;
+  const pins = chat.features.pins.all.value;
   const isPinned = pins.some(({ id }) => id === message.id);
   const explain = (): void => {
     if (pins.length === MAX_PINS) showToast(t('pin.replaced', { limit: MAX_PINS }));
@@ -23,7 +24,7 @@ export function pinMessageAction(context: { parley: Parley; chat: Chat }, messag
     icon: 'pin',
     label: t(isPinned ? 'chat.unpin' : 'chat.pin'),
     select: () =>
-      void chat.pin(message.id, !isPinned).then(
+      void chat.features.pins.set(message.id, !isPinned).then(
         () => isPinned || explain(),
         error => showToast(describeProblem(problemOf(error))),
       ),

@@ -10,7 +10,7 @@ import { t } from '../shared/texts';
 
 /** Shows one pinned message above the chat. A tap goes to it, and then the bar shows the next one. */
 export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
-  const pins = chat.pins.value;
+  const pins = chat.features.pins.all.value;
   const [next, setNext] = useState<MessageId>();
   const index = Math.max(
     0,

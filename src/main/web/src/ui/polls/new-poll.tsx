@@ -1,10 +1,10 @@
 /** The forms for a new poll and a new event. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { MAX_EVENT_MINUTES, MAX_OPTIONS, pollFormat } from '../../engine/features/polls/format';
 import { clean } from '../../engine/protocol/names';
-import { MAX_EVENT_MINUTES, MAX_OPTIONS } from '../../engine/protocol/poll';
 import { LATEST } from '../../engine/protocol/records';
-import type { Poll } from '../../model';
+import type { FormProps } from '../chat/feature';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { Card } from '../components/row';
@@ -16,12 +16,7 @@ import { eventAnswers } from './answers';
 /** So many characters fit into a line of a poll in any script. */
 const MAX_LENGTH = 200;
 
-interface Props {
-  onSend: (poll: Poll) => Promise<void>;
-  onClose: () => void;
-}
-
-export function NewPoll({ onSend, onClose }: Props): JSX.Element {
+export function NewPoll({ onSend, onClose }: FormProps): JSX.Element {
   const [question, setQuestion] = useState('');
   const [typed, setTyped] = useState<readonly string[]>(['', '']);
   const [several, setSeveral] = useState(false);
@@ -33,7 +28,7 @@ export function NewPoll({ onSend, onClose }: Props): JSX.Element {
       <Form
         action={t('poll.send')}
         disabled={!poll.question || poll.options.length < 2}
-        onSubmit={() => onSend(poll).then(onClose)}
+        onSubmit={() => onSend(pollFormat.encode(poll)).then(onClose)}
       >
         <Field label={t('poll.question')} value={question} onInput={setQuestion} maxLength={MAX_LENGTH} autofocus />
         {fields.map((value, index) => (
@@ -61,7 +56,7 @@ function goToNextField(event: KeyboardEvent): void {
   (event.target as Element).closest('label')!.nextElementSibling!.querySelector('input')!.focus();
 }
 
-export function NewEvent({ onSend, onClose }: Props): JSX.Element {
+export function NewEvent({ onSend, onClose }: FormProps): JSX.Element {
   const [title, setTitle] = useState('');
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
@@ -75,7 +70,7 @@ export function NewEvent({ onSend, onClose }: Props): JSX.Element {
       <Form
         action={t('event.send')}
         disabled={!poll.question || !(start >= 0 && start <= LATEST && minutes >= 0) || hasWrongEnd}
-        onSubmit={() => onSend(poll).then(onClose)}
+        onSubmit={() => onSend(pollFormat.encode(poll)).then(onClose)}
       >
         <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LENGTH} autofocus />
         <Field label={t('event.start')} type="datetime-local" value={from} onInput={setFrom} />

@@ -1,9 +1,10 @@
 /** The options of a poll or an event, in its bubble. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { type Poll, type PollEvent, voteFor } from '../../engine/features/polls/format';
+import { tally } from '../../engine/features/polls/tally';
 import { clean } from '../../engine/protocol/names';
-import type { Message, Poll, PollEvent } from '../../model';
-import type { MessageContext } from '../chat/message-actions';
+import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
@@ -19,12 +20,8 @@ import { Voters } from './voters';
 /** So many characters of an event's title name its file. The browser replaces those that are not allowed. */
 const NAME_LENGTH = 60;
 
-interface Props {
-  context: MessageContext;
-  message: Message;
+interface Props extends Omit<BodyProps, 'searched'> {
   poll: Poll;
-  /** Only the controls of one message are stops for the Tab key. */
-  isTabbable: boolean;
 }
 
 /** In the reader's time zone. */
@@ -39,7 +36,8 @@ function describeTime({ start, minutes }: PollEvent): string {
 export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { question, several, event } = poll;
-  const { counts = [], people = 0, own: stored = [] } = message.votes ?? {};
+  const { byOption, people, own: stored } = tally(poll, message.responses);
+  const counts = byOption.map(({ length }) => length);
   // A second tap may come before the first is stored.
   const [wanted, setWanted] = useState<readonly number[]>();
   const own = wanted ?? stored;
@@ -52,14 +50,14 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
     const next = own.includes(option) ? others : [...others, option];
     setWanted(next);
     void chat
-      .vote(message.id, next)
+      .respond(message.id, voteFor(next))
       .catch(error => showToast(`${t('notSent.vote')} ${describeProblem(problemOf(error))}`))
       .finally(() => setWanted(latest => (latest === next ? undefined : latest)));
   };
   const showVoters = (): void =>
-    present(close => <Voters chat={chat} message={message} question={question} labels={labels} onClose={close} />);
+    present(close => <Voters chat={chat} message={message} poll={poll} labels={labels} onClose={close} />);
   const saveEvent = (): void =>
-    void chat.calendarFile(message.id).then(
+    void chat.features.polls.calendarFile(message.id).then(
       file => file && download(file, `${question.slice(0, NAME_LENGTH)}.ics`),
       error => showToast(describeProblem(problemOf(error))),
     );

@@ -1,4 +1,6 @@
 import type { JSX } from 'preact';
+import type { Poll } from '../../engine/features/polls/format';
+import { tally } from '../../engine/features/polls/tally';
 import type { Chat, Message, Person } from '../../model';
 import { currentOf } from '../changes/current';
 import { PersonFlag } from '../components/flag';
@@ -14,19 +16,19 @@ import { usePaging } from '../shared/use-paging';
 interface Props {
   chat: Chat;
   message: Message;
-  question: string;
+  poll: Poll;
   labels: readonly string[];
   onClose: () => void;
 }
 
 /** Who has chosen each option of a poll. Nothing here casts a vote. */
-export function Voters({ chat, message, question, labels, onClose }: Props): JSX.Element {
+export function Voters({ chat, message, poll, labels, onClose }: Props): JSX.Element {
   const current = currentOf(chat, message);
-  const { value: voters, problem } = useLoad(() => chat.voters(message.id), [current?.votes]);
+  const { value: voters, problem } = useLoad(() => chat.features.polls.voters(message.id), [current?.responses]);
   if (!current) return <Sheet title={t('poll.votes')} text={t('message.deleted')} onClose={onClose} />;
-  const title = t('poll.voted', { count: current.votes?.people ?? 0 });
+  const title = t('poll.voted', { count: tally(poll, current.responses).people });
   return (
-    <Sheet title={title} text={<bdi>{question}</bdi>} onClose={onClose}>
+    <Sheet title={title} text={<bdi>{poll.question}</bdi>} onClose={onClose}>
       {voters?.value.map((people, option) => (
         <Option label={labels[option]!} people={people} />
       ))}

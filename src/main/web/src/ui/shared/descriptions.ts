@@ -1,4 +1,4 @@
-import { pollLine } from '../../engine/protocol/poll';
+import { formatPreview } from '../../engine/protocol/extensions';
 import type { Address, Content, Delivery, Person, Problem } from '../../model';
 import { describeFiles } from '../files/describe-files';
 import { plainText } from '../text/plain-text';
@@ -80,8 +80,7 @@ export function line(content: Content, author: string, own: boolean, me?: Addres
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
   if (content.type === 'deleted') return describeDeleted(content.admin, me);
   if (content.type !== 'text') return event(content, author, own, me);
-  if (content.poll) return pollLine(content.poll);
-  return plainText(content) || (content.files ? describeFiles(content.files) : '');
+  return formatPreview(content) ?? (plainText(content) || (content.files ? describeFiles(content.files) : ''));
 }
 
 /** What stands in place of a deleted message. `admin` is set if it was not its author who deleted it. */

@@ -278,6 +278,10 @@ final class StoreView {
 
   /** Whether a change has an effect, or may have one when its target arrives. */
   boolean mayCount(Recipient chat, Posted change) {
+    if (change.content() instanceof Content.Response) {
+      // This version interprets only votes.
+      return false;
+    }
     // Each of many votes must not read all the others.
     BiFunction<Hash, Hash, FullMessage> find =
         change.content() instanceof Content.Vote ? history::findUnchanged : history::find;

@@ -6,12 +6,15 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Directive;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The parsed content of a message. Each kind has a nested class and a constant in {@link Type}. */
@@ -31,7 +34,11 @@ public sealed interface Content {
     EDIT(12, Use.CHANGE, Edit::parse),
     DELETE(13, Use.CHANGE, Delete::parse),
     TIMER(14, Use.SHOWN, Timer::parse),
-    VOTE(19, Use.RESPONSE, Vote::parse),
+    VOTE(19, Use.RESPONSE, Response::parse),
+    /**
+     * A response that is not a vote. For their shared number, {@link #of} returns {@link #VOTE}.
+     */
+    RESPONSE(19, Use.RESPONSE, Response::parse),
     UNKNOWN(-1, Use.SHOWN, fields -> Optional.empty()),
     UNREADABLE(-1, Use.SHOWN, fields -> Optional.empty());
 
@@ -477,14 +484,16 @@ public sealed interface Content {
       return new Vote(target, options, pollHash);
     }
 
-    private static Optional<Content> parse(Draft fields) {
-      ContentItems items = new ContentItems(fields.control());
-      return items.target().flatMap(items::vote);
+    /** Returns this vote as the general response that it is a case of. */
+    public Response toResponse() {
+      int mask = options.stream().mapToInt(option -> 1 << option).sum();
+      Bytes payload = Bytes.of(ByteBuffer.allocate(Short.BYTES).putShort((short) mask).array());
+      return new Response(target, 0, Bytes.EMPTY, pollHash, payload);
     }
 
     @Override
     public Draft toDraft() {
-      return draft(this, new ContentItems().addTargets(targets()).addVote(this).encode());
+      return toResponse().toDraft();
     }
 
     @Override
@@ -532,6 +541,124 @@ public sealed interface Content {
     @Override
     public String toString() {
       return "Vote" + Arrays.asList(target, options, pollHash);
+    }
+  }
+
+  /**
+   * A structured answer to a text. Each author's latest one for a target, kind and sub-key counts.
+   * This version interprets only a {@link Vote}, and stores all other responses without showing
+   * them.
+   */
+  final class Response implements Content {
+
+    private static final int MAX_KIND = 255;
+    static final int MAX_SUB_KEY_BYTES = 16;
+
+    /** What one item leaves for the sub-key and the payload. */
+    private static final int MAX_BYTES = 255 - 2 - Hash.LENGTH;
+
+    private final Hash target;
+    private final int kind;
+    private final Bytes subKey;
+    private final Hash hash;
+    private final Bytes payload;
+
+    private Response(Hash target, int kind, Bytes subKey, Hash hash, Bytes payload) {
+      if (kind < 0 || kind > MAX_KIND) {
+        throw new Malformed("kind", "must be 0 to " + MAX_KIND);
+      }
+      if (subKey.length() > MAX_SUB_KEY_BYTES || subKey.length() + payload.length() > MAX_BYTES) {
+        throw new Malformed("the sub-key or the payload of a response is too long");
+      }
+      this.target = target;
+      this.kind = kind;
+      this.subKey = subKey;
+      this.hash = hash;
+      this.payload = payload;
+    }
+
+    public static Response of(Hash target, int kind, Bytes subKey, Hash hash, Bytes payload) {
+      return new Response(target, kind, subKey, hash, payload);
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      ContentItems items = new ContentItems(fields.control());
+      return items.target().flatMap(items::response).map(one -> one.isVote() ? one.toVote() : one);
+    }
+
+    boolean isVote() {
+      return kind == 0 && subKey.isEmpty() && payload.length() == Short.BYTES;
+    }
+
+    private Vote toVote() {
+      short mask = ByteBuffer.wrap(payload.toArray()).getShort();
+      List<Integer> options =
+          IntStream.range(0, Short.SIZE).filter(bit -> (mask >> bit & 1) == 1).boxed().toList();
+      return new Vote(target, options, hash);
+    }
+
+    @Override
+    public Draft toDraft() {
+      return draft(this, new ContentItems().addTargets(targets()).addResponse(this).encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Response(other, kind, subKey, hash, payload);
+    }
+
+    @Override
+    public Type type() {
+      return Type.RESPONSE;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
+    }
+
+    public Hash target() {
+      return target;
+    }
+
+    /** A number from 0 to 255 that defines the sub-key, the hash and the payload. */
+    public int kind() {
+      return kind;
+    }
+
+    /** Up to 16 bytes that distinguish an author's responses of one kind, such as a date. */
+    public Bytes subKey() {
+      return subKey;
+    }
+
+    /** The hash of what the author has answered. */
+    public Hash hash() {
+      return hash;
+    }
+
+    /** The answer. Together with the sub-key, it has at most 221 bytes. */
+    public Bytes payload() {
+      return payload;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Response that
+          && target.equals(that.target)
+          && kind == that.kind
+          && subKey.equals(that.subKey)
+          && hash.equals(that.hash)
+          && payload.equals(that.payload);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(target, kind, subKey, hash, payload);
+    }
+
+    @Override
+    public String toString() {
+      return "Response" + Arrays.asList(target, kind, subKey, hash, payload);
     }
   }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Reads and writes the items in the control of a message. */
 final class ContentItems {
@@ -28,6 +27,7 @@ final class ContentItems {
   private static final int POLL = 11;
   private static final int EVENT = 12;
   private static final int VOTE = 13;
+  private static final int RESPONSE = 14;
 
   private static final int MENTION_BYTES = 2 * Short.BYTES + Address.LENGTH;
   private static final int PREVIOUS_BYTES = Hash.LENGTH + Long.BYTES;
@@ -86,13 +86,36 @@ final class ContentItems {
                     Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
-  Optional<Content.Vote> vote(Hash target) {
+  /** The short form of a vote takes precedence, since 1.0.0-rc.1 reads only that. */
+  Optional<Content.Response> response(Hash target) {
     return first(VOTE, VOTE_BYTES)
-        .map(in -> Content.Vote.of(target, optionsIn(in.getShort()), hash(in)));
+        .map(in -> shortResponse(target, in))
+        .or(
+            () ->
+                items.stream()
+                    .filter(item -> item.type() == RESPONSE)
+                    .findFirst()
+                    .flatMap(
+                        item -> generalResponse(target, ByteBuffer.wrap(item.value().view()))));
   }
 
-  private static List<Integer> optionsIn(short mask) {
-    return IntStream.range(0, Short.SIZE).filter(bit -> (mask >> bit & 1) == 1).boxed().toList();
+  private static Content.Response shortResponse(Hash target, ByteBuffer in) {
+    Bytes mask = Bytes.of(take(in, Short.BYTES));
+    return Content.Response.of(target, 0, Bytes.EMPTY, hash(in), mask);
+  }
+
+  private static Optional<Content.Response> generalResponse(Hash target, ByteBuffer in) {
+    if (in.remaining() < 2) {
+      return Optional.empty();
+    }
+    int kind = Byte.toUnsignedInt(in.get());
+    int length = Byte.toUnsignedInt(in.get());
+    if (length > Content.Response.MAX_SUB_KEY_BYTES || in.remaining() < length + Hash.LENGTH) {
+      return Optional.empty();
+    }
+    Bytes subKey = Bytes.of(take(in, length));
+    return Optional.of(
+        Content.Response.of(target, kind, subKey, hash(in), Bytes.of(take(in, in.remaining()))));
   }
 
   Markup markup(String text) {
@@ -227,9 +250,17 @@ final class ContentItems {
     }
   }
 
-  ContentItems addVote(Content.Vote vote) {
-    int mask = vote.options().stream().mapToInt(option -> 1 << option).sum();
-    add(VOTE, ByteBuffer.allocate(VOTE_BYTES).putShort((short) mask).put(vote.pollHash().view()));
+  ContentItems addResponse(Content.Response response) {
+    byte[] subKey = response.subKey().view();
+    byte[] hash = response.hash().view();
+    byte[] payload = response.payload().view();
+    if (response.isVote()) {
+      add(VOTE, ByteBuffer.allocate(VOTE_BYTES).put(payload).put(hash));
+    } else {
+      ByteBuffer out = ByteBuffer.allocate(2 + subKey.length + hash.length + payload.length);
+      out.put((byte) response.kind()).put((byte) subKey.length);
+      add(RESPONSE, out.put(subKey).put(hash).put(payload));
+    }
     return this;
   }
 

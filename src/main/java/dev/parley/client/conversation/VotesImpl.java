@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link Votes}. */
 record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {
@@ -22,21 +23,19 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
    * may keep only the latest vote of each user, also before it has the poll.
    */
   static Votes of(Posted text, Poll poll, Collection<Posted> changes, ChatFacts facts) {
-    Map<Address, Posted> latest = new HashMap<>();
-    for (Posted change : changes) {
-      if (change.content() instanceof Content.Vote vote
-          && vote.target().equals(text.id())
-          && change.mayChange(text)) {
-        latest.merge(change.author(), change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME));
-      }
-    }
+    List<Posted> applicable =
+        changes.stream()
+            .filter(one -> one.content().targets().contains(text.id()) && one.mayChange(text))
+            .toList();
     List<List<Address>> byOption = new ArrayList<>();
     poll.options().forEach(option -> byOption.add(new ArrayList<>()));
     List<Integer> own = List.of();
     // The id is not enough: by a repeat, the author of a poll can give it to another one.
     Hash pollHash = poll.hash();
-    for (Posted vote : latest.values().stream().sorted(Posted.BY_SIGNED_TIME).toList()) {
-      Content.Vote content = (Content.Vote) vote.content();
+    for (Posted vote : Responses.latest(applicable)) {
+      if (!(vote.content() instanceof Content.Vote content)) {
+        continue;
+      }
       List<Integer> options = content.options();
       if (content.pollHash().equals(pollHash)
           && poll.allows(options)

@@ -8,6 +8,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.conversation.Responses;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.store.StoredMessage.Kind;
 import dev.parley.protocol.Address;
@@ -24,10 +25,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -78,6 +81,9 @@ public final class History {
           for (StoredMessage message : messages) {
             hasChanged |= add(message, facts, nowMs);
           }
+          messages.stream()
+              .filter(message -> Responses.in(message.posted().content()).isPresent())
+              .forEach(this::limitResponses);
           while (hasChanged && database.size() > maxBytes && rows.evict()) {
             // Each round frees some rows.
           }
@@ -114,6 +120,22 @@ public final class History {
       }
     }
     return message != known;
+  }
+
+  /**
+   * Drops an author's replaced and oldest responses to a target once they exceed the limit. Which
+   * ones count does not depend on the order of arrival: whatever a dropped response has replaced is
+   * older still.
+   */
+  private void limitResponses(StoredMessage response) {
+    List<StoredMessage> all = rows.responsesIfMoreThan(Responses.MAX_PER_AUTHOR, response);
+    List<Posted> latest = Responses.latest(all.stream().map(StoredMessage::posted).toList());
+    Set<Hash> kept =
+        latest.stream()
+            .skip(Math.max(0, latest.size() - Responses.MAX_PER_AUTHOR))
+            .map(Posted::id)
+            .collect(Collectors.toSet());
+    all.stream().filter(one -> !kept.contains(one.id())).forEach(this::remove);
   }
 
   /** The device may never get a text that was deleted, and its edits have its words too. */

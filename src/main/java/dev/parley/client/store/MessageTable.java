@@ -1,6 +1,7 @@
 package dev.parley.client.store;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.content.Content;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.store.StoredMessage.Kind;
 import dev.parley.protocol.Address;
@@ -78,6 +79,23 @@ final class MessageTable {
     return 1
         == database.number(
             "SELECT 1 FROM changes WHERE target = ? LIMIT 1", cipher.tag(chat, target));
+  }
+
+  /**
+   * Returns all responses with the same author, target and encryption as a given one if they exceed
+   * a limit, and otherwise none.
+   */
+  List<StoredMessage> responsesIfMoreThan(int limit, StoredMessage response) {
+    Posted posted = response.posted();
+    String from = "FROM changes WHERE target = ? AND slot IN (?, ?)";
+    Object[] values = {
+      cipher.tag(response.chat(), posted.content().targets().get(0)),
+      typeSlot(posted),
+      otherResponsesSlot(posted)
+    };
+    return database.number("SELECT count(*) " + from, values) > limit
+        ? select("WHERE id IN (SELECT id " + from + ")", values)
+        : List.of();
   }
 
   /** Messages of a chat up to a kind, from one position on and before another. */
@@ -221,8 +239,21 @@ final class MessageTable {
     }
   }
 
-  /** The changes of one message that have the same slot replace each other. */
+  /** Groups the changes of one message for {@link #latestChanges}. */
   private long slotOf(Posted change) {
+    boolean isBesideVote =
+        change.content() instanceof Content.Response response
+            && (response.kind() != 0 || !response.subKey().isEmpty());
+    return isBesideVote ? otherResponsesSlot(change) : typeSlot(change);
+  }
+
+  /** All responses that cannot replace a vote share one slot, so that they do not hide the vote. */
+  private long otherResponsesSlot(Posted response) {
+    byte[] form = {(byte) Content.Type.RESPONSE.number(), (byte) (response.isEncrypted() ? 3 : 2)};
+    return cipher.tag(response.author(), Bytes.of(form));
+  }
+
+  private long typeSlot(Posted change) {
     byte[] form = {(byte) change.content().type().number(), (byte) (change.isEncrypted() ? 1 : 0)};
     return cipher.tag(change.author(), Bytes.of(form));
   }

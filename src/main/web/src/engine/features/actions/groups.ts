@@ -12,13 +12,12 @@ import { activeUser } from '../../base/errors';
 import { MOVED } from '../../protocol/content';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
-import { encodePins, MAX_DESCRIPTION_BYTES, MAX_PINS } from '../../protocol/group-info';
+import { MAX_DESCRIPTION_BYTES } from '../../protocol/group-info';
 import { clean } from '../../protocol/names';
 import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-picture';
 import { groupId, type GroupKind } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
-import type { Message } from '../../store/documents';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { KeySharer } from '../../sync/e2ee/key-sharer';
 import { GroupWriter } from '../../sync/group-writer';
@@ -150,25 +149,6 @@ export class GroupActions implements Model {
     if (description.length > MAX_DESCRIPTION_BYTES)
       throw new Refusal({ code: 'too_long', bytes: description.length, limit: MAX_DESCRIPTION_BYTES });
     await this.configure(chat, () => ({ description }));
-  }
-
-  /** It also drops the pins of messages that are gone: nobody sees them, so nobody could unpin them. */
-  async pin(
-    chat: ChatId,
-    { id, ts, attempts = [] }: Message,
-    isPinned: boolean,
-    isGone: (message: Message) => boolean,
-  ): Promise<void> {
-    const { db, tables } = this.present.session.store;
-    const dropped = new Set([id, ...attempts]);
-    for (const pin of (await this.present.groups.state(chat))?.pins ?? []) {
-      const message = await db.message(tables.chat.numberOf(chat)!, pin.id);
-      if (message && isGone(message)) dropped.add(pin.id);
-    }
-    await this.configure(chat, ({ pins }) => {
-      const others = pins.filter(pin => !dropped.has(pin.id));
-      return { pins: encodePins(isPinned ? [{ id, ts }, ...others].slice(0, MAX_PINS) : others) };
-    });
   }
 
   async leave(chat: ChatId): Promise<void> {

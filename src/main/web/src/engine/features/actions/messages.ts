@@ -1,10 +1,30 @@
 /** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
+import { knownExtensions, questionOf } from '../../protocol/extensions';
 import type { Files } from '../files/files';
-import { type ChatId, type Conversation, type Draft, type MessageId, type NewFile, Refusal } from '../../../model';
+import {
+  type Answer,
+  type ChatId,
+  type Conversation,
+  type Draft,
+  type MessageId,
+  type NewFile,
+  Refusal,
+} from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
 import { chunks, severalAtOnce } from '../../base/lists';
-import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, type Text, TEXT, TIMER } from '../../protocol/content';
+import {
+  type Content,
+  DELETE,
+  EDIT,
+  MAX_TARGETS,
+  MAX_TEXT,
+  REACTION,
+  RESPONSE,
+  type Text,
+  TEXT,
+  TIMER,
+} from '../../protocol/content';
 import { isOneEmoji } from '../../protocol/conversation/emoji';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { attachmentOf } from '../../protocol/files/item';
@@ -44,18 +64,18 @@ export interface MessageParts extends GroupParts {
 
 export class MessageActions {
   constructor(
-    readonly parts: MessageParts,
-    readonly chat: ChatId,
+    private readonly parts: MessageParts,
+    private readonly chat: ChatId,
   ) {}
 
   private get tables() {
     return this.parts.session.store.tables;
   }
 
-  async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
-    const outgoing = newOutgoing(this.parts.session.env, chat, fields);
+  private async enqueue(content: Content): Promise<void> {
+    const outgoing = newOutgoing(this.parts.session.env, this.chat, content);
     await this.tables.outgoing.change(outgoing.id, () => outgoing);
-    await this.parts.chats.accept(chat);
+    await this.parts.chats.accept(this.chat);
   }
 
   viewOf(target: Target): MessageView {
@@ -66,7 +86,7 @@ export class MessageActions {
   async react(target: Target, emoji: string): Promise<void> {
     if (emoji && !isOneEmoji(emoji)) throw new Refusal({ code: 'refused', detail: 'not one emoji' });
     if (this.viewOf(target).state !== 'shown') return;
-    await this.enqueue(this.chat, { type: REACTION, text: emoji, targets: [target.id] });
+    await this.enqueue({ type: REACTION, target: target.id, emoji });
   }
 
   reactors(target: Target) {
@@ -75,17 +95,26 @@ export class MessageActions {
     return reactors.map(({ user, emoji }) => ({ person: this.parts.people.at(user).peek(), emoji }));
   }
 
+  async respond(target: Target, answer: Answer): Promise<void> {
+    const { content } = this.viewOf(target);
+    if (content?.type !== TEXT) return;
+    const question = questionOf(content);
+    if (!question?.allows(answer)) throw new Refusal({ code: 'refused', detail: 'invalid response' });
+    const { kind, subKey, payload } = answer;
+    await this.enqueue({ type: RESPONSE, target: target.id, kind, subKey, payload, hash: question.hash });
+  }
+
   async edit(target: Target, draft: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void> {
     const bytes = utf8(draft.text).length;
     if (bytes > MAX_TEXT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_TEXT });
     if (this.viewOf(target).state !== 'shown') return;
-    await this.enqueue(this.chat, { type: EDIT, text: draft.text, markup: markupOf(draft), targets: [target.id] });
+    await this.enqueue({ type: EDIT, target: target.id, text: draft.text, ...markupOf(draft) });
   }
 
   /** A message that no node can have is only taken out of the outbox. */
   async delete(targets: readonly Target[]): Promise<void> {
     const { session } = this.parts;
-    const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids });
+    const send = (ids: readonly MessageId[]) => this.enqueue({ type: DELETE, targets: ids });
     for (const { id } of targets.filter(one => !isStored(one))) {
       if (!(await discard(session, id, ({ signed, first, problem }) => !(signed ?? first) || problem !== undefined)))
         await send([id, ...this.unsentEdits(id)].slice(0, MAX_TARGETS));
@@ -103,15 +132,18 @@ export class MessageActions {
 
   /** They are sent before the delete, which then names the ids that they got. */
   private unsentEdits(target: MessageId): string[] {
-    return changesOf(this.parts.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
+    return changesOf(this.parts.session, target).filter(
+      id => this.tables.outgoing.at(id).peek()!.content.type === EDIT,
+    );
   }
 
-  /** The copy has no quote, no mentions and no votes, and the timer of its chat. Its files get new keys in each chat. */
+  /** The copy has no quote, mentions, responses or unknown items. It gets each chat's timer, and new keys for its files. */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
     const { files, conversationOf } = this.parts;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
-    const { markdown, poll } = content;
+    const { markdown } = content;
+    const extensions = knownExtensions(content);
     // The words under a mention were never shown to the user.
     const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
@@ -127,17 +159,12 @@ export class MessageActions {
     for (const chat of to) {
       const { timer } = conversationOf(chat);
       await files.send(
-        newOutgoing(this.parts.session.env, chat, { text, markup: { markdown }, poll, forwarded: true, timer }),
+        newOutgoing(this.parts.session.env, chat, { type: TEXT, text, markdown, extensions, forwarded: true, timer }),
         copies,
       );
       await this.parts.chats.accept(chat);
       await this.tables.chat.change(chat, old => old && backInList(old, this.parts.session.env.now()));
     }
-  }
-
-  async pin(target: Target, isPinned: boolean): Promise<void> {
-    if (!isStored(target)) throw new Refusal({ code: 'refused', detail: 'not sent yet' });
-    await (await this.groupActions()).pin(this.chat, target, isPinned, one => this.viewOf(one).state !== 'shown');
   }
 
   private async groupActions() {
@@ -147,7 +174,7 @@ export class MessageActions {
   async setTimer(seconds: number): Promise<void> {
     const { kind, timer } = this.parts.conversationOf(this.chat);
     if (seconds === timer) return;
-    if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds });
+    if (kind === 'dialog') return this.enqueue({ type: TIMER, seconds });
     await (await this.groupActions()).setTimer(this.chat, seconds);
   }
 }

@@ -5,7 +5,7 @@ import { hex, utf8 } from '../../base/bytes';
 import { encodeContent, type Text } from '../../protocol/content';
 import { MAX_CONTENT } from '../../protocol/e2ee/sealed';
 import { isStorageFull, reportIfUnexpected, tolerate } from '../../base/errors';
-import { contentToSend, isEncrypted } from '../../store/messages/outgoing';
+import { filesToSend, isEncrypted, withFiles } from '../../store/messages/outgoing';
 import { pacer } from '../../base/pace';
 import type { Session } from '../../sync/session';
 import type { Outgoing } from '../../store/documents';
@@ -32,12 +32,12 @@ function itemOf({ blob, thumbnail, ...about }: NewFile): FileItem {
 /** Refuses a message that could not be sent after its upload, with the items that it gets only then. */
 function checkLength(outgoing: Outgoing): void {
   const named = <T extends EncryptedFile>(file: T): T => ({ ...file, key: ANY_ID, id: ANY_ID });
-  const files = outgoing.files!.map(file => ({
+  const files = filesToSend(outgoing)!.map(file => ({
     ...named(file),
     ...(file.thumbnail && { thumbnail: named(file.thumbnail) }),
   }));
-  const content = { ...(contentToSend(outgoing) as Text), files, timer: 1, previous: { id: ANY_ID, ts: 0 } };
-  const bytes = CONTENT_HEAD_BYTES + utf8(outgoing.text).length + encodeContent(content).control.length;
+  const content = { ...(outgoing.content as Text), files, timer: 1, previous: { id: ANY_ID, ts: 0 } };
+  const bytes = CONTENT_HEAD_BYTES + utf8(content.text).length + encodeContent(content).control.length;
   if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
 }
 
@@ -66,7 +66,7 @@ export class Encryptor {
     if (chosen.length > MAX_FILES) throw new Refusal({ code: 'too_many_files', limit: MAX_FILES });
     if (chosen.some(({ blob }) => blob.size === 0)) throw new Refusal({ code: 'file_unreadable' });
     if (chosen.some(({ blob }) => blob.size > largest)) throw new Refusal({ code: 'file_too_large', limit: largest });
-    const outgoing = { ...message, files: chosen.map(itemOf) };
+    const outgoing = withFiles(message, chosen.map(itemOf));
     checkLength(outgoing);
     await this.start(outgoing.id, chosen, () => outgoing).catch(e =>
       Promise.reject(isStorageFull(e) ? new Refusal({ code: 'file_no_space' }) : e),
@@ -125,7 +125,7 @@ export class Encryptor {
     try {
       await this.held.deleteUnsent(id);
       const files: FileItem[] = [];
-      for (const [index, file] of outgoing.files!.entries()) {
+      for (const [index, file] of filesToSend(outgoing)!.entries()) {
         const { blob, thumbnail } = chosen[index]!;
         files.push({
           ...fitted(file),
@@ -133,7 +133,7 @@ export class Encryptor {
           ...(file.thumbnail && { thumbnail: await this.encryptFile(outgoing, file.thumbnail, thumbnail!) }),
         });
       }
-      await this.table.change(id, old => old && { ...old, files, problem: undefined });
+      await this.table.change(id, old => old && { ...withFiles(old, files), problem: undefined });
       this.chosen.delete(id);
     } catch (e) {
       if (e instanceof Discarded) return;

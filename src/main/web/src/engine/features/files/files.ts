@@ -8,7 +8,7 @@ import { type EncryptedFile, type FileItem, MAX_FILE_BYTES } from '../../protoco
 import { timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
-import { bytesToSend } from '../../store/messages/outgoing';
+import { bytesToSend, filesToSend } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
 import type { Status } from '../../store/status';
 import type { Written } from '../../store/store';
@@ -112,7 +112,7 @@ export class Files {
       this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
     // A message that was sent counts against the budget from then on.
     const unsent = computed(
-      () => this.tables.outgoing.ids.value.filter(id => this.tables.outgoing.get(id)!.files).length,
+      () => this.tables.outgoing.ids.value.filter(id => filesToSend(this.tables.outgoing.get(id)!)).length,
     );
     const stops = [
       new Uploads({ session, api, held, encryptor, sealer, isLive, largest, progress }).start(),
@@ -136,7 +136,8 @@ export class Files {
 
   /** How many bytes of a message's files the node has. It is reactive. */
   uploaded(outgoing: Outgoing): number {
-    return outgoing.uploaded ? bytesToSend(outgoing) : outgoing.files ? (this.progress.value.get(outgoing.id) ?? 0) : 0;
+    if (outgoing.uploaded) return bytesToSend(outgoing);
+    return filesToSend(outgoing) ? (this.progress.value.get(outgoing.id) ?? 0) : 0;
   }
 
   /** Returns whether the progress has changed enough to be shown. */
@@ -157,7 +158,7 @@ export class Files {
     if (!this.known.has(key)) {
       if (this.known.size >= KEPT_FILES) this.dropUnused();
       const outgoing = this.tables.outgoing.at(id).peek();
-      const { size = 0 } = partOf((stored ? filesOf(stored) : outgoing?.files)?.[index], part) ?? {};
+      const { size = 0 } = partOf((stored ? filesOf(stored) : outgoing && filesToSend(outgoing))?.[index], part) ?? {};
       const file = new MessageFile(size, () => this.locate(chat, id, index, part), this.parts);
       this.known.set(key, file);
       this.session.background(file.refresh());
@@ -169,7 +170,7 @@ export class Files {
   private async locate(chat: ChatId, id: MessageId, index: number, part?: 'thumbnail'): Promise<Source | Blob> {
     const outgoing = this.tables.outgoing.at(id).peek();
     if (outgoing) {
-      const item = partOf(outgoing.files?.[index], part);
+      const item = partOf(filesToSend(outgoing)?.[index], part);
       const unencrypted = this.encryptor.blob(id, index, part);
       if (unencrypted) return unencrypted;
       // Another tab is encrypting it.

@@ -6,7 +6,7 @@ import { backOff } from '../../base/while-due';
 import { encryptedFiles } from '../../protocol/files/item';
 import { isHeld } from '../../store/chat-state';
 import type { Chat, Outgoing } from '../../store/documents';
-import { bytesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
+import { bytesToSend, filesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
 import type { Sealer } from '../../sync/e2ee/sealer';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { isRemoval, isTemporary, problemOf } from '../../sync/node/problems';
@@ -118,7 +118,8 @@ export class Uploads {
   }
 
   private async upload(outgoing: Outgoing, transfer: Transfer, advanced: () => void): Promise<void> {
-    const { id, files = [] } = outgoing;
+    const { id } = outgoing;
+    const files = filesToSend(outgoing) ?? [];
     const chat = await this.check(outgoing);
     // From now on the node may have records, which a cancel must withdraw.
     if (!(await this.tables.outgoing.change(id, old => (old && !old.announced ? { ...old, announced: true } : old))))

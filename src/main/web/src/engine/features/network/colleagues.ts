@@ -4,6 +4,7 @@ import { type Address, type ChatId, type MessageId, Refusal } from '../../../mod
 import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { append } from '../../base/lists';
+import { TEXT } from '../../protocol/content';
 import { isAddress, type WireReading } from '../../protocol/wire';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { WireColleague } from '../../sync/network';
@@ -151,7 +152,8 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
       // It has no words of its own, since the admins' language is not known.
       const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
       for (const { address } of admins) {
-        const outgoing = newOutgoing(this.parts.session.env, await acceptDialog(this.parts, address), { text });
+        const dialog = await acceptDialog(this.parts, address);
+        const outgoing = newOutgoing(this.parts.session.env, dialog, { type: TEXT, text });
         await store.tables.outgoing.change(outgoing.id, () => outgoing);
       }
     });

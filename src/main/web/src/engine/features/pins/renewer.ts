@@ -9,37 +9,21 @@ import { isSealed, parse } from '../../protocol/e2ee/sealed';
 import { encodePins, type Pin } from '../../protocol/group-info';
 import { controlOf, type WireMessage } from '../../protocol/wire';
 import type { Chat, Message } from '../../store/documents';
-import type { Messages } from '../../store/messages/messages';
 import { viewOf } from '../../store/messages/stored';
-import type { Audiences } from '../../sync/e2ee/audiences';
-import type { GrantWriter } from '../../sync/e2ee/grant-writer';
-import type { KeyStore } from '../../sync/e2ee/key-store';
 import { announcedSecret } from '../../sync/e2ee/own-key';
 import { GroupWriter } from '../../sync/group-writer';
-import type { Groups } from '../../sync/groups';
-import type { Ingest } from '../../sync/ingest';
-import type { Session } from '../../sync/session';
+import type { JobContext } from '../feature';
 import { type Copy, Renewals } from './renewals';
 
 /** Five pins need ten. Only junk renewals reach this limit. */
 const MAX_RENEWED_IDS = 256;
-
-export interface RenewerParts {
-  readonly session: Session;
-  readonly groups: Groups;
-  readonly messages: Messages;
-  readonly ingest: Ingest;
-  readonly audiences: Audiences;
-  readonly chatKeys: KeyStore;
-  readonly grantWriter: GrantWriter;
-}
 
 export class PinRenewer {
   private readonly renewals: Renewals;
 
   /** @param dueBefore copies and checks from before this time are repeated */
   constructor(
-    private readonly parts: RenewerParts,
+    private readonly parts: JobContext,
     private readonly chat: Chat,
     private readonly dueBefore: Time,
   ) {

@@ -1,26 +1,19 @@
-import type { ReadonlySignal } from '@preact/signals';
 import type { ChatId } from '../../../model';
 import { computedList } from '../../base/signals';
 import { DAY, HOUR } from '../../base/time';
 import { pinsIn } from '../../protocol/group-info';
 import { upcomingDays } from '../../store/retention';
-import type { Status } from '../../store/status';
 import { ChatJobs } from '../../sync/chat-jobs';
 import { isComplete } from '../../sync/history-state';
-import type { RenewerParts } from './renewer';
+import type { JobContext } from '../feature';
 
 /** How often pins are checked, and from which age on they are renewed, as a share of the retention. */
 const RENEWAL_SHARE = 1 / 4;
 /** The retention is assumed to be no longer, since it may have been shorter when a pinned text expired. */
 const MAX_DAYS = 365;
 
-interface WatcherParts extends RenewerParts {
-  readonly status: ReadonlySignal<Status>;
-  readonly isAccepted: (chat: ChatId) => boolean;
-}
-
 /** Fetches and renews the old pinned texts of each group that is in sync with the node. Returns how to stop. */
-export function watchPins(parts: WatcherParts, end: AbortSignal): () => void {
+export function watchPins(parts: JobContext, end: AbortSignal): () => void {
   const { session, status, groups, isAccepted } = parts;
   const { store, env } = session;
   const { chat: chats } = store.tables;

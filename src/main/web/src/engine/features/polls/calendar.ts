@@ -1,7 +1,8 @@
 /** An event as an iCalendar file (RFC 5545). */
-import type { MessageId, PollEvent, Time } from '../../../model';
+import type { MessageId, Time } from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { clean } from '../../protocol/names';
+import type { PollEvent } from './format';
 
 /** The length of a line, without its line break. */
 const LINE_BYTES = 75;

@@ -76,7 +76,7 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
   };
   // Only the author of a message can change it, and files are encrypted for their author and chat.
   await editAll('outgoing', one =>
-    one.type === TEXT
+    one.content.type === TEXT
       ? {
           ...one,
           chat: continued(one.chat),

@@ -1,11 +1,12 @@
 /** What the reader can do with a message, so that other readers accept it. */
 import { TEXT } from '../content';
+import { isEditable } from '../extensions';
 import { type ChatFacts, isAdminSince, mayRespond, mayWrite, NOW } from './chat-facts';
 import type { MessageView } from './message-view';
 import type { Posted } from './posted';
 
 export interface Actions {
-  /** In a poll, also vote. */
+  /** Also whether the reader may respond. */
   readonly react: boolean;
   readonly edit: boolean;
   readonly delete: boolean;
@@ -15,12 +16,12 @@ export interface Actions {
 export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts): Actions {
   const isShown = message.type === TEXT && view.state === 'shown';
   const isReadable = isShown && view.content !== undefined;
-  const isPoll = view.content?.type === TEXT && view.content.poll !== undefined;
+  const isFinal = view.content?.type === TEXT && !isEditable(view.content);
   const writes = mayWrite(facts, facts.self, NOW);
   const isOwn = message.author === facts.self;
   return {
     react: mayRespond(facts, facts.self, NOW) && isReadable,
-    edit: writes && isReadable && isOwn && !isPoll,
+    edit: writes && isReadable && isOwn && !isFinal,
     delete: writes && isShown && (isOwn || isAdminSince(facts, facts.self, NOW)),
     forward: isReadable,
   };

@@ -1,12 +1,13 @@
 /** What is shown of one message, after its changes. */
-import type { Address, Time } from '../../../model';
+import type { Address, CountedResponse, Time } from '../../../model';
 import { DAY } from '../../base/time';
 import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
+import { isEditable, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
 import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
-import { type Votes, votesIn } from './votes';
+import { responsesTo } from './responses';
 
 /** How long a device keeps a text that an admin has deleted. */
 export const ADMIN_DELAY_MS = 7 * DAY;
@@ -24,8 +25,8 @@ export interface MessageView {
   /** The signed time of the edit that counts. */
   readonly editedAt?: Time | undefined;
   readonly reactions: Reactions;
-  /** Set for a poll that is shown. */
-  readonly votes?: Votes | undefined;
+  /** Set for a text that is shown and takes responses. */
+  readonly responses?: readonly CountedResponse[] | undefined;
   /** Whether it is by somebody else and mentions the reader. */
   readonly mentionsUser: boolean;
   /** When its timer runs out. */
@@ -89,8 +90,7 @@ function shown(
   facts: ChatFacts,
   disappearsAt: Time | undefined,
 ): MessageView {
-  // An edit could change what people have voted for.
-  const edit = original.poll ? undefined : latestEdit(message, original, changes, facts);
+  const edit = isEditable(original) ? latestEdit(message, original, changes, facts) : undefined;
   let content = original;
   if (edit) {
     const { text, markdown, mentions } = edit.content as Edit;
@@ -98,12 +98,13 @@ function shown(
   }
   if (content.mentions)
     content = { ...content, mentions: content.mentions.filter(one => counts(one, edit ?? message, facts)) };
+  const question = questionOf(content);
   return {
     state: 'shown',
     content,
     editedAt: edit?.ts,
     reactions: reactionsTo(message, changes, facts),
-    votes: original.poll && votesIn(message, original.poll, changes, facts),
+    responses: question && responsesTo(message, question, changes, facts),
     mentionsUser:
       message.author !== facts.self && !!content.mentions?.some(({ user }) => user === facts.self || user === ALL),
     disappearsAt,

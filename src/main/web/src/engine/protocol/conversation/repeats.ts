@@ -5,6 +5,7 @@
 import type { Address, MessageId } from '../../../model';
 import { unhex } from '../../base/bytes';
 import { contentIn, TEXT } from '../content';
+import { knownExtensions } from '../extensions';
 import { messageIdOf } from '../records';
 
 /** How many attempts of a text a device remembers. */
@@ -19,9 +20,12 @@ export function firstAttemptOf(message: Stored): MessageId | undefined {
   return first && messageIdOf(message.author, first.ts, unhex(first.digest));
 }
 
-/** The timer and the previous text can change between two attempts. */
-const wordsOf = (message: Stored): string =>
-  JSON.stringify({ ...contentIn(message), timer: undefined, previous: undefined, repeats: undefined });
+/** The timer and the previous text can change between two attempts. Unknown items are ignored. */
+function wordsOf(message: Stored): string {
+  const content = contentIn(message);
+  const extensions = content?.type === TEXT ? knownExtensions(content) : undefined;
+  return JSON.stringify({ ...content, extensions, timer: undefined, previous: undefined, repeats: undefined });
+}
 
 /** Whether two readable texts are attempts of one. A repeat is never the first attempt of another. */
 export const areTwins = (one: Stored, other: Stored): boolean =>

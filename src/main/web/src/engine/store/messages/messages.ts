@@ -14,6 +14,7 @@ import { type Listing, updateInventory } from '../inventory';
 import { keptDays } from '../retention';
 import { putSigned } from '../signed';
 import type { Store, Written } from '../store';
+import { changedBy } from './outgoing';
 import { Update } from './update';
 
 /** What is written in the same transaction as some messages. */
@@ -124,8 +125,10 @@ export class Messages {
     const { outgoing } = this.session.store.tables;
     const erased = new Set(changed.filter(one => one.erased).map(({ id }) => id));
     const useless = outgoing.ids.peek().filter(id => {
-      const { type, targets, problem } = outgoing.at(id).peek()!;
-      return (type !== DELETE || problem) && targets?.every(target => erased.has(target));
+      const one = outgoing.at(id).peek()!;
+      const targets = changedBy(one);
+      const isMoot = targets.length > 0 && targets.every(target => erased.has(target));
+      return isMoot && (one.content.type !== DELETE || one.problem);
     });
     if (useless.length > 0) await outgoing.changeAll(new Map(useless.map(id => [id, () => undefined])));
   }

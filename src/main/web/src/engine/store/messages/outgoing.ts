@@ -1,23 +1,21 @@
 /** Messages in the outbox, as the rules see them. */
-import type { Address, ChatId, Draft, RefusedChange, Time } from '../../../model';
+import type { Address, ChatId, Draft, MessageId, RefusedChange, Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
-import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER, VOTE } from '../../protocol/content';
+import { type Content, MOVED, REACTION, RESPONSE, targetsOf, type Text, TEXT, TIMER } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
+import { responseName } from '../../protocol/extensions';
 import { encryptedFiles } from '../../protocol/files/item';
 import { ALL, type Markup } from '../../protocol/items';
 import { hlcAt } from '../../protocol/records';
 import type { Chat, Outgoing } from '../documents';
 
-export const newOutgoing = (env: Environment, chat: ChatId, fields: Partial<Outgoing>): Outgoing => ({
+export const newOutgoing = (env: Environment, chat: ChatId, content: Outgoing['content']): Outgoing => ({
   id: hex(env.random(32)),
   chat,
-  type: TEXT,
-  text: '',
-  control: '',
+  content,
   time: env.now(),
-  ...fields,
 });
 
 export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>): Markup => ({
@@ -25,60 +23,46 @@ export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'menti
   mentions: mentions?.map(({ start, end, address = ALL }) => ({ start, end, user: address })),
 });
 
+export const filesToSend = ({ content }: Outgoing): Text['files'] =>
+  content.type === TEXT ? content.files : undefined;
+
+export const withFiles = (outgoing: Outgoing, files: Text['files']): Outgoing =>
+  outgoing.content.type === TEXT ? { ...outgoing, content: { ...outgoing.content, files } } : outgoing;
+
 export const bytesToSend = (outgoing: Outgoing): number =>
-  encryptedFiles(outgoing.files ?? []).reduce((sum, { size }) => sum + size, 0);
+  encryptedFiles(filesToSend(outgoing) ?? []).reduce((sum, { size }) => sum + size, 0);
 
 /** Whether the files of a message have their keys and ids. */
-export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined && files.every(({ id }) => id);
+export const isEncrypted = (outgoing: Outgoing): boolean => filesToSend(outgoing)?.every(({ id }) => id) ?? false;
 
 /** Whether a message must wait for its files to reach the node. */
-export const needsUpload = (outgoing: Outgoing): boolean => outgoing.files !== undefined && !outgoing.uploaded;
+export const needsUpload = (outgoing: Outgoing): boolean => filesToSend(outgoing) !== undefined && !outgoing.uploaded;
 
-interface Sending<C> {
-  content(outgoing: Outgoing): C;
-  /** What the chat says if the node refuses it; undefined if the failure can show at a message. */
-  readonly refusedAs: RefusedChange['change'] | undefined;
+export const contentToSend = ({ content }: Outgoing): Content | undefined =>
+  content.type === MOVED ? undefined : content;
+
+/** The ids of the messages that an outbox entry changes. */
+export const changedBy = (outgoing: Outgoing): readonly MessageId[] => targetsOf(contentToSend(outgoing));
+
+/** The ids of the messages that an outbox entry changes or replies to. */
+export function referencesOf(outgoing: Outgoing): readonly MessageId[] {
+  const { content } = outgoing;
+  return content.type === TEXT && content.replyTo ? [content.replyTo] : changedBy(outgoing);
 }
 
-const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
-  [TEXT]: {
-    content: ({ text, markup, replyTo, forwarded, timer, files, poll }) => ({
-      type: TEXT,
-      text,
-      ...markup,
-      replyTo,
-      files,
-      forwarded,
-      timer,
-      poll,
-    }),
-    refusedAs: undefined,
-  },
-  [REACTION]: {
-    content: ({ text, targets = [] }) => ({ type: REACTION, target: targets[0]!, emoji: text }),
-    refusedAs: 'reaction',
-  },
-  [VOTE]: {
-    content: ({ options = [], pollHash = '', targets = [] }) => ({
-      type: VOTE,
-      target: targets[0]!,
-      options,
-      pollHash,
-    }),
-    refusedAs: 'vote',
-  },
-  [EDIT]: {
-    content: ({ text, markup, targets = [] }) => ({ type: EDIT, target: targets[0]!, text, ...markup }),
-    refusedAs: undefined,
-  },
-  [DELETE]: { content: ({ targets = [] }) => ({ type: DELETE, targets }), refusedAs: undefined },
-  [TIMER]: { content: ({ timer = 0 }) => ({ type: TIMER, seconds: timer }), refusedAs: 'timer' },
-};
+export function mapReferences(outgoing: Outgoing, map: (id: MessageId) => MessageId): Outgoing {
+  const { content } = outgoing;
+  if ('targets' in content) return { ...outgoing, content: { ...content, targets: content.targets.map(map) } };
+  if ('target' in content) return { ...outgoing, content: { ...content, target: map(content.target) } };
+  if (content.type !== TEXT || !content.replyTo) return outgoing;
+  return { ...outgoing, content: { ...content, replyTo: map(content.replyTo) } };
+}
 
-/** Undefined for the types that have their bytes in `control`. */
-export const sendingOf = (type: number): Sending<Content> | undefined => SENDING[type as Content['type']];
-
-export const contentToSend = (outgoing: Outgoing): Content | undefined => sendingOf(outgoing.type)?.content(outgoing);
+/** What the chat reports if the node refuses an entry; undefined if the failure can show at a message. */
+export function refusedAs({ content }: Outgoing): RefusedChange['change'] | undefined {
+  if (content.type === RESPONSE) return responseName(content.kind) ?? 'reaction';
+  return content.type === REACTION ? 'reaction' : content.type === TIMER ? 'timer' : undefined;
+}
 
 /** After any time that somebody has signed. */
 const UNSIGNED = 2 ** 48;
@@ -92,7 +76,7 @@ export const postedToBe = (outgoing: Outgoing, author: Address, now: Time, place
   author,
   ts: UNSIGNED + place,
   hlc: hlcAt(now),
-  type: outgoing.type,
+  type: outgoing.content.type,
   encrypted: true,
   content: contentToSend(outgoing),
 });

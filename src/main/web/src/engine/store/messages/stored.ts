@@ -7,6 +7,7 @@ import {
   DELETE,
   EDIT,
   messageKind,
+  RESPONSE,
   type Text,
   TEXT,
   withTarget,
@@ -15,9 +16,9 @@ import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
+import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
-import { pollLine } from '../../protocol/poll';
 import { compareHlc } from '../../protocol/records';
 import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
@@ -77,14 +78,21 @@ export const changeOf = (
 
 /** Changes with the same key replace each other. One that may not count must not replace one that does. */
 const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change): string =>
-  [author, type, encrypted, isErasure, content.type === EDIT && content.text === ''].join();
+  [
+    author,
+    type,
+    encrypted,
+    isErasure,
+    content.type === EDIT && content.text === '',
+    content.type === RESPONSE && slotOf(content),
+  ].join();
 
 /** Whether an admin's delete counts depends on its stamp: if an earlier one does, the latest does too. */
 const replaces = (one: Change, other: Change): boolean =>
   (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
 
 /**
- * Keeps what can still count, so that a flood takes no more room than one change. A known change gets the node's stamp.
+ * Keeps what can still count, so that a flood takes bounded room. A known change gets the node's stamp.
  * Returns `known` if nothing is new.
  */
 export function mergeChanges(known: readonly Change[], news: readonly Change[]): readonly Change[] {
@@ -97,7 +105,7 @@ export function mergeChanges(known: readonly Change[], news: readonly Change[]):
     latest.set(keyOf(change), change);
     hasChanged = true;
   }
-  return hasChanged ? [...latest.values()] : known;
+  return hasChanged ? withinResponseLimit([...latest.values()]) : known;
 }
 
 /** What stays of an erased message. */
@@ -137,8 +145,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
   const { id, local, author, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
-  const poll = content?.type === TEXT && content.poll;
-  const whole = poll ? pollLine(poll) : (words.text ?? (type === TEXT ? '' : message.text));
+  const whole = words.text ?? (type === TEXT ? '' : message.text);
   const { text, mentioned } = lineOf({ ...words, text: whole });
   return {
     id,

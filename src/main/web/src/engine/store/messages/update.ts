@@ -8,16 +8,16 @@ import {
   EDIT,
   filesOf,
   messageKind,
+  RESPONSE,
   targetsOf,
   TEXT,
-  VOTE,
   withTarget,
 } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
 import { areTwins, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
-import { hashOfPoll } from '../../protocol/poll';
+import { questionOf } from '../../protocol/extensions';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
@@ -164,7 +164,7 @@ export class Update {
       message.type === TEXT
         ? await this.saveText(known, next, attempts, [
             ...earlier,
-            ...(twin?.changes ?? (await this.misplacedVotes(message, waiting))),
+            ...(twin?.changes ?? (await this.misplacedResponses(message, waiting))),
             ...news,
           ])
         : await this.save(known, next);
@@ -180,13 +180,13 @@ export class Update {
     return message.closed || twin.closed || twin.erased || areTwins(message, twin) ? twin : undefined;
   }
 
-  /** The votes on a poll that went to another text, which had claimed to repeat it. */
-  private async misplacedVotes(message: Message, { storedAs }: Waiting): Promise<Change[]> {
+  /** The responses to a text that went to another text, which had claimed to repeat it. */
+  private async misplacedResponses(message: Message, { storedAs }: Waiting): Promise<Change[]> {
     const text = storedAs && !message.closed ? contentIn(message) : undefined;
-    if (text?.type !== TEXT || !text.poll) return [];
-    const pollHash = hashOfPoll(text.poll);
+    const question = text?.type === TEXT && questionOf(text);
+    if (!question) return [];
     const { changes = [] } = (await this.rows.get(storedAs!)) ?? {};
-    return changes.filter(({ content }) => content.type === VOTE && content.pollHash === pollHash);
+    return changes.filter(({ content }) => content.type === RESPONSE && content.hash === question.hash);
   }
 
   private outlasts(message: Message, twin: Message): boolean {

@@ -67,6 +67,12 @@ class ContentVectorsTest {
     } else if (content instanceof Content.Vote vote) {
       assertThat(vector.get("options")).map(JsonNode::asInt).isEqualTo(vote.options());
       assertThat(vote.pollHash().toHex()).isEqualTo(vector.get("poll_hash").asText());
+    } else if (content instanceof Content.Response response) {
+      JsonNode expected = vector.get("response");
+      assertThat(response.kind()).isEqualTo(expected.get("kind").asInt());
+      assertThat(response.subKey().toHex()).isEqualTo(expected.get("sub_key").asText());
+      assertThat(response.hash().toHex()).isEqualTo(expected.get("hash").asText());
+      assertThat(response.payload().toHex()).isEqualTo(expected.get("payload").asText());
     } else if (content instanceof Content.Timer timer) {
       assertThat(timer.duration().toSeconds()).isEqualTo(vector.path("timer").asLong());
     } else if (content instanceof Content.Moved moved) {

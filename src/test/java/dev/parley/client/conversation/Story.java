@@ -247,11 +247,7 @@ record Story(JsonNode json) {
     JsonNode previous = message.get("previous");
     return switch (Content.Type.of(message.get("type").asInt())) {
       case REACTION -> Content.Reaction.of(target, text);
-      case VOTE ->
-          Content.Vote.of(
-              target,
-              map(message.get("options"), JsonNode::asInt),
-              pollHash(message.path("seen").asInt(message.get("target").asInt())));
+      case VOTE -> response(target, message);
       case EDIT -> Content.Edit.of(target, text, markup);
       case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
       case TIMER -> new Content.Timer(timer);
@@ -270,6 +266,16 @@ record Story(JsonNode json) {
                       : new Content.Previous(
                           id(previous.get(0).asInt()), previous.get(1).asLong()));
     };
+  }
+
+  private Content response(Hash target, JsonNode message) {
+    Hash hash = pollHash(message.path("seen").asInt(message.get("target").asInt()));
+    if (message.has("options")) {
+      return Content.Vote.of(target, map(message.get("options"), JsonNode::asInt), hash);
+    }
+    Bytes subKey = Bytes.of(HexFormat.of().parseHex(message.get("sub_key").asText()));
+    Bytes payload = Bytes.of(HexFormat.of().parseHex(message.get("payload").asText()));
+    return Content.Response.of(target, message.get("kind").asInt(), subKey, hash, payload);
   }
 
   /** Zeros if the message is no poll. */

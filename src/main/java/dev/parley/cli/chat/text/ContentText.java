@@ -44,7 +44,7 @@ public final class ContentText {
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case REACTION, VOTE, EDIT, DELETE, UNREADABLE -> "";
+      case REACTION, VOTE, RESPONSE, EDIT, DELETE, UNREADABLE -> "";
     };
   }
 
@@ -116,6 +116,7 @@ public final class ContentText {
       case REACTION ->
           change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
       case VOTE -> PollText.describe((Content.Vote) change);
+      case RESPONSE -> "responded to a message";
       case DELETE -> "deleted " + (count == 1 ? "a message" : count + " messages");
       case TEXT, MOVED, UNKNOWN, UNREADABLE -> "sent a message";
     };

@@ -1,8 +1,36 @@
 /** The form of a poll: a text with a question and numbered options, and one or two items. */
-import type { Poll, PollEvent } from '../../model';
-import { concat, hex, Reader, uint, utf8 } from '../base/bytes';
-import { encodeItem, findItem, Item, NOTHING } from './items';
-import { hash, LATEST } from './records';
+import type { Answer, Time } from '../../../model';
+import { base64, concat, hex, Reader, uint, unbase64, utf8 } from '../../base/bytes';
+import type { TextFormat } from '../../protocol/format';
+import { encodeItem, findItem, NOTHING } from '../../protocol/items';
+import { hash, LATEST } from '../../protocol/records';
+
+declare module '../../../model/features' {
+  interface ResponseNames {
+    readonly vote: typeof VOTE;
+  }
+}
+
+export interface Poll {
+  /** Like each option, it is one line of 1 to 600 bytes. */
+  readonly question: string;
+  /** 2 to 12. Those of an event stand for yes, maybe and no, whatever their words are. */
+  readonly options: readonly string[];
+  /** Whether a vote may choose more than one. */
+  readonly several: boolean;
+  readonly event?: PollEvent;
+}
+
+export interface PollEvent {
+  readonly start: Time;
+  /** 0 if it has no end. */
+  readonly minutes: number;
+}
+
+const Item = { poll: 11, event: 12 } as const;
+/** The response kind. Its sub-key is empty, and its payload a bit mask of the chosen options. */
+const VOTE = 0;
+const MASK_BYTES = 2;
 
 export const MAX_OPTIONS = 12;
 /** Of the question, and of each option. */
@@ -18,9 +46,6 @@ const numberOf = (option: number): string => `${option + 1}. `;
 export const pollText = ({ question, options }: Poll): string =>
   [question, ...options.map((option, index) => numberOf(index) + option)].join('\n');
 
-/** A poll in one line, for previews and quotes. */
-export const pollLine = ({ question, event }: Poll): string => `${event ? '📅' : '📊'} ${question}`;
-
 const encodeEvent = ({ start, minutes }: PollEvent): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
 
 /** The hash of all that a poll says. A vote counts only with this. */
@@ -29,11 +54,11 @@ export function hashOfPoll(poll: Poll): string {
   return hex(hash('parley/poll/1', form, utf8(pollText(poll))));
 }
 
-export const encodePoll = ({ several, event }: Poll): Uint8Array =>
+const encodePoll = ({ several, event }: Poll): Uint8Array =>
   concat(encodeItem(Item.poll, uint(Number(several), 1)), event ? encodeItem(Item.event, encodeEvent(event)) : NOTHING);
 
 /** Undefined if the text is no poll, or a malformed one. */
-export function decodePoll(text: string, control: Uint8Array): Poll | undefined {
+function decodePoll(text: string, control: Uint8Array): Poll | undefined {
   const several = findItem(control, Item.poll, 1)?.[0];
   if (several !== 0 && several !== 1) return undefined;
   const [question = '', ...lines] = text.split('\n', MAX_OPTIONS + 2);
@@ -57,8 +82,29 @@ function decodeEvent(control: Uint8Array): PollEvent | undefined {
 /** The indexes of the options that a vote chooses. */
 export const optionsIn = (mask: number): number[] => [...Array(16).keys()].filter(option => mask & (1 << option));
 
-export const maskOf = (options: readonly number[]): number => options.reduce((mask, one) => mask | (1 << one), 0);
+const maskOf = (options: readonly number[]): number => options.reduce((mask, one) => mask | (1 << one), 0);
 
-/** Whether a poll has these options, and allows so many. */
-export const allows = ({ options, several }: Poll, chosen: readonly number[]): boolean =>
-  chosen.every(option => option in options) && (several || chosen.length <= 1);
+/** A vote without options withdraws the earlier one. */
+export const voteFor = (options: readonly number[]): Answer => ({
+  kind: VOTE,
+  subKey: '',
+  payload: hex(uint(maskOf(options), MASK_BYTES)),
+});
+
+export const chosenIn = ({ payload }: Answer): number[] => optionsIn(parseInt(payload, 16));
+
+function allows({ options, several }: Poll, vote: Answer): boolean {
+  if (vote.subKey !== '' || vote.payload.length !== 2 * MASK_BYTES) return false;
+  const chosen = chosenIn(vote);
+  return chosen.every(option => option in options) && (several || chosen.length <= 1);
+}
+
+export const pollFormat: TextFormat<Poll> = {
+  decode: ({ text, extensions, files }) =>
+    extensions && !files?.length ? decodePoll(text, unbase64(extensions)) : undefined,
+  encode: poll => ({ text: pollText(poll), extensions: base64(encodePoll(poll)) }),
+  preview: ({ question, event }) => `${event ? '📅' : '📊'} ${question}`,
+  // An edit could change what people have voted for.
+  isEditable: false,
+  responses: { kind: VOTE, name: 'vote', hash: hashOfPoll, allows },
+};

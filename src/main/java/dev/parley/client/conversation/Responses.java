@@ -1,0 +1,41 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.content.Content;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+
+/** The responses to one text: a last-write-wins register for each author, kind and sub-key. */
+public final class Responses {
+
+  /** The limit for each author and target. Weekly answers reach it after more than nine years. */
+  public static final int MAX_PER_AUTHOR = 512;
+
+  private record Register(Address author, int kind, Bytes subKey) {}
+
+  private Responses() {}
+
+  /** Returns a content as a general response, also if it is a vote. */
+  public static Optional<Content.Response> in(Content content) {
+    if (content instanceof Content.Vote vote) {
+      return Optional.of(vote.toResponse());
+    }
+    return content instanceof Content.Response response ? Optional.of(response) : Optional.empty();
+  }
+
+  /** Returns the responses among one target's changes that no later one replaces, oldest first. */
+  public static List<Posted> latest(Collection<Posted> changes) {
+    Map<Register, Posted> latest = new HashMap<>();
+    for (Posted change : changes) {
+      in(change.content())
+          .map(response -> new Register(change.author(), response.kind(), response.subKey()))
+          .ifPresent(key -> latest.merge(key, change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME)));
+    }
+    return latest.values().stream().sorted(Posted.BY_SIGNED_TIME).toList();
+  }
+}

@@ -1,0 +1,53 @@
+/** What the engine offers to the features in the registry. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { ChatId, MessageId, Quote } from '../../model';
+import type { MessageView } from '../protocol/conversation/message-view';
+import type { Message, Outgoing } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+import type { Status } from '../store/status';
+import type { Audiences } from '../sync/e2ee/audiences';
+import type { GrantWriter } from '../sync/e2ee/grant-writer';
+import type { KeyStore } from '../sync/e2ee/key-store';
+import type { Groups } from '../sync/groups';
+import type { Ingest } from '../sync/ingest';
+import type { People } from '../sync/people';
+import type { Session } from '../sync/session';
+
+export interface FoundMessage {
+  readonly message: Message | Outgoing;
+  readonly view: MessageView;
+}
+
+/** Both functions are reactive. */
+export interface QuoteSource {
+  quote(id: MessageId): Quote;
+  /** Whether the lookup on disk that `quote` has started is complete. */
+  isLookedUp(id: MessageId): boolean;
+}
+
+/** The open chat. */
+export interface ChatContext {
+  readonly id: ChatId;
+  readonly session: Session;
+  readonly people: People;
+  readonly groups: Groups;
+  readonly messages: Messages;
+  readonly quotes: QuoteSource;
+  /** Finds a message on this device or in the outbox. */
+  find(id: MessageId): Promise<FoundMessage | undefined>;
+}
+
+export interface JobContext {
+  readonly session: Session;
+  readonly status: ReadonlySignal<Status>;
+  readonly groups: Groups;
+  readonly messages: Messages;
+  readonly ingest: Ingest;
+  readonly audiences: Audiences;
+  readonly chatKeys: KeyStore;
+  readonly grantWriter: GrantWriter;
+  readonly isAccepted: (chat: ChatId) => boolean;
+}
+
+/** Runs in the leader tab. Returns a function that stops it. */
+export type BackgroundJob = (context: JobContext, end: AbortSignal) => () => void;

@@ -1,0 +1,56 @@
+/** The responses to one text: a last-write-wins register for each author, kind and sub-key. */
+import type { Address, CountedResponse } from '../../../model';
+import { append } from '../../base/lists';
+import { type Response, RESPONSE } from '../content';
+import type { Question } from '../extensions';
+import { type ChatFacts, isHidden, isMember, mayRespond, NOW } from './chat-facts';
+import { bySignedTime, mayChange, type Posted } from './posted';
+
+/** For each author and target. Weekly answers reach it after more than nine years. */
+export const MAX_RESPONSES = 512;
+
+/** An author's responses to one target replace each other if they have the same slot. */
+export const slotOf = ({ kind, subKey }: Response): string => `${kind} ${subKey}`;
+
+/**
+ * Drops each author's oldest responses beyond the limit. The result does not depend on the order of arrival: whatever a
+ * dropped response has replaced is older still. Plain responses have their own limit, since they may not count.
+ * @param changes of one target, without those that later ones have replaced
+ */
+export function withinResponseLimit<T extends Posted>(changes: readonly T[]): readonly T[] {
+  if (changes.length <= MAX_RESPONSES) return changes;
+  const byAuthor = new Map<string, T[]>();
+  for (const one of changes) if (one.type === RESPONSE) append(byAuthor, `${one.author} ${one.encrypted}`, one);
+  const dropped = new Set([...byAuthor.values()].flatMap(all => all.sort(bySignedTime).slice(0, -MAX_RESPONSES)));
+  return changes.filter(one => !dropped.has(one));
+}
+
+/**
+ * Returns the responses that count, oldest first. An invalid response still replaces the earlier one, so that a device
+ * can drop replaced responses before it has their target.
+ */
+export function responsesTo(
+  text: Posted,
+  question: Question,
+  changes: readonly Posted[],
+  facts: ChatFacts,
+): CountedResponse[] {
+  const latest = new Map<string, Posted>();
+  for (const change of changes) {
+    const { author, content } = change;
+    if (content?.type !== RESPONSE || content.target !== text.id || !mayChange(change, text)) continue;
+    const key = `${author} ${slotOf(content)}`;
+    const other = latest.get(key);
+    if (!other || bySignedTime(change, other) > 0) latest.set(key, change);
+  }
+  return [...latest.values()].sort(bySignedTime).flatMap(({ author, content }) => {
+    const { kind, subKey, payload, hash } = content as Response;
+    const response = { kind, subKey, payload, author, own: author === facts.self };
+    // The target's id is not enough: with a false repeat, its author can give that id to another text.
+    return hash === question.hash && question.allows(response) && isCounted(facts, author) ? response : [];
+  });
+}
+
+/** Former members are not counted. Otherwise a user with a new key would be counted twice. */
+const isCounted = (facts: ChatFacts, user: Address): boolean =>
+  isMember(facts, user) && mayRespond(facts, user, NOW) && !isHidden(facts, user);

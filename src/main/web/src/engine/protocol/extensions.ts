@@ -1,0 +1,48 @@
+/** Applies the registered formats to a text, so that no caller needs to know a feature. */
+import type { Answer, Extensions, ResponseNames } from '../../model';
+import { FORMATS } from '../../registry/formats';
+import type { ExtendedText, TextFormat } from './format';
+
+/** The first format that can decode the text applies. */
+function decode(text: ExtendedText): { format: TextFormat<unknown>; value: unknown } | undefined {
+  if (!text.extensions) return undefined;
+  for (const format of FORMATS) {
+    const value = format.decode(text);
+    if (value !== undefined) return { format, value };
+  }
+  return undefined;
+}
+
+export const hasFormat = (text: ExtendedText): boolean => decode(text) !== undefined;
+
+export const isEditable = (text: ExtendedText): boolean => decode(text)?.format.isEditable ?? true;
+
+/** Returns undefined for an ordinary text. */
+export function formatPreview(text: ExtendedText): string | undefined {
+  const decoded = decode(text);
+  return decoded?.format.preview(decoded.value);
+}
+
+/** Returns the extensions that affect what the user sees, without unknown and malformed items. */
+export function knownExtensions(text: ExtendedText): Extensions | undefined {
+  const decoded = decode(text);
+  return decoded?.format.encode(decoded.value).extensions;
+}
+
+/** What a response to one text must satisfy. */
+export interface Question {
+  readonly hash: string;
+  allows(answer: Answer): boolean;
+}
+
+/** Returns undefined if the text takes no responses. */
+export function questionOf(text: ExtendedText): Question | undefined {
+  const { format, value } = decode(text) ?? {};
+  const rules = format?.responses;
+  return (
+    rules && { hash: rules.hash(value), allows: answer => answer.kind === rules.kind && rules.allows(value, answer) }
+  );
+}
+
+export const responseName = (kind: number): keyof ResponseNames | undefined =>
+  FORMATS.find(({ responses }) => responses?.kind === kind)?.responses?.name;

@@ -1,0 +1,36 @@
+import type { Draft } from '../../../model';
+import type { Chat as StoredChat } from '../../store/documents';
+import type { ChatScope, Parts } from './scope';
+
+/** Persists the text that the user is typing, and sends typing indicators. */
+export class Drafts {
+  private latestDraft: Pick<StoredChat, 'draft' | 'draftMentions'> = { draft: '' };
+  private isDraftQueued = false;
+
+  constructor(
+    private readonly scope: ChatScope,
+    private readonly parts: Pick<Parts, 'prepareSend' | 'session' | 'status' | 'typing'>,
+  ) {}
+
+  typed(): void {
+    const { status, typing, prepareSend } = this.parts;
+    if (status.peek().state !== 'live') return;
+    typing.send(this.scope.id);
+    prepareSend();
+  }
+
+  /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */
+  saveDraft(draft: string, mentions?: Draft['mentions']): void {
+    this.latestDraft = { draft, draftMentions: mentions?.length ? mentions : undefined };
+    if (this.isDraftQueued) return;
+    this.isDraftQueued = true;
+    const saved = this.scope.change(old => {
+      this.isDraftQueued = false;
+      const { draft, draftMentions } = this.latestDraft;
+      // A text field that closes because its chat was deleted must not store the draft again.
+      if (old.unlisted || (old.draft === draft && old.draftMentions === draftMentions)) return old;
+      return { ...old, draft, draftMentions };
+    });
+    this.parts.session.background(saved.finally(() => (this.isDraftQueued = false)));
+  }
+}

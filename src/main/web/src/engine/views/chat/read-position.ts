@@ -1,0 +1,95 @@
+import type { MessageId } from '../../../model';
+import { computedList } from '../../base/signals';
+import { orderAfter } from '../../protocol/cursors';
+import { compareHlc } from '../../protocol/records';
+import { isShown, isUnread, unreadAfter, unreadOf } from '../../store/chat-state';
+import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
+import { idOf } from '../../store/messages/stored';
+import { withShown } from '../../sync/history-state';
+import { isOwn } from '../../sync/session';
+import { STEP } from '../window';
+import type { ChatScope, Parts } from './scope';
+
+/** So many new messages fit on any screen. */
+const FEW = 3;
+
+/** Tracks what the user has read, and navigates to unread messages. */
+export class ReadPosition {
+  firstUnread?: MessageId;
+
+  readonly unseen = computedList(() =>
+    [...(this.scope.get().late ?? [])].sort((a, b) => compareHlc(a.hlc, b.hlc)).map(({ id }) => id),
+  );
+
+  constructor(
+    private readonly scope: ChatScope,
+    private readonly parts: Pick<Parts, 'chats' | 'session'>,
+  ) {}
+
+  /** Shows the newest messages, or the first unread ones if they are not among them. */
+  async start(): Promise<void> {
+    const { session } = this.parts;
+    const chat = this.scope.peek();
+    if (unreadOf(chat) === 0) return this.scope.window.showNewest();
+    const read = orderAfter(unreadAfter(chat));
+    if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.scope.window.fetchBackTo(read);
+    const after = await session.store.db.messagesAfter(this.scope.number, read, 2 * STEP);
+    const first = after.find(message => this.scope.isVisible(message) && !isOwn(session, message.author));
+    // No line above the very first message of a short dialog. A group begins with its events.
+    const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
+    const isFarBack = after.length > STEP;
+    if (first && (isFarBack || !isFirstOfDialog)) this.firstUnread = idOf(first);
+    await (first && isFarBack ? this.scope.window.show(first.id) : this.scope.window.showNewest());
+  }
+
+  /** Of many messages that come at once, the user sees the first, as on opening the chat. */
+  appended(messages: readonly Stored[]): void {
+    const chat = this.scope.peek();
+    const isNews = (message: Stored): boolean =>
+      isUnread(chat, message, this.parts.session.self) && this.scope.isVisible(message);
+    if (messages.filter(isNews).length > FEW)
+      this.firstUnread = idOf(this.scope.window.messages.peek().find(isNews) ?? messages[0]!);
+  }
+
+  async showMention(): Promise<MessageId | undefined> {
+    const chat = this.scope.peek();
+    const first = chat.mentions?.find(
+      one => compareHlc(one.hlc, unreadAfter(chat)) > 0 && !this.scope.isHidden(one.author),
+    );
+    if (!first) return undefined;
+    const before = orderAfter(`${BigInt(first.hlc) - 1n}`);
+    const near = await this.parts.session.store.db.messagesAfter(this.scope.number, before, STEP);
+    const message = near.find(({ hlc, author }) => hlc === first.hlc && author === first.author);
+    if (message) await this.scope.window.show(message.id);
+    return message && idOf(message);
+  }
+
+  markRead(id: MessageId): void {
+    const { session, chats } = this.parts;
+    const chat = this.scope.peek();
+    const { position } = chat;
+    // The row may be an event, such as a join. The read position can only be at a message.
+    const rows = this.scope.view.messages.peek().map(row => row.id);
+    const upToRow = new Set(rows.slice(0, rows.indexOf(id) + 1));
+    const messages = this.scope.window.messages.peek();
+    const seen = messages.slice(0, messages.findLastIndex(one => upToRow.has(idOf(one))) + 1);
+    // The user's own messages are nothing new to read. The position passes them only if the count includes messages
+    // that are not shown.
+    const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
+    const message = news.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
+    if (seen.length === 0) return;
+    const shown = (old: StoredChat): StoredChat => withShown(session, old, seen.at(-1)!.hlc);
+    if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
+    session.background(
+      chats.moveTo(this.scope.id, message?.hlc ?? position, chats.tellsReads).then(() => chats.sendReadReceipts()),
+    );
+    this.markSeen([id]);
+  }
+
+  markSeen(ids: readonly MessageId[]): void {
+    if (!this.unseen.peek().some(id => ids.includes(id))) return;
+    this.parts.session.background(
+      this.scope.change(old => ({ ...old, late: old.late?.filter(({ id }) => !ids.includes(id)) })),
+    );
+  }
+}

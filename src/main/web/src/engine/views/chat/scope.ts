@@ -1,0 +1,82 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Address, Chat, ChatId, Conversation } from '../../../model';
+import type { MessageActions } from '../../features/actions/messages';
+import type { Files } from '../../features/files/files';
+import type { Typing } from '../../features/typing';
+import { isVisible } from '../../store/chat-state';
+import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
+import type { Status } from '../../store/status';
+import type { Chats } from '../../sync/chats';
+import type { Groups } from '../../sync/groups';
+import type { History } from '../../sync/history';
+import type { People } from '../../sync/people';
+import type { Session } from '../../sync/session';
+import type { Contents } from '../contents';
+import type { GroupView } from '../group';
+import type { Search } from '../search';
+import { Window } from '../window';
+
+export interface Parts {
+  readonly session: Session;
+  readonly people: People;
+  readonly groups: Groups;
+  readonly chats: Chats;
+  readonly history: History;
+  readonly messages: Messages;
+  readonly contents: Contents;
+  readonly files: Files;
+  readonly actions: () => Promise<MessageActions>;
+  readonly status: ReadonlySignal<Status>;
+  readonly typing: Typing;
+  readonly prepareSend: () => void;
+  readonly conversation: ReadonlySignal<Conversation>;
+  readonly group: GroupView | undefined;
+  readonly finder: Search;
+}
+
+/** What the parts of a chat view share: the chat's document, the window of messages, and their visibility. */
+export class ChatScope {
+  /** A signal of its own, so that the messages do not depend on every change of the chat. */
+  readonly deletedAt = computed(() => this.get().deleted?.time ?? 0);
+
+  /** @param view what the user sees. In a continued dialog, that includes the earlier dialog. */
+  constructor(
+    readonly id: ChatId,
+    readonly window: Window,
+    readonly view: Pick<Chat, 'messages' | 'earlier' | 'later' | 'members'>,
+    private readonly parts: Pick<Parts, 'session' | 'messages' | 'group'>,
+  ) {}
+
+  private get chats() {
+    return this.parts.session.store.tables.chat;
+  }
+
+  /** The chat's key in the database. */
+  get number(): number {
+    return this.chats.numberOf(this.id)!;
+  }
+
+  /** Reads the document reactively. */
+  get(): StoredChat {
+    return this.chats.get(this.id)!;
+  }
+
+  peek(): StoredChat {
+    return this.chats.at(this.id).peek()!;
+  }
+
+  change(edit: (old: StoredChat) => StoredChat): Promise<unknown> {
+    return this.chats.change(this.id, old => old && edit(old));
+  }
+
+  /** A group hides blocked authors. The dialog with a blocked person is left out of the list instead. */
+  isHidden(author: Address): boolean {
+    return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
+  }
+
+  isVisible(message: Stored): boolean {
+    void this.deletedAt.value;
+    return isVisible(this.peek(), this.parts.messages.facts(this.id), message);
+  }
+}

@@ -1,0 +1,26 @@
+/** What the model has for the features in the registry. It names none of them. */
+import type { Address } from './values';
+
+/** The encoded items of a message that the core does not interpret, in base64. Features decode them. */
+export type Extensions = string;
+
+/** What a response says. The feature that owns the kind defines the other fields. */
+export interface Answer {
+  /** 0 to 255. */
+  readonly kind: number;
+  /** Up to 16 bytes in hex, such as a date. A user has one response for each kind and sub-key. */
+  readonly subKey: string;
+  /** In hex. */
+  readonly payload: string;
+}
+
+export interface CountedResponse extends Answer {
+  readonly author: Address;
+  readonly own: boolean;
+}
+
+/** The API of each feature in the open chat. A feature declares its member by module augmentation. */
+export interface ChatFeatures {}
+
+/** The kinds of response by name, declared by module augmentation. Each needs the text `notSent.<name>`. */
+export interface ResponseNames {}

@@ -1,0 +1,13 @@
+/** The features' parts of the engine. They are loaded once there is an account. */
+import type { BackgroundJob, ChatContext } from '../engine/features/feature';
+import { chatPins } from '../engine/features/pins/chat-pins';
+import { watchPins } from '../engine/features/pins/watcher';
+import { chatPolls } from '../engine/features/polls/chat-polls';
+import type { ChatFeatures } from '../model';
+
+export const chatFeatures = (context: ChatContext): ChatFeatures => ({
+  pins: chatPins(context),
+  polls: chatPolls(context),
+});
+
+export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins];

@@ -1,0 +1,6 @@
+/** The features' parts of the UI, in the order of their menu entries and bars. */
+import type { UiFeature } from '../ui/chat/feature';
+import { pins } from '../ui/pins';
+import { polls } from '../ui/polls';
+
+export const UI_FEATURES: readonly UiFeature[] = [pins, polls];

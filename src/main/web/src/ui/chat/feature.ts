@@ -1,0 +1,40 @@
+/** The places where a feature can add to the UI of a chat. */
+import type { ComponentType, JSX } from 'preact';
+import type { Chat, Draft, Message, Parley } from '../../model';
+import type { MenuItem } from '../components/menu';
+import type { Key } from '../shared/texts';
+
+export interface FeatureContext {
+  readonly parley: Parley;
+  readonly chat: Chat;
+}
+
+export interface BodyProps {
+  readonly context: FeatureContext;
+  readonly message: Message;
+  /** The words of the search that led to this message. */
+  readonly searched: string | undefined;
+  /** Only the controls of one message are stops for the Tab key. */
+  readonly isTabbable: boolean;
+}
+
+export interface FormProps {
+  /** Sends a message, as a reply if the user has chosen one to reply to. */
+  readonly onSend: (draft: Draft) => Promise<void>;
+  readonly onClose: () => void;
+}
+
+export interface AttachEntry extends Pick<MenuItem, 'icon'> {
+  readonly label: Key;
+  readonly Form: ComponentType<FormProps>;
+}
+
+export interface UiFeature {
+  /** Replaces the text in a bubble, or returns undefined for other features' messages. It must not use hooks. */
+  messageBody?(props: BodyProps): JSX.Element | undefined;
+  /** An entry in the menu of a message. */
+  messageAction?(context: FeatureContext, message: Message): MenuItem | undefined;
+  readonly attachEntries?: readonly AttachEntry[];
+  /** Shown above the messages. */
+  readonly ChatBar?: ComponentType<{ chat: Chat }>;
+}

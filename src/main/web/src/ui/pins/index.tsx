@@ -1,0 +1,10 @@
+import type { UiFeature } from '../chat/feature';
+import { lazy } from '../shared/lazy';
+import { pinMessageAction } from './pin-action';
+
+const PinBar = lazy(async () => (await import('./pin-bar')).PinBar);
+
+export const pins: UiFeature = {
+  messageAction: pinMessageAction,
+  ChatBar: ({ chat }) => chat.features.pins.all.value.length > 0 && <PinBar chat={chat} />,
+};

@@ -1,0 +1,26 @@
+import { pollFormat } from '../../engine/features/polls/format';
+import type { UiFeature } from '../chat/feature';
+import { lazy } from '../shared/lazy';
+import { messageText } from '../text/message-text';
+
+const PollOptions = lazy(async () => (await import('./poll')).PollOptions);
+
+export const polls: UiFeature = {
+  messageBody({ searched, ...props }) {
+    const { content } = props.message;
+    const poll = content.type === 'text' && pollFormat.decode(content);
+    if (!poll) return undefined;
+    return (
+      <>
+        <p class="words clipped" dir="auto">
+          <b class="text">{messageText({ text: poll.question }, searched)}</b>
+        </p>
+        <PollOptions {...props} poll={poll} />
+      </>
+    );
+  },
+  attachEntries: [
+    { icon: 'poll', label: 'poll', Form: lazy(async () => (await import('./new-poll')).NewPoll) },
+    { icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./new-poll')).NewEvent) },
+  ],
+};
