@@ -30,7 +30,6 @@ public final class Ids {
     return hash(GROUP, creator, Bytes.of(unique));
   }
 
-  /** The id of a message. */
   public static Hash message(Address author, long originTs, Hash digest) {
     return authored(MESSAGE, author, originTs, digest);
   }

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The limits on which all nodes of a network must agree. */
 public final class Limits {
-  /** How many changes of key are followed from one key. */
+  /** The maximum length of a chain of successor keys that is followed. */
   public static final int KEY_CHANGES = 400;
 
   /** The largest difference between a signed time and the clock of the receiving node. */
@@ -32,10 +32,12 @@ public final class Limits {
 
   public static final int NONCE_BYTES = 16;
 
-  /** The most members of a group whose messages can be encrypted. No link lets more in. */
+  /**
+   * The maximum number of members of a group whose messages can be encrypted. No link lets more in.
+   */
   public static final int GROUP_MEMBERS = 1_000;
 
-  /** How many ops a membership op may name. */
+  /** The maximum number of parents of a membership op. */
   public static final int PREV_OPS = 16;
 
   /** How many addresses or ids the {@code to} or {@code erases} of a message may have. */

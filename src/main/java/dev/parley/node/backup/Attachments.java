@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of users in a backup. There may be millions, so they are not in the {@link Manifest},
- * but in {@code files.txt}: a line for each, with its name and the size of its pieces. They need no
+ * The attachments in a backup. There may be millions, so they are not in the {@link Manifest}, but
+ * in {@code files.txt}: a line for each, with its name and the size of its pieces. They need no
  * checksums, since their names are hashes of their content.
  *
  * @param bytes the size of all pieces
@@ -26,7 +26,7 @@ public record Attachments(long count, long bytes, String sha256) {
 
   private static final Pattern LINE = Pattern.compile("(\\S+) (\\d{1,10})");
 
-  /** A line of the index. */
+  /** One entry of the attachment index {@code files.txt}. */
   record Listed(FileRef ref, long bytes) {
 
     String line() {
@@ -37,7 +37,7 @@ public record Attachments(long count, long bytes, String sha256) {
       return FileDirectory.in(Backup.data(backup.folder())).file(ref);
     }
 
-    /** Fails unless the backup has all that the line says. */
+    /** Fails unless the backup contains all bytes that this index entry lists. */
     void require(Backup backup, FileCheck found) {
       String place = "data/" + FileDirectory.pathInData(ref);
       if (found.problem() != null) {
@@ -88,7 +88,7 @@ public record Attachments(long count, long bytes, String sha256) {
     }
   }
 
-  /** Copies the sound pieces of a file into a new one, and syncs that. */
+  /** Copies the intact pieces of a file into a new one, and syncs that. */
   static FileCheck copy(Path from, FileRef ref, Path to, Transfer transfer) throws IOException {
     try (FileChannel out = PrivateFiles.create(to)) {
       FileCheck found = FileCheck.copy(from, ref, out, transfer::advance);

@@ -1,7 +1,5 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
@@ -18,9 +16,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Copies the files of users, which a node may be writing and deleting. It copies only pieces that
+ * Copies the attachments, which a node may be writing and deleting. It copies only pieces that
  * match their list, and shares a file with the previous backup if that has all its pieces.
  */
 final class AttachmentsBackup {
@@ -92,7 +91,7 @@ final class AttachmentsBackup {
     return shared != null ? shared : copy(ref, claimed);
   }
 
-  /** Returns null if the file must be copied. */
+  /** Shares an attachment with the previous backup; returns null if it must be copied instead. */
   private @Nullable FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
     Path earlier = requireNonNull(previous).file(ref);
     FileCheck found;

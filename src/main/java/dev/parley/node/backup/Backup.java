@@ -25,7 +25,7 @@ public record Backup(Path folder, int number) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
 
-  /** Empty if the folder has another kind of name. */
+  /** Parses a backup folder's name; empty if the folder is not a backup. */
   public static Optional<Backup> at(Path folder) {
     Matcher name = NAME.matcher(String.valueOf(folder.getFileName()));
     return name.matches()
@@ -51,7 +51,7 @@ public record Backup(Path folder, int number) {
     return data(folder).resolve(entry.path());
   }
 
-  /** Throws {@link BackupException} if it is damaged or cannot be read. */
+  /** Reads the manifest. Throws {@link BackupException} if it is corrupt or unreadable. */
   public Manifest manifest() {
     try {
       return Manifest.read(folder);

@@ -20,10 +20,10 @@ public final class BackupCheck {
 
   private final Map<Object, Content> known = new HashMap<>();
 
-  /** The files of users that were found sound, by their inodes. */
+  /** The attachments that were found intact, by their inodes. */
   private final Map<Object, Listed> sound = new HashMap<>();
 
-  /** What is wrong with a backup, one sentence for each file; empty if it is sound. */
+  /** What is wrong with a backup, one sentence for each file; empty if it is intact. */
   public List<String> problems(Backup backup, BackupProgress progress) {
     Manifest manifest;
     try {

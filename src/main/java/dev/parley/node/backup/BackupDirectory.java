@@ -53,8 +53,8 @@ public record BackupDirectory(Path path) {
 
   /**
    * Deletes all but the newest backups, and returns the names of the deleted ones. A folder without
-   * a sound manifest does not count as a kept backup. Nor does an interim backup, which stays only
-   * while it is the newest.
+   * an intact manifest does not count as a kept backup. Nor does an interim backup, which stays
+   * only while it is the newest.
    */
   List<String> prune(int keep) throws IOException {
     List<Backup> backups = backups();

@@ -1,15 +1,13 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.DiskGuard;
-import dev.parley.node.store.db.PinnedFiles;
 import dev.parley.node.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
@@ -47,7 +46,9 @@ public record BackupJob(
   public record Result(
       Backup backup, Manifest manifest, long newBytes, List<String> deleted, List<String> notes) {}
 
-  /** Creates the target if only its last part is missing. More may be a disk that is not there. */
+  /**
+   * Creates the backup directory, but not its parents: a missing parent may be an unmounted disk.
+   */
   public void createTarget() {
     Path parent = target.path().toAbsolutePath().getParent();
     try {
@@ -164,7 +165,10 @@ public record BackupJob(
     }
   }
 
-  /** Disks of exactly the same size are taken to be one, which also holds for subvolumes. */
+  /**
+   * Returns the space that a backup must leave free. Disks of exactly the same size are treated as
+   * the same disk, which also covers subvolumes.
+   */
   private long reserveBytes() {
     long disk = DiskSpace.total(NodeOptions.database(data));
     return disk == DiskSpace.total(target.path())
@@ -172,7 +176,7 @@ public record BackupJob(
         : 0;
   }
 
-  /** Copies all but the files of users, and returns their directory. */
+  /** Copies all but the attachments, and returns their directory; null if there is none. */
   private @Nullable Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
     Path records = NodeOptions.database(data);

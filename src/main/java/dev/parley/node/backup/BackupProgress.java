@@ -1,6 +1,6 @@
 package dev.parley.node.backup;
 
-/** Learns how far a backup, a check or a restore has come. */
+/** A progress listener for a backup, a verification or a restore. */
 public interface BackupProgress {
 
   BackupProgress NONE = (doneBytes, totalBytes) -> {};

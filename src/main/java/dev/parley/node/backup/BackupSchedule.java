@@ -1,7 +1,5 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Sizes;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.config.FailureText;
@@ -21,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Makes a backup whenever the newest one is older than the interval, so the schedule survives
@@ -37,7 +36,8 @@ public final class BackupSchedule {
   private static final long STOP_SECONDS = 5;
 
   /**
-   * Each backup reads all data, so an interim one waits this many times as long as the last took.
+   * The cooldown before an interim backup, as a multiple of the last backup's duration, since each
+   * one reads all data.
    */
   private static final int PAUSE_FACTOR = 10;
 
@@ -95,7 +95,7 @@ public final class BackupSchedule {
     return null;
   }
 
-  /** Any thread may call it. */
+  /** Requests an interim backup after a roster change. Thread-safe. */
   public void rosterChanged() {
     isRosterChanged.set(true);
   }
@@ -106,7 +106,7 @@ public final class BackupSchedule {
       if (isEmpty.getAsBoolean() || !isDue()) {
         return;
       }
-      // A command may have made one meanwhile.
+      // Rescan, since the backup command may have run in the meantime.
       findNewest();
       if (isDue()) {
         if (isWithin(failed, atMost(RETRY))) {
@@ -137,7 +137,7 @@ public final class BackupSchedule {
         && Files.exists(newest.folder());
   }
 
-  /** Also if somebody has deleted the backup that the node reports as its last one. */
+  /** Whether an interim backup is due: the roster has changed, or the last backup was deleted. */
   private boolean needsInterim() {
     return !isWithin(ended, pause)
         && (isRosterChanged.get() || new RecoveryNotes(job.data()).isLastBackupDeleted());
@@ -175,7 +175,7 @@ public final class BackupSchedule {
     result.notes().forEach(note -> LOG.warn("backup: {}", note));
   }
 
-  /** A time in the future does not count: the clock was wrong then, or is wrong now. */
+  /** Whether a time is recent. A future time is not, since it indicates a wrong clock. */
   private boolean isWithin(@Nullable Instant time, Duration age) {
     Instant now = job.clock().instant();
     return time != null && !time.isAfter(now) && now.isBefore(time.plus(age));

@@ -35,7 +35,8 @@ final class DataFiles {
               "\\.?cache|lost\\+found|parley-native-.*",
               "[^/]*\\.(damaged-\\d+|repairing|repaired|before-upgrade-\\d+|upgrading|upgraded)",
               "(.*/)?\\.[^/]*\\.new",
-              // When a process closes a file, it loses its lock on that file.
+              // Skip lock files: closing any descriptor of a file releases the process's lock on
+              // it.
               "(.*[/.])?(?i:lock)"));
 
   private final Map<String, Path> databases = new TreeMap<>();
@@ -63,7 +64,7 @@ final class DataFiles {
     return databases;
   }
 
-  /** The directory with the files of users. */
+  /** The directory with the attachments; null if there is none. */
   @Nullable Path attachments() {
     return attachments;
   }
@@ -89,7 +90,8 @@ final class DataFiles {
       } else if (owner.owns(entry)) {
         add(name, entry.toRealPath());
       } else {
-        // Otherwise the node's user could make root copy any file of the machine.
+        // Prevents a symlink attack, in which the node's user makes root copy any file of the
+        // machine.
         notes.add("left out " + entry + ", a link to a file of another user");
       }
     }

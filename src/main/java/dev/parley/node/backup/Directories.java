@@ -33,7 +33,7 @@ final class Directories {
     Files.deleteIfExists(path);
   }
 
-  /** Makes the names in a directory and in all below it survive a power failure. */
+  /** Fsyncs a directory tree, so that its entries survive a power failure. */
   static void syncAll(Path directory) throws IOException {
     for (Path entry : list(directory)) {
       if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {

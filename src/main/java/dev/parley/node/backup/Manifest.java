@@ -114,7 +114,7 @@ public record Manifest(
 
   private static Entry entry(JsonObject json) {
     String path = json.getString("path");
-    // Root restores backups that another user may have written.
+    // Prevent path traversal: root restores backups that another user may have written.
     for (String part : path.split("[/\\\\]", -1)) {
       if (part.isEmpty() || part.equals("..") || Path.of(part).getRoot() != null) {
         throw new Malformed(NAME + " names a file outside of the data directory");

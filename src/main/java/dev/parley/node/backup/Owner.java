@@ -54,7 +54,7 @@ record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
     return user == null || user.equals(Files.getOwner(path, options));
   }
 
-  /** Gives away a whole tree, which nobody else must be able to change meanwhile. */
+  /** Changes the owner of a tree recursively. No other user must be able to modify it meanwhile. */
   void giveAll(Path path) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       for (Path entry : Directories.list(path)) {
@@ -76,7 +76,7 @@ record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
         view.setGroup(group);
       }
     } catch (FileSystemException notPermitted) {
-      // Only root may give files away, and not on every file system.
+      // Only root may change a file's owner, and not on every file system.
     }
   }
 }

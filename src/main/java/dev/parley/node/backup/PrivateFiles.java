@@ -39,7 +39,10 @@ final class PrivateFiles {
     }
   }
 
-  /** Replaces a file at once, and gives it to the owner of its directory. It follows no link. */
+  /**
+   * Replaces a file atomically, without following symlinks, and assigns it to the owner of its
+   * directory.
+   */
   static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
     Files.deleteIfExists(temporary);

@@ -1,7 +1,5 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
@@ -28,10 +26,13 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * What no other node has, as a text to print and to type in again. With it, a new server takes the
- * place of this node. Each key is 24 words with a checksum.
+ * A printable backup of the secrets that no other node has, from which a new server can replace
+ * this node. Each key is a 24-word mnemonic with a checksum.
+ *
+ * @param root null if the node does not have the root key
  */
 public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey root) {
 
@@ -59,7 +60,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Reads the keys of a node. Blocks on the disk. */
+  /** Reads the keys of a node. Blocks on disk I/O. */
   public static RecoveryKeys of(Path data, Path keyFile) {
     if (!Files.isDirectory(data)) {
       throw new BackupException("there is no data directory " + data);
@@ -120,6 +121,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     return sections;
   }
 
+  /** Decodes the mnemonic below a heading. */
   private static byte @Nullable [] secret(Map<String, String> sections, String heading) {
     if (!sections.containsKey(heading)) {
       return null;
@@ -145,7 +147,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
       append(text, ROOT, root.privateKey());
     }
     append(text, NODE, node.secret());
-    // The root key tells the network.
+    // The network id derives from the root key, so it is printed only without one.
     if (root == null) {
       append(text, NETWORK, network.toArray());
     }
@@ -174,7 +176,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** For the data directory of the node whose keys these are. */
+  /** Records in the node's data directory that its keys were saved. */
   void noteAsSaved(Path data) throws IOException {
     RecoveryNotes notes = new RecoveryNotes(data);
     if (root != null && !notes.isRootKeySaved()) {

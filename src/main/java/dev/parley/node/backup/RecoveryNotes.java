@@ -18,18 +18,21 @@ import java.util.List;
 /**
  * The small files of a data directory that say when it was backed up, copied and restored, and when
  * its root key was saved. Commands write them, and the node reports them. Each has a time in its
- * first line. Methods block on the disk.
+ * first line. Methods block on disk I/O.
  */
 public record RecoveryNotes(Path data) {
 
-  /** Its second line is the backup's folder, if that is on the disk of the data directory. */
+  /**
+   * The marker file of the last backup. Its second line is the backup's folder, if that is on the
+   * data directory's disk.
+   */
   static final String LAST_BACKUP = "last-backup";
 
   static final String LAST_COPY = "last-copy";
   static final String RESTORED_FROM = "restored-from";
   private static final String ROOT_KEY_SAVED = "root-key-saved";
 
-  /** Most devices have connected by then. */
+  /** How long a restore is reported as recent; most devices reconnect within this time. */
   private static final Duration RECENT_RESTORE = Duration.ofDays(7);
 
   private static final int MAX_NOTE_BYTES = 8_192;
@@ -47,7 +50,10 @@ public record RecoveryNotes(Path data) {
     return isLastBackupDeleted() ? 0 : timeMs(LAST_BACKUP);
   }
 
-  /** Another disk is not looked at: it may be unplugged on purpose, or hang. */
+  /**
+   * Whether the last backup was deleted. Another disk is not checked, since it may be unplugged or
+   * hang.
+   */
   boolean isLastBackupDeleted() {
     try {
       return lines(LAST_BACKUP).stream().skip(1).map(Path::of).anyMatch(Files::notExists);
@@ -78,7 +84,10 @@ public record RecoveryNotes(Path data) {
     }
   }
 
-  /** Bind mounts and subvolumes have the name of their device. Memory is no other disk either. */
+  /**
+   * Compares disks by device name, which bind mounts and subvolumes share. A RAM disk is not a
+   * separate disk either.
+   */
   private boolean isOnSameDisk(Path folder) {
     try {
       String disk = Files.getFileStore(NodeOptions.database(data)).name();

@@ -100,7 +100,8 @@ public final class Restore {
     // Every new mount point belongs to root, but few nodes run as root.
     boolean wasRoots = isRoot && original.name().startsWith(ROOT + ":");
     Owner heir = wasRoots && manifest != null ? Owner.named(manifest.owner(), data) : original;
-    // It may be there to keep a node from founding a network, and then outlasts a failure.
+    // An existing marker folder may be there to stop the node from creating a network, so it is
+    // kept after a failure.
     boolean wasUnfinished = isUnfinished(data);
     PrivateFiles.createDirectory(unfinished);
     Path lockFile = unfinished.resolve("lock");

@@ -30,7 +30,7 @@ final class Transfer {
   }
 
   static FileChannel open(Path file) throws IOException {
-    // Opening a named pipe would wait for ever.
+    // Opening a named pipe would wait forever.
     if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .isRegularFile()) {
       throw new FileSystemException(file.toString(), null, "not a regular file");

@@ -93,7 +93,7 @@ final class UnfinishedBackup {
     }
   }
 
-  /** Links to the table in the previous backup, if that copy is still sound. */
+  /** Links to the table in the previous backup, if that copy is still intact. */
   boolean share(String path, Version table) throws IOException {
     if (!canShare(path, table)) {
       return false;
@@ -135,7 +135,7 @@ final class UnfinishedBackup {
     requireSpace(version.size());
     Content content = transfer.copy(from, version.size(), resolve(path));
     put(path, content, version.modifiedNanos());
-    // The checksums inside of a table verify it better, once it is known to be finished.
+    // Skip the read-back for SST files: their block checksums are verified later.
     if (!version.isTable() && !content.equals(readBack(path))) {
       throw new BackupException("the copy " + resolve(path) + " differs from what was written");
     }

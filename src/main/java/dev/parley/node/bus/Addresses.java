@@ -30,7 +30,7 @@ import dev.parley.protocol.NodeId;
  * @param mesh answers {@link MeshQuery}
  * @param confirm takes {@code ConfirmRequest}s
  * @param signals takes the {@link EventQuery.Relay}s of this node's clients, for its peers
- * @param guests where the HTTP servers of a cluster publish the guests that they let in
+ * @param guests where the HTTP servers of a cluster publish the guests that they admitted
  * @param health reports problems to operators; local
  * @param warnings answers {@link Warning.OfProcess}; local
  */
@@ -88,8 +88,8 @@ public record Addresses(
   }
 
   /**
-   * Where the writer publishes the part of {@link Committed} that came from its clients. The origin
-   * of a record does not say that: its author may have signed it for a sibling.
+   * Returns the address at which the writer publishes the committed records of this node's clients,
+   * for gossip. A record's origin cannot identify them, since it may be signed for a sibling.
    */
   public String stamped() {
     return prefix + "stamped";

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for counts and hashes of the messages that some chats list to a reader, so that a device
- * need not fetch what it has. Answered by {@link Answer}.
+ * need not fetch what it has. The reply is {@link Answer}.
  */
 public record Compare(List<Chat> chats) implements Query {
 
-  /** The most rows that one query reads. */
+  /** The maximum number of rows that one query reads. */
   public static final int MAX_ROWS = 50_000;
 
   /**
@@ -24,7 +24,8 @@ public record Compare(List<Chat> chats) implements Query {
   /**
    * One page of messages.
    *
-   * @param hash of the stamps and the first eight bytes of the ids, in the order of the page
+   * @param hash of the HLC timestamps and the first eight bytes of the ids, in the order of the
+   *     page
    * @param next as {@link MessagesPage#next}
    */
   public record Part(int count, Bytes hash, @Nullable Bytes next) {}

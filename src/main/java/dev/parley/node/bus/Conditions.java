@@ -9,12 +9,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sender of a message believes: the {@code if} of its request.
+ * The preconditions of a send, for optimistic concurrency: the {@code if} of the request. Each one
+ * is optional.
  *
- * @param ops the group has no ops after this {@link GroupOpsPage#cursor}; null for no condition
- * @param roster the same for the roster
+ * @param ops the group has no ops after this {@link GroupOpsPage#cursor}
+ * @param roster the roster has no ops after this cursor
  * @param identities these users have no newer identities
- * @param record the chat has the message with this id; null for no condition
+ * @param record the chat has the message with this id
  */
 public record Conditions(
     @Nullable Bytes ops, @Nullable Bytes roster, List<Known> identities, @Nullable Hash record) {
@@ -29,7 +30,7 @@ public record Conditions(
     IDENTITIES,
     RECORD;
 
-    /** The name in JSON. */
+    /** Returns the name used in JSON. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -37,7 +38,7 @@ public record Conditions(
   }
 
   /**
-   * Asks which conditions of a message do not hold, answered by {@link Changed}. All hold for a
+   * Asks which conditions of a message do not hold. The reply is {@link Changed}. All hold for a
    * message that is stored already, or erased. Fails with {@link Refusal#NOT_MEMBER} if the author
    * is not in the group.
    */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConversationsPage(List<Conversation> conversations, @Nullable Bytes next) {
 
-  /** Position in the inbox, chat id, and 9 bytes that describe how the rest is sorted. */
+  /** The cursor's length: inbox position, chat id, and 9 bytes of sort state. */
   public static final int CURSOR_LENGTH = 49;
 
   public ConversationsPage {

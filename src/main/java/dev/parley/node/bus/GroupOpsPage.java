@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A page of a group's ops, in the order in which they became relevant to clients at this node.
  *
- * @param heads the ops that the next op must name
+ * @param heads the ops that the next op must reference
  * @param cursor the position after this page; ops that are listed later follow it too
  */
 public record GroupOpsPage(List<Hash> heads, List<MemberOp> ops, Bytes cursor, boolean hasMore) {

@@ -41,7 +41,7 @@ public record Invitation(
   public static final long NO_LIMIT = Long.MAX_VALUE;
   public static final int MAX_JOINED = 100;
 
-  /** Whether somebody can join by it, or why not. */
+  /** Whether an invitation can be used, or why not. */
   public enum State {
     LIVE(null),
     EXPIRED(Refusal.INVITATION_EXPIRED),
@@ -55,12 +55,12 @@ public record Invitation(
       this.refusal = refusal;
     }
 
-    /** The answer to a join, null if it is live. */
+    /** Returns the error for a join in this state; null if the invitation is valid. */
     public @Nullable Refusal refusal() {
       return refusal;
     }
 
-    /** The name in JSON. */
+    /** Returns the name used in JSON. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -68,16 +68,18 @@ public record Invitation(
   }
 
   /**
-   * The answer to {@link Query.Invitations}.
+   * The response to {@link Query.Invitations}.
    *
-   * @param heads the ops that the next op must name
+   * @param heads the ops that the next op must reference
    * @param ownAdds the ops that make the reader an admin or a member
    * @param next the last address if there may be more, null at the end
    */
   public record Page(
       List<Hash> heads, List<Hash> ownAdds, List<Invitation> invitations, @Nullable Address next) {}
 
-  /** The answer to {@link Query.InvitationOf}. A part is null if the key is no invitation there. */
+  /**
+   * The response to {@link Query.InvitationOf}. A part is null if the key is no invitation there.
+   */
   public record Offer(@Nullable Destination network, @Nullable Destination group) {}
 
   /**

@@ -29,7 +29,7 @@ public record ListedGroup(
     boolean forEveryone,
     State state) {
 
-  /** What the group is to the member who asks. */
+  /** The requesting user's relation to a listed group. */
   public enum State {
     MEMBER,
     /** The user may join. */
@@ -39,7 +39,7 @@ public record ListedGroup(
     /** An admin has removed the user, and only an admin can add them again. */
     BANNED;
 
-    /** The name in JSON. */
+    /** Returns the name used in JSON. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -47,14 +47,14 @@ public record ListedGroup(
   }
 
   /**
-   * The answer to {@link Query.ListedGroups} and {@link Query.ListedGroupOf}.
+   * The response to {@link Query.ListedGroups} and {@link Query.ListedGroupOf}.
    *
    * @param next the last id if there may be more, null at the end
    */
   public record Page(List<ListedGroup> groups, @Nullable Hash next) {}
 
   /**
-   * The answer to {@link Query.UpkeepOf}.
+   * The response to {@link Query.UpkeepOf}.
    *
    * @param later the groups about which the node must ask again in a moment
    */
@@ -73,12 +73,15 @@ public record ListedGroup(
     }
   }
 
-  /** What such an op does. */
+  /** The kind of maintenance op. */
   public enum Action {
     ADD_LINK,
-    /** Its op changes nothing, but ends the power of admins who have left. */
+    /** An empty op that terminates the authority of admins who have left. */
     CONFIRM,
-    /** Its op names only the create, so it is senior to all admins whom people appoint. */
+    /**
+     * Appoints an admin by an op whose only parent is the create, and so is senior to all admins
+     * whom people appoint.
+     */
     APPOINT_SENIOR,
     APPOINT,
     DEMOTE,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of a group's members.
  *
- * @param heads the ops that the next op must name
+ * @param heads the ops that the next op must reference
  * @param next the last address if there may be more, null at the end
  */
 public record MembersPage(
@@ -20,7 +20,7 @@ public record MembersPage(
   /**
    * One member.
    *
-   * @param since the stamp at which the membership began
+   * @param since the HLC timestamp at which the membership began
    * @param by the author of the op that gave the user this role
    * @param inviter if {@code by} is the key of a link: who made the link
    * @param rank 1 for the most senior admin; 0 for a plain member, and for admins after the first

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
  * A message or an invitation that a user has received.
  *
  * @param id the id of the message, null if the user was added to the chat
- * @param hlc the stamp of the message or op
+ * @param hlc the HLC timestamp of the message or op
  */
 public record Notification(
     Hash chat, boolean inDialog, Address author, @Nullable Hash id, long hlc) {
 
   /**
-   * News that deserves a notification.
+   * An event that should trigger a push notification.
    *
-   * @param starter who has begun the chat, null if the user has accepted it
+   * @param starter who started the chat; null if the user has accepted it
    */
   public record Notice(Notification news, @Nullable Address starter) {}
 
-  /** The answer to {@link Query.ShouldNotify}. */
+  /** The response to {@link Query.ShouldNotify}. */
   public record Notices(List<Notice> all) {}
 
   public boolean invites() {

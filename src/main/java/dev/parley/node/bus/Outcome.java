@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param status whether it was new
  * @param key the record's id or key
  * @param hlc the HLC timestamp of the stored copy, 0 if refused
- * @param refusal why it was refused
- * @param unseen with {@link Refusal#STALE_PREV}: limited ops that the op must also be after
+ * @param refusal why it was rejected, null otherwise
+ * @param unseen with {@link Refusal#STALE_PREV}: limited ops that the op must also descend from
  */
 public record Outcome(
     Status status, Hash key, long hlc, @Nullable Refusal refusal, List<Hash> unseen) {
@@ -36,7 +36,7 @@ public record Outcome(
   }
 
   /**
-   * The refusal of an op that would take back or void these limited ops without being after them.
+   * Rejects an op that would revoke or invalidate these limited ops without descending from them.
    */
   public static Outcome lacks(Hash key, List<Hash> unseen) {
     return new Outcome(Status.REFUSED, key, 0, Refusal.STALE_PREV, List.copyOf(unseen));

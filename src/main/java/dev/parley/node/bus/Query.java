@@ -48,7 +48,7 @@ public sealed interface Query
         SyncQuery {
 
   /**
-   * Messages of a chat, answered by {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
+   * Messages of a chat. The reply is {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
    * the reader may not see the group, whether or not it exists.
    *
    * @param reader the user who asks
@@ -70,7 +70,7 @@ public sealed interface Query
   }
 
   /**
-   * A user's conversations, latest activity first, answered by {@link ConversationsPage}.
+   * A user's conversations, latest activity first. The reply is {@link ConversationsPage}.
    *
    * @param only which of them
    * @param after the cursor of an earlier page, null for the first
@@ -78,11 +78,14 @@ public sealed interface Query
   record Conversations(Address user, InboxFilter only, int limit, @Nullable Bytes after)
       implements Query {}
 
-  /** Which of a user's news deserve a notification, answered by {@link Notification.Notices}. */
+  /**
+   * Filters a user's events to those that should trigger a push. The reply is {@link
+   * Notification.Notices}.
+   */
   record ShouldNotify(Address user, List<Notification> news) implements Query {}
 
   /**
-   * The members of a group by address, answered by {@link MembersPage}. Fails with {@link
+   * The members of a group by address. The reply is {@link MembersPage}. Fails with {@link
    * Refusal#NOT_MEMBER} as {@link Messages} does.
    *
    * @param after the last address of an earlier page, null for the first
@@ -90,7 +93,7 @@ public sealed interface Query
   record Members(Address reader, Hash chat, int limit, @Nullable Address after) implements Query {}
 
   /**
-   * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
+   * The ops of a group that matter to clients. The reply is {@link GroupOpsPage}. Fails with {@link
    * Refusal#NOT_MEMBER} as {@link Messages} does.
    *
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
@@ -98,15 +101,15 @@ public sealed interface Query
   record GroupOps(Address reader, Hash chat, int limit, @Nullable Bytes after) implements Query {}
 
   /**
-   * The listed ops with these ids and then their ancestors, nearest first, answered by {@link
+   * The listed ops with these ids and then their ancestors, nearest first. The reply is {@link
    * GroupOpsPage}. Only members may ask.
    */
   record Ancestors(Address reader, Hash chat, int limit, List<Hash> ids) implements Query {}
 
   /**
-   * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.
-   * Only admins get those of others. Fails with {@link Refusal#NOT_MEMBER} as {@link Messages}
-   * does.
+   * The invitations of a group that have no terminator, by address. The reply is {@link
+   * Invitation.Page}. Only admins get those of others. Fails with {@link Refusal#NOT_MEMBER} as
+   * {@link Messages} does.
    *
    * @param after the last address of an earlier page, null for the first
    */
@@ -114,87 +117,87 @@ public sealed interface Query
       implements Query {}
 
   /**
-   * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.
+   * Where the key of a link is an invitation, live or not. The reply is {@link Invitation.Offer}.
    *
    * @param group the first 16 or more bytes of a group's id; null to look in the roster only
    */
   record InvitationOf(Address key, @Nullable Bytes group) implements Query {}
 
   /**
-   * The listed groups by id, answered by {@link ListedGroup.Page}.
+   * The listed groups by id. The reply is {@link ListedGroup.Page}.
    *
    * @param after the last id of an earlier page, null for the first
    */
   record ListedGroups(Address reader, int limit, @Nullable Hash after) implements Query {}
 
-  /** One listed group, answered by a {@link ListedGroup.Page} that is empty if there is none. */
+  /** One listed group. The reply is a {@link ListedGroup.Page} that is empty if there is none. */
   record ListedGroupOf(Address reader, Hash chat) implements Query {}
 
   /**
-   * What a node must change in its listed groups, answered by {@link ListedGroup.Upkeep}.
+   * What a node must change in its listed groups. The reply is {@link ListedGroup.Upkeep}.
    *
    * @param chats null for all; those that it does not maintain are skipped
    */
   record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query {}
 
-  /** The roster of the node's network, answered by {@link RosterSummary}. */
+  /** The roster of the node's network. The reply is {@link RosterSummary}. */
   record CurrentRoster() implements Query {}
 
-  /** What these keys are in the roster, answered by {@link RosterStatus.Page}. */
+  /** Looks up the roster status of these keys. The reply is {@link RosterStatus.Page}. */
   record StandingsOf(List<Address> keys) implements Query {}
 
-  /** Whether a key was a person of the roster and is none now, answered by a {@link Boolean}. */
+  /** Whether a key was a person of the roster and is none now. The reply is a {@link Boolean}. */
   record IsFormerPerson(Address key) implements Query {}
 
-  /** The stamp of the newest message, answered by a {@link Long}; 0 if there is none. */
+  /** The HLC timestamp of the newest message. The reply is a {@link Long}; 0 if there is none. */
   record NewestMessage() implements Query {}
 
   /**
-   * Asks which records the store lacks, answered by the same query with only those. Messages and
-   * files must be the user's own.
+   * Asks which records the store is missing. The reply is the same query with only those. Messages
+   * and files must be the user's own.
    *
-   * @param live empty in the question. In the answer: the files whose bytes the node should have
+   * @param live empty in the question. In the response: the files whose bytes the node should have
    */
   record MissingRecords(
       Address user, List<Hash> messages, List<Hash> ops, List<Hash> files, List<LiveFile> live)
       implements Query {}
 
-  /** How many bytes a user stores, answered by a {@link Long}. */
+  /** How many bytes a user stores. The reply is a {@link Long}. */
   record StoredBy(Address user) implements Query {}
 
-  /** The time by which records expire, in Unix milliseconds, answered by a {@link Long}. */
+  /** The time by which records expire, in Unix milliseconds. The reply is a {@link Long}. */
   record ConfirmedTime() implements Query {}
 
   /**
-   * The authors who store the most, answered by {@link Storage}.
+   * The authors who store the most. The reply is {@link Storage}.
    *
-   * @param only their standing in the roster; null for any
+   * @param only their status in the roster; null for any
    */
   record LargestAuthors(int limit, @Nullable RosterStatus only) implements Query {}
 
   /**
-   * The groups that a key has created and that no other person of the network has used, by id,
-   * answered by {@link Storage.Groups}.
+   * The groups that a key has created and that no other person of the network has used, by id. The
+   * reply is {@link Storage.Groups}.
    *
    * @param after the {@link Storage.Groups#next} of an earlier page, null for the first
    */
   record UnusedGroups(Address creator, int limit, @Nullable Hash after) implements Query {}
 
-  /** A group's kind, answered by {@link OptionalReply.Kind}. */
+  /** A group's kind. The reply is {@link OptionalReply.Kind}. */
   record KindOf(Hash chat) implements Query {}
 
-  /** A user's identity, answered by {@link OptionalReply.Profile}. */
+  /** A user's identity. The reply is {@link OptionalReply.Profile}. */
   record IdentityOf(Address user) implements Query {}
 
   /**
-   * A live file, answered by {@link OptionalReply.File}.
+   * A live file. The reply is {@link OptionalReply.File}.
    *
    * @param reader who asks: its author, or a user who may read its chat; null for the node itself
    */
   record FileOf(FileRef ref, @Nullable Address reader) implements Query {}
 
   /**
-   * All live files, answered by {@link LiveFile.Page}.
+   * All live files. The reply is {@link LiveFile.Page}.
    *
    * @param after the {@link LiveFile.Page#next} of an earlier page, null for the first
    */
@@ -204,7 +207,7 @@ public sealed interface Query
   record Arrivals(String after) implements Query {
 
     /**
-     * The answer.
+     * The response.
      *
      * @param cursor the position after this page; null if the store does not know {@code after}
      * @param more whether the next page can be read at once
@@ -212,17 +215,17 @@ public sealed interface Query
     public record Page(List<SignedRecord> records, @Nullable String cursor, boolean more) {}
   }
 
-  /** Statistics of the store, answered by {@link StoreStats}. */
+  /** Statistics of the store. The reply is {@link StoreStats}. */
   record Stats() implements Query {}
 
-  /** The condition of the store, answered by {@link StoreCondition}. */
+  /** The condition of the store. The reply is {@link StoreCondition}. */
   record Condition() implements Query {}
 
-  /** Answered by {@link RecoveryState}. */
+  /** The reply is {@link RecoveryState}. */
   record Recovery() implements Query {}
 
   /**
-   * Asks which writes the store does not show yet, answered by the same query with only those. An
+   * Asks which writes the store does not show yet. The reply is the same query with only those. An
    * op must have taken effect, and may be anybody's. Other records must be the user's own.
    */
   record MissingWrites(Address user, List<Write> writes) implements Query {}

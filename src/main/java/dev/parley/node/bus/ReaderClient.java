@@ -14,7 +14,7 @@ import io.vertx.core.eventbus.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Client for queries to the store. For use on one context only. */
+/** Client for queries to the store. Confined to one Vert.x context. */
 public final class ReaderClient {
 
   /** A short timeout, so that an extension does not delay the statistics of the store. */
@@ -61,7 +61,7 @@ public final class ReaderClient {
     return ask(new Query.IsFormerPerson(key));
   }
 
-  /** The stamp of the newest message, 0 if there is none. */
+  /** The HLC timestamp of the newest message, 0 if there is none. */
   public Future<Long> newestMessage() {
     return ask(new Query.NewestMessage());
   }
@@ -120,7 +120,7 @@ public final class ReaderClient {
     return this.<RosterQuery.Ops>ask(query).map(RosterQuery.Ops::ids);
   }
 
-  /** What these keys are in the roster, in the same order. */
+  /** Returns the roster status of each key, in the same order. */
   public Future<List<RosterStatus>> standings(List<Address> keys) {
     return this.<RosterStatus.Page>ask(new Query.StandingsOf(keys))
         .map(RosterStatus.Page::standings);
@@ -194,7 +194,7 @@ public final class ReaderClient {
         .compose(stats -> others.map(warnings -> stats.and(warnings)));
   }
 
-  /** The condition of the store; fails if it does not answer. */
+  /** The condition of the store; fails if it does not respond. */
   public Future<StoreCondition> condition() {
     return ask(new Query.Condition());
   }

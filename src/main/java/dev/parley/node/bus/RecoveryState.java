@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has that would bring its network back after a loss. Times are milliseconds since
- * 1970, and 0 for never.
+ * A node's readiness for disaster recovery. Times are Unix milliseconds, and 0 means never.
+ *
+ * @param roster null if the node is not private
  */
 public record RecoveryState(Saved saved, @Nullable Roster roster) {
 

@@ -4,13 +4,13 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import org.jspecify.annotations.Nullable;
 
-/** Why the store refuses a record or a query. The ordinal travels as a reply's failure code. */
+/** Why the store rejects a record or a query. The ordinal travels as a reply's failure code. */
 public enum Refusal {
   /** The op is invalid, whoever signs it. */
   INVALID,
   /** The op creates a group that exists already. */
   EXISTS,
-  /** The op names ops that the node lacks, or does not name all required ops. */
+  /** The op references ops that the node does not have, or omits required ancestors. */
   STALE_PREV,
   /** The op waits for a replay of its group: submit it again to learn the result. */
   GROUP_BUSY,
@@ -26,7 +26,7 @@ public enum Refusal {
   INVITATION_EXPIRED,
   INVITATION_USED_UP,
   INVITATION_REVOKED,
-  /** The author or the inviter of the invitation is no longer in. */
+  /** The invitation's author or inviter is no longer a member. */
   INVITER_LEFT,
   /** An admin has removed the newcomer since the invitation was made. */
   NEWCOMER_REMOVED,
@@ -34,7 +34,7 @@ public enum Refusal {
   NEW_KEY_NEEDED,
   /** With one more member, the group's messages could not be encrypted. */
   GROUP_FULL,
-  /** So many people wait for approval that a link with approval takes no more. */
+  /** The queue of users who await approval is full. */
   TOO_MANY_WAITING,
   /** The member has joined this listed group too often in a day. */
   TOO_MANY_JOINS,
@@ -46,13 +46,13 @@ public enum Refusal {
   KEY_IN_USE,
   /** The op adds a key that has named a successor. */
   KEY_RETIRED,
-  /** The key that names a successor came in as one less than a day ago. */
+  /** The key that names a successor itself joined as a successor less than a day ago. */
   SUCCESSOR_TOO_SOON,
   /** The file or large message does not fit into its author's quota. */
   QUOTA_EXCEEDED,
   /** The author is above the quota, and has used up the little that is allowed then. */
   TOO_FAST_ABOVE_QUOTA,
-  /** The author has written as many ops as a private node takes in a day. */
+  /** The author has used up the daily allowance for ops at a private node. */
   TOO_MANY_OPS,
   /** The author has used up the daily allowance for identities, or that for read positions. */
   TOO_MANY_UPDATES,
@@ -66,11 +66,11 @@ public enum Refusal {
   FILE_TOO_LARGE,
   /** The file was withdrawn, or has a record with another chat or size. */
   FILE_EXISTS,
-  /** The record was signed so long ago that other nodes would refuse it. */
+  /** The record was signed so long ago that other nodes would reject it. */
   STALE,
   /** The read position is in the future. */
   NOT_YET_READ,
-  /** A purge of the network takes the record. */
+  /** A purge of the network covers the record. */
   PURGED,
   /** Another message of its author erases the message. */
   ERASED,

@@ -8,22 +8,26 @@ import org.jspecify.annotations.Nullable;
 /** A query for the ids of some ops of the roster, by which two nodes compare it. */
 public sealed interface RosterQuery extends Query {
 
-  /** The answer to each of these queries. */
+  /** The response to each of these queries. */
   record Ops(List<Hash> ids) {}
 
-  /** The heads; none while the node lacks the create. */
+  /** The heads; none while the node is missing the create. */
   record Heads() implements RosterQuery {}
 
-  /** Those of these ops that count here, or are in the past of one that counts. */
+  /**
+   * Selects those of the given ops that are in the trunk: authorized, or an ancestor of an
+   * authorized op.
+   */
   record InTrunk(List<Hash> ids) implements RosterQuery {}
 
   /**
-   * Some ops and their past, without other ops and their past. Each op follows its past, and comes
-   * as late as the first op that needs it allows. Ids outside the trunk are ignored.
+   * Selects the ops in {@code of} and their ancestors, minus those in {@code without} and their
+   * ancestors. The order is topological, with each op as late as its first dependent allows. Ids
+   * outside the trunk are ignored.
    */
   record Past(List<Hash> of, List<Hash> without) implements RosterQuery {}
 
-  /** The ops by which admins first took back the adds of a node; no later ones. */
+  /** The ops by which admins first revoked the adds of a node; no later ones. */
   record RemovalsOf(Address node) implements RosterQuery {}
 
   /** An op by which a key is retired; none if it is not. */
@@ -33,7 +37,8 @@ public sealed interface RosterQuery extends Query {
   record LeavesOf(Address key) implements RosterQuery {}
 
   /**
-   * The same for keys that have been members, by address.
+   * Pages through the lock-outs (leaves with a successor) of keys that have been members, by
+   * address.
    *
    * @param after the last key of an earlier page, null for the first
    */

@@ -4,31 +4,31 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a key is in the roster. If it has several roles, the first one in this order applies, except
- * that a node never waits.
+ * The status of a key in the roster. If several apply, the first in this order wins, except that a
+ * node is never waiting.
  */
 public enum RosterStatus {
   ADMIN,
   MEMBER,
-  /** It has joined by a link with approval, and no admin has added it yet. */
+  /** The key has joined by a link that requires approval, and no admin has added it yet. */
   WAITING,
   NODE,
   /**
-   * It has an add that counts, but none of these roles now, or it is locked out. The keys of links
-   * are here too.
+   * The key has an authorized add but no current role, or is locked out. This includes invitation
+   * keys.
    */
   FORMER,
-  /** It has no add that counts. */
+  /** The key has no authorized add. */
   STRANGER;
 
-  /** The answer to {@link Query.StandingsOf}, in the order of its addresses. */
+  /** The response to {@link Query.StandingsOf}, in the order of its addresses. */
   public record Page(List<RosterStatus> standings) {}
 
   public boolean isPerson() {
     return this == ADMIN || this == MEMBER;
   }
 
-  /** The name in JSON. */
+  /** Returns the name used in JSON. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param version grows with each change, also across restarts
  * @param lastRemoval the version in which somebody last lost a role. What was looked up before that
  *     may be wrong now
- * @param root the address of the root key; null while the node lacks the roster's create
+ * @param root the address of the root key; null while the node is missing the roster's create
  * @param people how many members and admins there are, without the root key
  * @param waiting those who wait for approval. They do not count as people
  */
@@ -29,7 +29,7 @@ public record RosterSummary(
     NetworkSettings settings,
     List<Node> nodes) {
 
-  /** What a node has that is not private. */
+  /** The empty summary of a node that is not private. */
   public static final RosterSummary NONE =
       new RosterSummary(null, 0, 0, "", null, 0, List.of(), NetworkSettings.DEFAULTS, List.of());
 

@@ -32,12 +32,12 @@ public final class RosterWatch {
     timer = vertx.isClustered() ? vertx.setPeriodic(ASK_EVERY_MS, tick -> refresh()) : -1;
   }
 
-  /** The newest known roster; null until the store has answered. Any thread may call it. */
+  /** The newest known roster; null until the store has responded. Thread-safe. */
   public @Nullable RosterSummary current() {
     return current;
   }
 
-  /** Asks the store. Call it once at the start. */
+  /** Reloads the roster from the store. Call it once at startup. */
   public Future<RosterSummary> refresh() {
     return reader.roster().map(this::take);
   }

@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who stores how much: the answer to {@link Query.LargestAuthors}.
+ * Who stores how much: the response to {@link Query.LargestAuthors}.
  *
  * @param total the bytes of all authors
- * @param strangers the bytes of those who have no add that counts in the roster
+ * @param strangers the bytes of those who have no authorized add in the roster
  * @param authors the largest first
  */
 public record Storage(long total, long strangers, List<Author> authors) {
@@ -26,7 +26,7 @@ public record Storage(long total, long strangers, List<Author> authors) {
   public record Group(Hash chat, ChatKind kind, Bytes nonce) {}
 
   /**
-   * The answer to {@link Query.UnusedGroups}.
+   * The response to {@link Query.UnusedGroups}.
    *
    * @param next null after the last page; a page before it may be empty
    */

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The condition of the store, for its operator.
  *
- * @param refusal why writes are refused, empty while they are accepted
+ * @param refusal why writes are rejected, empty while they are accepted
  * @param freeBytes free space on the disk, 0 if unknown
- * @param lowFreeBytes with less free space, large messages of clients are refused
- * @param minFreeBytes with less free space, writes are refused
+ * @param lowFreeBytes with less free space, large messages of clients are rejected
+ * @param minFreeBytes with less free space, writes are rejected
  * @param limits what the store keeps now
  * @param messages messages stored since the start
  * @param commitP50Micros median time that records of the last minutes waited for their commit; 0 if
@@ -28,7 +28,7 @@ public record StoreCondition(
     TableCheck check) {
 
   /**
-   * 0 means for ever, or no limit.
+   * The retention and file size limits; 0 means unlimited.
    *
    * @param largestFile in bytes before encryption
    */
@@ -43,7 +43,7 @@ public record StoreCondition(
    * @param startedMs when it began, 0 if there was none yet
    * @param tables how many tables there were
    * @param read how many of them it has read
-   * @param damaged names of damaged tables, found by this check or before
+   * @param damaged names of corrupt tables, found by this check or before
    */
   public record TableCheck(
       boolean running, long startedMs, int tables, int read, List<String> damaged) {
@@ -58,7 +58,7 @@ public record StoreCondition(
   /** Asks for a check of all tables of the database. It runs in the background. */
   public record CheckTables() {}
 
-  /** Shown while the store does not answer. */
+  /** Shown while the store does not respond. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(
           "the store does not respond", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param records in the order in which they are to be applied
  * @param source where they come from
- * @param untilDurable whether to answer only when they would survive a power failure, according to
- *     the durability setting; otherwise the answer is sent when they are applied
- * @param caller with {@link Source#DEVICE}, the user who hands them back
+ * @param untilDurable whether to respond only when they would survive a power failure, according to
+ *     the durability setting; otherwise the response is sent when they are applied
+ * @param caller with {@link Source#DEVICE}, the user who re-uploads them; otherwise null
  */
 public record Submission(
     List<SignedRecord> records, Source source, boolean untilDurable, @Nullable Address caller) {
@@ -26,7 +26,7 @@ public record Submission(
      * Like {@link #LOCAL}, for membership ops that deliberately undo ops which the author has seen.
      */
     UNDO,
-    /** From another replica: stamped by their origin, and stored without a permission check. */
+    /** From another replica: timestamped by their origin, and stored without a permission check. */
     REPLICA,
     /**
      * Like {@link #REPLICA}, for a sibling that waits for a confirmation. A record that has no
@@ -34,8 +34,8 @@ public record Submission(
      */
     SIBLING,
     /**
-     * Ops and messages that a device hands back after the node has lost them. They keep their
-     * stamps, but the writer checks permissions.
+     * Ops and messages that a device re-uploads after the node has lost them. They keep their HLC
+     * timestamps, but the writer checks permissions.
      */
     DEVICE;
 
@@ -48,7 +48,7 @@ public record Submission(
   /** The approximate size of a record without text and control. */
   private static final int RECORD_BYTES = 512;
 
-  /** The same of an id that an op names. */
+  /** The approximate size of one parent reference of an op. */
   private static final int ID_BYTES = 68;
 
   public Submission {

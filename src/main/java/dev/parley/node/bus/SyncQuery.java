@@ -9,11 +9,11 @@ import java.util.List;
 /**
  * A query from sync to the store.
  *
- * @param <A> the type of the answer
+ * @param <A> the type of the response
  */
 public sealed interface SyncQuery<A extends SyncResponse> extends Query {
 
-  /** The most records that a query by short keys looks at: a megabyte of keys. */
+  /** The maximum number of records that a query by short keys looks at: a megabyte of keys. */
   int MAX_SCANNED = 131_072;
 
   /** The time before which the records of a domain are deleted; 0 if they never are. */
@@ -66,7 +66,7 @@ public sealed interface SyncQuery<A extends SyncResponse> extends Query {
   }
 
   /**
-   * Records by short key, in the order of their positions. The answer is cut at {@code maxBytes},
+   * Records by short key, in the order of their positions. The response is cut at {@code maxBytes},
    * or after {@link #MAX_SCANNED} records were looked at.
    */
   record ByShortKey(Domain domain, List<Range> ranges, Bytes salt, long[] shortKeys, int maxBytes)

@@ -5,8 +5,8 @@ import dev.parley.protocol.sync.RangeDigest;
 import java.util.List;
 
 /**
- * The answers in sync: from the store to a {@link SyncQuery}, and from one node to the request of
- * another. The store's answers are sent to the peer unchanged.
+ * The responses in sync: from the store to a {@link SyncQuery}, and from one node to the request of
+ * another. The store's responses are sent to the peer unchanged.
  */
 public sealed interface SyncResponse {
 
@@ -26,7 +26,7 @@ public sealed interface SyncResponse {
   record Hashes(byte[] hashes) implements SyncResponse {}
 
   /**
-   * @param more whether the answer was cut and the rest must be asked for
+   * @param more whether the response was cut and the rest must be asked for
    */
   record Items(List<byte[]> items, boolean more) implements SyncResponse {
 
@@ -37,7 +37,7 @@ public sealed interface SyncResponse {
 
   /**
    * @param records in their encoding
-   * @param more whether the answer was cut and the rest must be asked for
+   * @param more whether the response was cut and the rest must be asked for
    */
   record Records(List<byte[]> records, boolean more) implements SyncResponse {
 
@@ -56,14 +56,14 @@ public sealed interface SyncResponse {
   /**
    * Short keys in the order of the records.
    *
-   * @param more whether the ranges have more records than one answer may name
+   * @param more whether the ranges have more records than one response may name
    */
   record ShortKeys(long[] shortKeys, boolean more) implements SyncResponse {}
 
   /**
-   * Sent to peers only, like the following ones.
+   * The response to the sync handshake. This and the following types are sent only to peers.
    *
-   * @param edgeMs records that are stamped later are not compared
+   * @param edgeMs records with later HLC timestamps are not compared
    */
   record Hello(Bytes nonce, long cutoffMs, long edgeMs) implements SyncResponse {}
 

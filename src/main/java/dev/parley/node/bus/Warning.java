@@ -36,7 +36,7 @@ public record Warning(Code code, String detail) {
     CERTIFICATE_DNS,
     /** The authority issues no certificate because it does not reach this node. */
     CERTIFICATE_PORT,
-    /** The authority cannot be reached, or refuses for a reason of its own. */
+    /** The authority cannot be reached, or rejects for a reason of its own. */
     CERTIFICATE_AUTHORITY,
     /** A file with a certificate or a key cannot be used, read or written. */
     CERTIFICATE_FILES,
@@ -44,7 +44,7 @@ public record Warning(Code code, String detail) {
     NO_PEERS,
     /** A bootstrap address belongs to a peer with another id. */
     WRONG_PEER,
-    /** Sync fails again and again, in this node or with all peers. */
+    /** Sync fails repeatedly, in this node or with all peers. */
     SYNC_FAILING,
     /** Files are missing, and the disk is too full to fetch them. */
     FILES_PAUSED;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Client that submits records to the writer. The records of one event loop turn are sent as one
  * message, to save work under load.
  *
- * <p>For use on one context only.
+ * <p>Confined to one Vert.x context.
  */
 public final class WriterClient {
 
@@ -57,7 +57,7 @@ public final class WriterClient {
     return (untilDurable ? durable : applied).add(record);
   }
 
-  /** Submits the records that a user hands back. They go together, since ops depend on others. */
+  /** Submits the records that a user re-uploads. They go together, since ops depend on others. */
   public Future<List<Outcome>> reupload(Address caller, List<SignedRecord> records) {
     if (inFlight >= maxInFlight) {
       return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));

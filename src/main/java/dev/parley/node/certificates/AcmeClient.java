@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 import static dev.parley.client.Procedures.await;
 import static java.util.Objects.requireNonNull;
 
-/** The conversation with a certificate authority. Everything here blocks. */
+/** A blocking ACME client, which obtains certificates from a certificate authority. */
 final class AcmeClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeClient.class);
@@ -143,7 +143,7 @@ final class AcmeClient {
     URI contact = URI.create("mailto:" + options.email());
     Login login = account.addContact(contact).createLogin(session);
     List<URI> known = login.getAccount().getContacts();
-    // Let's Encrypt keeps no addresses, so there the list is always empty.
+    // Let's Encrypt stores no contact addresses, so its list is always empty.
     if (!known.isEmpty() && !known.contains(contact)) {
       var changed = login.getAccount().modify();
       changed.getContacts().clear();
@@ -152,7 +152,7 @@ final class AcmeClient {
     return login;
   }
 
-  /** A failed challenge ends its order, so each way needs an order of its own. */
+  /** Tries each challenge type with a new order, since a failed challenge invalidates its order. */
   private Order authorizedOrder(
       Login login, @Nullable X509Certificate replaced, BeforeOrder beforeOrder)
       throws AcmeException, CertificateFailure, InterruptedException {

@@ -89,7 +89,7 @@ final class AcmeFiles {
       Files.createDirectories(certificateFile.getParent());
       Files.move(other.certificateFile, certificateFile, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException | Malformed e) {
-      // There is none for this domain.
+      // No certificate is stored for this domain.
     } catch (IOException e) {
       throw CertificateFailure.ofFile("move", other.certificateFile, e);
     }

@@ -84,7 +84,7 @@ final class AcmeNames implements CertificateSource {
     files.takeCertificateFrom(AcmeFiles.ofFormer(directory, options));
     present.load();
     if (served.current() != null) {
-      // Pages at a former name must find the new one with their first request.
+      // Web clients at a former domain must learn the new one with their first request.
       urls.confirmPresent();
     }
     for (Former former : formers) {
@@ -146,7 +146,7 @@ final class AcmeNames implements CertificateSource {
     LOG.info("the former domain {} has no valid certificate, and is no longer served", domain);
   }
 
-  /** A former name is expected to fail some day, so that is no warning. */
+  /** Reports only the current domain's failure: a former domain is expected to stop resolving. */
   @Override
   public @Nullable Warning failure() {
     return present.failure();

@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** Whether a certificate fits a key, a domain and the time. */
+/** Validates a certificate against its key, its domain and the current time. */
 final class CertificateChecks {
 
   private static final List<Integer> DNS_OR_IP = List.of(2, 7);

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
-import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.bus.Warning;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class CertificateExpiry {
     this.clock = clock;
   }
 
-  /** Returns null if the certificate is valid for long enough. */
+  /** Returns a warning unless the certificate stays valid for long enough. */
   @Nullable Warning warning() {
     CertifiedKey current = served.current();
     if (current == null) {
@@ -52,7 +52,7 @@ final class CertificateExpiry {
             Code.CERTIFICATE_EXPIRING, subject + " expires at " + CertificateChecks.text(end));
   }
 
-  /** Logs each warning once. That the first certificate is still to come is not worth one. */
+  /** Logs each expiry warning once, except while the first certificate is still pending. */
   void logChange() {
     Warning now = served.current() == null ? null : warning();
     if (now != null && !now.equals(logged)) {

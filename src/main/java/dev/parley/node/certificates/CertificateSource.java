@@ -15,6 +15,6 @@ interface CertificateSource {
   /** Looks for a newer certificate, and serves it. Blocks. */
   void update() throws InterruptedException;
 
-  /** Why the last update failed. Any thread may call this. */
+  /** Why the last update failed; null if it did not. Thread-safe. */
   @Nullable Warning failure();
 }

@@ -31,7 +31,7 @@ public final class CertificateVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateVerticle.class);
 
-  /** It compares with the clock, since a long timer is late after the machine was suspended. */
+  /** The polling interval for renewals. One long timer would fire late after a system suspend. */
   private static final long TICK_MS = 1_000;
 
   private static final long STOP_SECONDS = 5;
@@ -69,7 +69,7 @@ public final class CertificateVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    // A thread of its own: a slow authority must not hold up other work.
+    // A thread of its own: a slow authority must not delay other work.
     worker =
         vertx.createSharedWorkerExecutor(
             "parley-certificates-" + UUID.randomUUID(), 1, 30, TimeUnit.MINUTES);
@@ -150,7 +150,7 @@ public final class CertificateVerticle extends VerticleBase {
     }
   }
 
-  /** Any thread may call this. */
+  /** Returns the certificate warnings. Thread-safe. */
   public List<Warning> warnings() {
     return source == null
         ? List.of()

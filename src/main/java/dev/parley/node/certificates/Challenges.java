@@ -12,7 +12,7 @@ import org.shredzone.acme4j.challenge.Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 
-/** The ways in which this node can prove to the authority that the domain leads to it. */
+/** The ACME challenge types by which this node can prove control of its domain. */
 final class Challenges {
 
   /**
@@ -37,7 +37,7 @@ final class Challenges {
     this.ways = redirectPort == 0 ? List.of(tls) : List.of(tls, http);
   }
 
-  /** In the order in which to try them. */
+  /** Returns the challenge types in order of preference. */
   List<Way> ways() {
     return ways;
   }

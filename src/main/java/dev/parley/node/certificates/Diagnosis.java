@@ -165,7 +165,7 @@ final class Diagnosis {
     return "It says: \"" + printable(String.valueOf(detail)) + "\"";
   }
 
-  /** The text comes from the network, and goes into the log and onto a terminal. */
+  /** Sanitizes untrusted text from the network for the log and the terminal. */
   static String printable(String text) {
     String cut =
         text.length() > QUOTED_CHARACTERS ? text.substring(0, QUOTED_CHARACTERS) + "..." : text;

@@ -26,7 +26,7 @@ final class OrderSchedule {
   /** Let's Encrypt allows five failed validations at once, and one more each 12 minutes. */
   private static final Budget HOURLY = new Budget(5, Duration.ofMinutes(15));
 
-  /** It also pauses an account that fails very often over weeks. */
+  /** The daily budget of orders: Let's Encrypt suspends an account that keeps failing for weeks. */
   private static final Budget DAILY = new Budget(24, Duration.ofHours(2));
 
   /** A token bucket whose whole state is the time at which it is full again. */

@@ -56,7 +56,7 @@ final class RedirectServer {
         .map(server -> server.actualPort());
   }
 
-  /** Sets the answers to challenges, by token. Any thread may call this. */
+  /** Sets the responses to challenges, by token. Thread-safe. */
   void answerChallenges(Map<String, String> byToken) {
     answers = byToken;
   }
@@ -94,7 +94,10 @@ final class RedirectServer {
     request.connection().close();
   }
 
-  /** Whoever types a former name may still have an account there. */
+  /**
+   * Chooses the redirect target. A former domain is kept, since the browser may store an account
+   * under that origin.
+   */
   private String originFor(HttpServerRequest request) {
     HostAndPort asked = request.authority();
     if (asked == null || asked.host().equalsIgnoreCase(URI.create(origin).getHost())) {

@@ -45,6 +45,7 @@ final class Renewal {
   }
 
   /**
+   * @param suggested null if the authority has none, or did not respond
    * @param retryAfter zero if the authority did not say when to ask again
    */
   void answered(@Nullable Window suggested, Duration retryAfter, Instant now) {

@@ -37,7 +37,7 @@ public final class Cluster {
 
   private static final long HEARTBEAT_MS = 1_000;
 
-  /** A member that is silent for so long is excluded. It is taken back when it answers again. */
+  /** The failure detector's timeout. An excluded member rejoins when it responds again. */
   private static final long SILENCE_MS = 10_000;
 
   /** How long a new member looks for the others, before it starts a cluster of its own. */
@@ -64,7 +64,7 @@ public final class Cluster {
         .onFailure(failure -> caches.stop());
   }
 
-  /** The libraries would report a port that is in use without the setting. */
+  /** Checks the port in advance, because the libraries' bind error would not name the setting. */
   private static void requireFree(String host, int port, String setting) {
     try {
       new ServerSocket(port, 1, InetAddress.getByName(host)).close();

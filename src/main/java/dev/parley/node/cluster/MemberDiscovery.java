@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MemberDiscovery extends TCPPING {
 
-  /** Each address costs a thread while it is dialled. */
+  /** Limits the DNS results per host name, since each connection attempt uses a thread. */
   static final int MAX_ADDRESSES_OF_A_NAME = 64;
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
@@ -34,7 +34,7 @@ final class MemberDiscovery extends TCPPING {
     num_discovery_runs = 3;
     // The list need not be complete: each member answers with the addresses of all.
     return_entire_cache = true;
-    // It also dials the addresses at which it has last seen members.
+    // JGroups also dials the addresses at which it has last seen members.
     max_dynamic_hosts = MAX_ADDRESSES_OF_A_NAME;
   }
 
@@ -50,7 +50,7 @@ final class MemberDiscovery extends TCPPING {
           .limit(MAX_ADDRESSES_OF_A_NAME)
           .map(address -> new IpAddress(address, host.port()));
     } catch (UnknownHostException e) {
-      // Usual while the first members start.
+      // An unresolved name is normal while the first members start.
       LOG.debug("{} has no address", host.host());
       return Stream.empty();
     }

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who listens to which address of the event bus: the cluster manager of Vert.x for Infinispan, made
- * to survive a split. When two parts of a cluster meet again, Infinispan keeps the table of one. So
- * after each change of members, every member writes its own rows again.
+ * The Infinispan cluster manager of Vert.x, extended to survive a network partition. When
+ * partitions merge, Infinispan keeps only one side's event-bus subscriptions, so every member
+ * registers its own again after each topology change.
  */
 final class RejoiningClusterManager extends InfinispanClusterManager {
 

@@ -52,7 +52,7 @@ final class TlsServer extends TcpServer {
 
   private static final long HANDSHAKE_SECONDS = 10;
 
-  /** Members send a heartbeat every second. */
+  /** The idle timeout of a connection; healthy members send a heartbeat every second. */
   private static final long IDLE_MS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(TlsServer.class);
@@ -154,7 +154,7 @@ final class TlsServer extends TcpServer {
 
   /**
    * The server name (SNI) of a member. The dialler says whom it wants, and every other member
-   * refuses. So somebody who listens at a dead member's address cannot relay to a living one.
+   * rejects. So somebody who listens at a dead member's address cannot relay to a living one.
    */
   static String name(Address member) {
     IpAddress address = (IpAddress) member;
@@ -183,7 +183,10 @@ final class TlsServer extends TcpServer {
     }
   }
 
-  /** Closes the connections to those who have left. They close theirs, or those expire. */
+  /**
+   * Closes the outbound connections to members that have left. Inbound ones are closed by their
+   * peer, or time out.
+   */
   @Override
   @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
   public void retainAll(Collection<Address> members) {

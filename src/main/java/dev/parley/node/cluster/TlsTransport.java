@@ -36,7 +36,10 @@ final class TlsTransport extends BasicTCP {
     super.start();
   }
 
-  /** So a killed process is noticed at the next heartbeat. JGroups asks it once more. */
+  /**
+   * Reports an unreachable member as suspect, so that a killed process is detected at the next
+   * heartbeat. JGroups verifies the suspicion.
+   */
   private void suspect(Address unreachable) {
     List<Address> suspects =
         List.copyOf(members).stream()

@@ -20,7 +20,7 @@ final class ClusterSettings {
 
   private ClusterSettings() {}
 
-  /** Empty if the process does not join a cluster. */
+  /** Reads the cluster options; empty if clustering is off. */
   static Optional<ClusterOptions> read(Settings settings) {
     boolean enabled = settings.flag("cluster.enabled", false);
     String host = settings.text("cluster.host", LOOPBACK);

@@ -50,7 +50,7 @@ public final class Exposure {
 
   /**
    * The node cannot see where an application serves its router. That counts as reachable, unless
-   * the application asks for a local node, whose router refuses other machines.
+   * the application asks for a local node, whose router rejects other machines.
    */
   private static @Nullable String byHttp(NodeOptions options) {
     HttpOptions http = options.http();

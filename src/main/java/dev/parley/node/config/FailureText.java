@@ -65,7 +65,7 @@ public final class FailureText {
     return String.valueOf(failure.getReason() == null ? failure.getMessage() : failure.getReason());
   }
 
-  /** Suggests twice the present heap, and at least what the unlocking of a key file needs. */
+  /** Suggests twice the current heap, and at least what the unlocking of a key file needs. */
   private static String heapTooSmall() {
     long heapMib = Runtime.getRuntime().maxMemory() >> 20;
     long suggested = Math.max(SUGGESTED_HEAP_MIB, 2 * heapMib);

@@ -156,7 +156,7 @@ public final class HttpsSettings {
         return url;
       }
     } catch (URISyntaxException e) {
-      // Reported below.
+      // Falls through to the validation error.
     }
     throw settings.wrong("https.acme_url", "must be an address that begins with https://");
   }

@@ -59,7 +59,7 @@ final class MembershipSettings {
         return url;
       }
     } catch (URISyntaxException e) {
-      // Reported below.
+      // Falls through to the validation error.
     }
     throw settings.wrong("http.url", "must be an address such as https://chat.example.org");
   }

@@ -170,8 +170,8 @@ public record NetworkOptions(
   }
 
   /**
-   * For a local node. Its settings name no other machine, but a peer or a file of an earlier start
-   * could.
+   * Restricts a local node to loopback peers. Discovery or the saved address book could otherwise
+   * lead to other machines.
    */
   public NetworkOptions onLoopbackOnly() {
     return withRules(rules.withAllowedNetworks(LOOPBACK));
@@ -196,7 +196,7 @@ public record NetworkOptions(
   }
 
   /**
-   * The limit of bytes of an open node. Peer ids are free, so the peers of one machine share it,
+   * The bandwidth limit of an open node. Peer ids are free, so the peers of one machine share it,
    * except in the shared networks.
    */
   public PeerByteLimit byteLimit(Host host) {
@@ -227,7 +227,7 @@ public record NetworkOptions(
     return copy.toOptions();
   }
 
-  /** The components, as fields that can be changed. */
+  /** A mutable copy of the options, for the {@code with} methods. */
   private final class Copy {
     List<Multiaddr> listen = listen();
     List<Multiaddr> announce = announce();

@@ -59,7 +59,7 @@ public record NodeConfig(
     boolean jsonLog,
     List<IgnoredSettings> ignored) {
 
-  /** Read if it exists and no other file is given. */
+  /** The configuration file that is read if it exists and no other is given. */
   public static final Path DEFAULT_FILE = Path.of("conf", "node.toml");
 
   private static final String VARIABLE = "PARLEY_";

@@ -17,7 +17,7 @@ import java.security.SecureRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data directory of a node and its key file. Methods block on the disk. */
+/** The data directory of a node and its key file. Methods block on disk I/O. */
 public final class NodeFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);

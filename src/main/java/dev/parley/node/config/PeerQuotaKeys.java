@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds whose limit of bytes a peer uses: its machine's, or in a shared network its own. */
+/** Maps a peer to its bandwidth-limit key: its IP address, or its peer id in a shared network. */
 final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
 
   /** Peers are kept after they have left, since their records may still wait to be stored. */

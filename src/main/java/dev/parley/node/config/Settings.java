@@ -222,7 +222,7 @@ public final class Settings {
     ignoreAt(Set.of(Access.values()), advice, names);
   }
 
-  /** The same for some kinds of node. */
+  /** Marks settings as having no effect in the given access modes. */
   void ignoreAt(Set<Access> at, String advice, String... names) {
     List<String> found = changed.stream().filter(name -> isAmong(name, names)).toList();
     if (!found.isEmpty()) {

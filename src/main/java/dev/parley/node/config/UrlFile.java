@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The file in the data directory that tells commands where the node answers since its last start.
- * Methods block on the disk.
+ * Methods block on disk I/O.
  */
 public final class UrlFile {
 
@@ -32,7 +32,7 @@ public final class UrlFile {
     return WILDCARDS.contains(host);
   }
 
-  /** A failure is only logged: a node with a full disk must still start. */
+  /** Saves the URL. A failure is only logged, since a node with a full disk must still start. */
   public static void write(Path data, String url) {
     if (!Files.isDirectory(data)) {
       return;

@@ -20,7 +20,7 @@ public final class FeedWriter {
     lines.accept(RecordLine.encode(record));
   }
 
-  /** Writes where a reader can go on that has kept all lines so far. */
+  /** Writes a checkpoint cursor, from which a consumer that has all earlier lines can resume. */
   public void cursor(String cursor) {
     JsonWriter json = new JsonWriter(64).object().field(RecordLine.TYPE, "cursor");
     lines.accept(json.field("cursor", cursor).end().toBytes());

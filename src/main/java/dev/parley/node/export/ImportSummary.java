@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored records that were new
  * @param known records that the node had, or of which it has a newer version
  * @param expired messages and files that are older than the node keeps them
- * @param purged records that a purge of the network takes
+ * @param purged records that a purge of the network covers
  * @param refused lines that are no valid record
  * @param refusals the first of these
  * @param defect why the file is not as it was written

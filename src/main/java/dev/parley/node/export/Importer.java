@@ -1,7 +1,5 @@
 package dev.parley.node.export;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.export.ExportReader.Line;
@@ -19,6 +17,7 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {
@@ -29,7 +28,7 @@ public final class Importer {
   private static final int BATCH_LINES = 1_024;
   private static final int BATCH_BYTES = 4 << 20;
 
-  /** A store. */
+  /** The store that receives the imported records. */
   public interface Target {
 
     /** Applies records in order, as those of another node. Blocks. */
@@ -129,7 +128,7 @@ public final class Importer {
       expired++;
     } else if (outcome.refusal() == Refusal.INVALID
         && requireNonNull(line.record()).domain().expires()) {
-      // It has passed all other rules of admission.
+      // The record has passed all other admission rules, so it must have expired.
       expired++;
     } else {
       refuse(line, "the store has refused it");

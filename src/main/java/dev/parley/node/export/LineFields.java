@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 final class LineFields {
 
-  /** More than any line has. */
+  /** An upper bound on the fields of a valid line. */
   private static final int MAX_FIELDS = 32;
 
   private static final JsonFactory JSON =
@@ -57,7 +57,8 @@ final class LineFields {
     if (values.size() == MAX_FIELDS) {
       throw new Malformed("it has too many fields");
     }
-    // Other programs would show another value than the one that was verified.
+    // Reject duplicate JSON keys: another parser could read a different value than the verified
+    // one.
     if (values.put(name, value) != null) {
       throw new Malformed(name, "is there twice");
     }

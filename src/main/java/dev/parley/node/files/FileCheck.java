@@ -30,7 +30,9 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     return copy(path, ref, null, progress);
   }
 
-  /** The same, and writes the list and the sound pieces to an empty file, unless that is null. */
+  /**
+   * Verifies a file, and copies its piece list and intact pieces to an empty file, if one is given.
+   */
   public static FileCheck copy(
       Path path, FileRef ref, @Nullable FileChannel to, LongConsumer progress) throws IOException {
     BitSet sound = new BitSet();
@@ -70,7 +72,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
   }
 
   private static @Nullable StoredFile open(Path path) throws IOException {
-    // Opening a named pipe would wait for ever.
+    // Opening a named pipe would wait forever.
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
         ? StoredFile.open(path, false)
         : null;
@@ -80,7 +82,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     return size > 0;
   }
 
-  /** The size of the sound pieces. */
+  /** The size of the intact pieces. */
   public long bytes() {
     return sound.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }

@@ -136,7 +136,7 @@ public final class FileGarbageCollector {
     try (StoredFile stored = StoredFile.open(file, false)) {
       return stored != null && stored.size() != live.size();
     } catch (StoredFile.Damaged e) {
-      // Its next use drops it, and has it fetched again.
+      // The next access deletes the corrupt file and triggers a new download.
       return false;
     }
   }

@@ -22,7 +22,7 @@ public final class FileInspection {
    * What a verification has found.
    *
    * @param files how many files it has read
-   * @param bytes the size of their sound pieces
+   * @param bytes the size of their intact pieces
    * @param damaged how many of the files are damaged
    */
   public record Summary(long files, long bytes, long damaged) {}
@@ -45,7 +45,7 @@ public final class FileInspection {
     return usage;
   }
 
-  /** The size of the pieces of live files that the node lacks. The node may be running. */
+  /** The size of the pieces of live files that the node is missing. The node may be running. */
   public long missingBytes(StoreOptions store) {
     LongAdder missing = new LongAdder();
     StoreInspection.liveFiles(
@@ -84,7 +84,7 @@ public final class FileInspection {
     return new Summary(files, bytes, damaged);
   }
 
-  /** A file that cannot be read stops no other. */
+  /** Verifies one file. An I/O error does not abort the other files. */
   private FileCheck check(FileRef ref) {
     try {
       return FileCheck.of(directory.file(ref), ref, bytes -> {});

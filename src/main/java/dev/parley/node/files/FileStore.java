@@ -1,8 +1,5 @@
 package dev.parley.node.files;
 
-import static dev.parley.node.bus.files.FileRequest.LIST;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.files.FileState;
@@ -27,9 +24,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static dev.parley.node.bus.files.FileRequest.LIST;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Reads and writes the bytes of files. All methods block on the disk, and any thread may call them.
+ * Reads and writes the bytes of files. All methods block on disk I/O, and any thread may call them.
  * No file stays open between two calls. A refusal is thrown as {@link Refusal#toException}.
  */
 public final class FileStore {
@@ -63,7 +62,7 @@ public final class FileStore {
     this.collector = new FileGarbageCollector(directory, shards, syncer, liveness);
   }
 
-  /** Sets who learns that something damaged was dropped, and must be fetched again. */
+  /** Sets the listener for corrupt pieces that were dropped and must be downloaded again. */
   public void onDropped(Consumer<FileWanted> listener) {
     dropped = listener;
   }
@@ -76,7 +75,10 @@ public final class FileStore {
     return syncer;
   }
 
-  /** It does not hash the list: one small request of a peer asks for the state of many files. */
+  /**
+   * Returns which pieces are stored. It skips hashing the piece list, since one small peer request
+   * can query many files.
+   */
   public FileState state(LiveFile file) throws IOException {
     int pieces = Pieces.count(file.size());
     return requireNonNull(
@@ -92,7 +94,7 @@ public final class FileStore {
             }));
   }
 
-  /** A piece or the list. */
+  /** A piece or the list; null if the node is missing it. */
   public @Nullable Bytes read(LiveFile file, int index) throws IOException {
     if (index == LIST) {
       return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));
@@ -136,7 +138,7 @@ public final class FileStore {
       }
       throw e;
     }
-    // Also for a repeat, since the first request may still be waiting for its sync.
+    // Fsync a duplicate upload too, since the first request's fsync may still be pending.
     if (durability == Durability.ALWAYS || syncer.isBehind()) {
       syncer.sync(file.ref());
     }
@@ -155,7 +157,7 @@ public final class FileStore {
       if (read(file, LIST) != null) {
         return false;
       }
-      // The collector may have looked at this file since the caller has asked.
+      // Check again, to avoid a race with the garbage collector.
       requireLive(file);
       if (!space.has(room)) {
         throw diskLow();
@@ -193,7 +195,7 @@ public final class FileStore {
             null,
             stored -> {
               if (!stored.names(index, hash.view())) {
-                // Blame the sender only if the list is sound.
+                // Blame the sender only if the list is intact.
                 stored.list(file.ref().id());
                 throw Refusal.WRONG_PIECE.toException("the piece does not match the list");
               }
@@ -285,7 +287,7 @@ public final class FileStore {
     }
   }
 
-  /** Makes all that was written survive a power failure. */
+  /** Fsyncs all pending writes. */
   public void sync() {
     syncer.syncAll();
   }
@@ -307,7 +309,10 @@ public final class FileStore {
     return index >= 0 && index < Pieces.count(file.size());
   }
 
-  /** Java has no error code for it. Free space says nothing about quotas and inodes. */
+  /**
+   * Detects a full disk from the exception's text. Java has no error code for it, and free space
+   * does not reflect quotas or inodes.
+   */
   private boolean isDiskFull(IOException failure) {
     String reason = Objects.toString(failure.getMessage(), "");
     return reason.contains("No space left")

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers {@link FileRequest}s. It runs on an event loop, and leaves hashing and the disk to
+ * Handles {@link FileRequest}s. It runs on an event loop, and leaves hashing and the disk to
  * threads of its own, so that files never take a thread from messages.
  */
 public final class FilesVerticle extends VerticleBase {
@@ -39,7 +39,10 @@ public final class FilesVerticle extends VerticleBase {
 
   private static final int THREADS = 4;
 
-  /** Without syncs, each start would have to check all pieces. */
+  /**
+   * The fallback fsync interval. Without fsyncs, all pieces would need verifying after each
+   * restart.
+   */
   private static final Duration RARE_SYNC = Duration.ofSeconds(30);
 
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -136,7 +139,7 @@ public final class FilesVerticle extends VerticleBase {
     return run(0, () -> new FileBytes(files.read(file, index)));
   }
 
-  /** Begins to wait before it reads, since the piece may arrive in between. */
+  /** Waits for a piece. The waiter is registered before the read, to avoid a lost wake-up. */
   private Future<FileBytes> await(LiveFile file, int index) {
     Promise<Boolean> arrival = waiters.add(file.ref(), index);
     return read(file, index)
@@ -205,7 +208,7 @@ public final class FilesVerticle extends VerticleBase {
         false);
   }
 
-  /** A failing disk is met again and again, so it is logged rarely. */
+  /** Fails a request. Logging is rate-limited, since disk errors recur. */
   private void fail(Message<FileRequest> message, Throwable cause) {
     Refusal refusal = Refusal.of(cause);
     if (refusal != null) {

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** Says whether files may take more of the disk. Blocks on the disk. */
+/** Decides whether files may take more of the disk. Blocks on disk I/O. */
 @FunctionalInterface
 public interface FreeSpace {
 
@@ -30,7 +30,10 @@ public interface FreeSpace {
     return diskBytes == 0 ? Long.MAX_VALUE : diskBytes / Pieces.MIN_CHARGED_BYTES / 2;
   }
 
-  /** Leaves as much free as large messages do, so that texts go on when files are refused. */
+  /**
+   * Uses the same free-space threshold as large messages, so that text messages still work when
+   * files are rejected.
+   */
   static FreeSpace of(FileDirectory directory, long minFreeDiskBytes) {
     Path files = directory.path().toAbsolutePath();
     return new FreeSpace() {

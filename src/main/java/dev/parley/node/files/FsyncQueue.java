@@ -1,7 +1,5 @@
 package dev.parley.node.files;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
@@ -15,19 +13,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Remembers what was written, syncs it, and then marks it as synced. A file is not locked while the
- * disk syncs it. The caller of the methods that take notes holds the lock of the file.
+ * Tracks written pieces, fsyncs them, and then marks them as durable. A file is not locked during
+ * its fsync. Callers that record a write must hold the file's lock.
  */
 final class FsyncQueue {
 
   private static final Logger LOG = LoggerFactory.getLogger(FsyncQueue.class);
 
-  /** With more files than this, each writer syncs its own file. */
+  /** Backpressure: with more pending files, each writer fsyncs its own file. */
   private static final int MAX_FILES = 1_024;
 
-  /** What is not synced of one file. */
+  /** The pieces of one file that await an fsync. */
   private static final class Unsynced {
     private final BitSet pieces = new BitSet();
     private boolean isNew;
@@ -79,7 +78,7 @@ final class FsyncQueue {
     return files.size() > MAX_FILES;
   }
 
-  /** A failure in one file stops no other. */
+  /** Fsyncs all pending files. A failure in one does not abort the others. */
   void syncAll() {
     for (FileRef ref : List.copyOf(files.keySet())) {
       try {
@@ -122,7 +121,9 @@ final class FsyncQueue {
     }
   }
 
-  /** Gives a file up that is gone or cannot be opened. Its next use checks the pieces. */
+  /**
+   * Opens a pending file, or dequeues it if that fails. Its next access then verifies the pieces.
+   */
   private @Nullable StoredFile open(FileRef ref) throws IOException {
     StoredFile stored = null;
     try {

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link FileGarbageCollector}, one task at a time: for the files that have changed, and
- * for all files at the start, after changes of many, and every few hours. For use on one context
- * only.
+ * for all files at the start, after changes of many, and every few hours. Confined to one Vert.x
+ * context.
  */
 final class GarbageCollectionSchedule {
 
@@ -35,7 +35,7 @@ final class GarbageCollectionSchedule {
   /** After a sweep, the next one waits this many times its duration. */
   private static final int REST = 10;
 
-  /** Changed files wait for one such part of a sweep at most. */
+  /** The shards per sweep task, which bounds how long changed files wait for the collector. */
   private static final int SHARDS_A_TASK = 16;
 
   private final FileGarbageCollector collector;

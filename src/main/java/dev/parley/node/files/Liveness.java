@@ -5,10 +5,14 @@ import dev.parley.protocol.records.FileRef;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What the records say about files. Any thread may ask. A method that cannot answer throws. */
+/**
+ * Tells the garbage collector which files are still referenced by records. Thread-safe. Methods
+ * throw if the records cannot be read.
+ */
 public interface Liveness {
 
-  @Nullable LiveFile find(FileRef ref);
+  /** Returns the file if it is live. Blocks on disk I/O. */
+@Nullable LiveFile find(FileRef ref);
 
   /**
    * Whether a file that is not live may be deleted. That is not so while records may be missing, or
@@ -16,7 +20,7 @@ public interface Liveness {
    */
   boolean isReliable();
 
-  /** Whether the undo of a purge could make a file live again. Blocks on the disk. */
+  /** Whether the undo of a purge could make a file live again. Blocks on disk I/O. */
   boolean mayReturn(FileRef ref) throws IOException;
 
   /** A number that changes when {@link #mayReturn} may have changed. Does not block. */

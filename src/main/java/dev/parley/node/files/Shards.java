@@ -26,7 +26,7 @@ final class Shards {
 
   Usage usage() {
     Usage sum = all.stream().map(Shard::usage).reduce(Usage.NONE, Usage::plus);
-    // A file may be deleted before the first count has seen it.
+    // Clamp to zero: a file may be deleted before the initial scan has counted it.
     return new Usage(
         Math.max(0, sum.files()), Math.max(0, sum.bytes()), Math.max(0, sum.heldBytes()));
   }

@@ -9,10 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The readers that wait for a piece or a list. For use on one context only. */
+/** The readers that wait for a piece or a list. Confined to one Vert.x context. */
 final class Waiters {
 
-  /** Further readers do not wait: they learn at once that the piece is missing. */
+  /** The maximum number of waiting readers. Further ones fail fast with a missing piece. */
   private static final int MAX_WAITING = 1_024;
 
   private record Place(FileRef ref, int index) {}

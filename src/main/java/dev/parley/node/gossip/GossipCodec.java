@@ -22,11 +22,12 @@ final class GossipCodec {
   /** The largest message of a topic. */
   static final int MAX_BYTES = (1 << 20) - 1_024;
 
-  /** The most keys in one query: an answer has room for this many small records. */
+  /** The maximum number of keys in one query: a response has room for this many small records. */
   static final int MAX_KEYS = 1_000;
 
   /**
-   * The most records in one batch. Each has at least about 250 bytes, so no honest batch is longer.
+   * The maximum number of records in one batch. Each has at least about 250 bytes, so no honest
+   * batch is longer.
    */
   static final int MAX_RECORDS = 4_096;
 

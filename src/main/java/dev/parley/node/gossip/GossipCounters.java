@@ -4,7 +4,10 @@ import dev.parley.libp2p.Loop;
 import dev.parley.node.bus.network.NetworkState;
 import org.HdrHistogram.Histogram;
 
-/** Counters of gossip, and how long records take from arrival to commit. For its loop only. */
+/**
+ * Counters of gossip, and how long records take from arrival to commit. Confined to the libp2p
+ * event loop.
+ */
 final class GossipCounters {
 
   private static final long WINDOW_MILLIS = 60_000;

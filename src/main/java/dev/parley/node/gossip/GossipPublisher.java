@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the records of this node to the mesh. The first record after a pause is sent at once;
- * later ones are collected for a few milliseconds and sent as a batch.
+ * The outbound side of gossip: publishes the records of this node's clients to the GossipSub mesh.
+ * The first record after an idle period is sent immediately; later ones are batched for a few
+ * milliseconds.
  */
 final class GossipPublisher {
 

@@ -32,19 +32,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queries for single records, for a node that is still catching up. It asks the whole mesh; a node
- * with an answer publishes it after a random delay, unless another one was faster.
+ * with a response publishes it after a random delay, unless another one was faster.
  */
 final class MeshQueries {
 
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  /** Queries of this node that wait for answers. */
+  /** Queries of this node that wait for responses. */
   private static final int MAX_OWN = 64;
 
   /** Query ids that are remembered, so that each query is passed on once. */
   private static final int MAX_SEEN = 4_096;
 
-  /** Queries of other nodes that wait for answers; further ones are not passed on either. */
+  /** Queries of other nodes that wait for responses; further ones are not passed on either. */
   private static final int MAX_OPEN = 64;
 
   /** Queries accepted from each peer, so that a flood ends at its first hop. */
@@ -54,7 +54,7 @@ final class MeshQueries {
   private static final int MAX_DELAY_MILLIS = 150;
   private static final int ANSWER_BYTES = 256 << 10;
 
-  /** The rate limit for all answers of this node together. */
+  /** The rate limit for all responses of this node together. */
   private static final int ANSWER_BYTES_A_SECOND = 1 << 20;
 
   /** The records that a query asks for. */
@@ -82,7 +82,7 @@ final class MeshQueries {
     }
   }
 
-  /** A query of this node, with what was stored of the answers. */
+  /** A query of this node, with what was stored of the responses. */
   private static final class Own {
     private final Wanted wanted;
     private final Map<Hash, Outcome> outcomes = new LinkedHashMap<>();
@@ -116,7 +116,7 @@ final class MeshQueries {
     this.verifier = verifier;
   }
 
-  /** Asks the mesh and stores the answers; after a timeout the result may be incomplete. */
+  /** Asks the mesh and stores the responses; after a timeout the result may be incomplete. */
   Future<Outcomes> ask(Domain domain, List<Hash> keys) {
     if (own.size() == MAX_OWN || keys.isEmpty() || keys.size() > GossipCodec.MAX_KEYS) {
       return Future.succeededFuture(new Outcomes(List.of()));
@@ -187,7 +187,7 @@ final class MeshQueries {
 
   /**
    * Handles a response. It is forwarded only if it has a requested record that is still missing:
-   * other responses would only suppress better answers of other nodes.
+   * other responses would only suppress better responses of other nodes.
    */
   Future<Validation> answered(GossipMessage.QueryResponse response) {
     Own query = own.get(response.id());

@@ -27,7 +27,7 @@ final class PeerAudiences {
 
   static final String PROTOCOL = "/p2p-mes/audience/1.0.0";
 
-  /** The most peers in an answer. Further ones get the usual copies. */
+  /** The maximum number of peers in a response. Further ones get the usual copies. */
   static final int MAX_PEERS = 256;
 
   /** An audience of this age is asked for again, with the neighbour's next record. */
@@ -36,7 +36,7 @@ final class PeerAudiences {
   /** An audience of this age is no longer used. */
   private static final long EXPIRY_MILLIS = 300_000;
 
-  /** How long this node repeats its own answer, so that a flood of requests costs little. */
+  /** How long this node caches its own audience response, so that a request flood is cheap. */
   private static final long ANSWER_MILLIS = 1_000;
 
   private static final RequestOptions REQUEST =

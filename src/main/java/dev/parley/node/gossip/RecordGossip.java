@@ -26,8 +26,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Publishes the records of this node to the mesh and receives those of other nodes. For its loop
- * only.
+ * Publishes the records of this node to the mesh and receives those of other nodes. Confined to the
+ * libp2p event loop.
  */
 public final class RecordGossip {
 
@@ -37,7 +37,7 @@ public final class RecordGossip {
   /** The topic of the records of files. */
   public static final String FILES = "p2p-mes/files";
 
-  /** The topic of answers to queries. */
+  /** The topic of responses to queries. */
   public static final String RESPONSES = "p2p-mes/responses";
 
   private static final TopicOptions TOPIC =

@@ -20,12 +20,19 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides which messages of the mesh are passed on, and stores the valid records in them. */
+/**
+ * The GossipSub validator for records: decides whether an inbound message is forwarded to the mesh,
+ * ignored or rejected, and stores its valid records. Decoding and signature verification run on a
+ * worker; the rest runs on the libp2p event loop.
+ */
 final class RecordValidator {
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordValidator.class);
 
-  /** Nodes publish what they stamped within the last minute, and clocks differ by seconds. */
+  /**
+   * The maximum age of a forwarded record: nodes publish within a minute of timestamping, plus
+   * clock skew.
+   */
   private static final long FRESH_MILLIS = 120_000;
 
   private final RecordVerifier verifier;
@@ -93,7 +100,8 @@ final class RecordValidator {
     GossipMessage message = GossipCodec.decode(data);
     if (message instanceof GossipMessage.Records found) {
       if (!received.topic().equals(DomainGossip.of(found.domain()).topic())) {
-        // Nodes without this domain ignore it here too, and all nodes must pass on the same.
+        // Older nodes without this domain ignore the message, and all nodes must forward
+        // consistently.
         return () -> Future.succeededFuture(Validation.IGNORE);
       }
       List<Verified> verified = verifier.verify(found.records());
@@ -126,7 +134,7 @@ final class RecordValidator {
     }
     String peer = received.receivedFrom().toString();
     if (verifier.debtMillis(peer) > 0) {
-      // Sync brings them later, as fast as the limit allows.
+      // Drop the records of a rate-limited peer; anti-entropy sync fetches them later.
       counters.dropped += records.size();
       return Future.succeededFuture(Validation.IGNORE);
     }
@@ -171,8 +179,8 @@ final class RecordValidator {
 
   /**
    * Whether to forward a message: all its records are fresh, and at least half are new. Otherwise
-   * an attacker without any key could send old records through the whole mesh again and again, with
-   * other stamps or in other batches. A node that misses such a record gets it by sync.
+   * an attacker without any key could send old records through the whole mesh repeatedly, with
+   * other HLC timestamps or in other batches. A node that misses such a record gets it by sync.
    */
   private boolean shouldForward(List<Verified> records) {
     long fresh = Hlc.of(Math.max(0, verifier.nowMs() - FRESH_MILLIS), 0);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges typing signals with other nodes. They have a topic of their own, so nodes that do not
- * know them never get one, and records never wait behind them. For its loop only.
+ * know them never get one, and records never wait behind them. Confined to the libp2p event loop.
  */
 public final class SignalGossip {
 
@@ -75,7 +75,10 @@ public final class SignalGossip {
     }
   }
 
-  /** An honest neighbour may pass on too many or too late, so only forgeries are penalized. */
+  /**
+   * Validates a typing signal. Only forgeries are penalized, since an honest peer may forward late
+   * or excess signals.
+   */
   private Future<Validation> validate(PubSubMessage message) {
     if (!neighbours.tryTake(message.receivedFrom(), loop.now())) {
       return Future.succeededFuture(Validation.IGNORE);
@@ -119,7 +122,7 @@ public final class SignalGossip {
     return new CborOutput(320).map(1).key(VARIANT).toArray(List.of(SignalCodec.encode(signal)));
   }
 
-  /** Returns null for a variant of a later version. */
+  /** Decodes a signal; returns null for an unknown variant from a newer version. */
   private static @Nullable Signal decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {

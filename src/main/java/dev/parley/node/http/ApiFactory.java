@@ -153,7 +153,7 @@ final class ApiFactory {
   /** A private node has no list of blocked users. */
   private final @Nullable BlockedUsers blocked;
 
-  /** Blocks on the disk. */
+  /** Blocks on disk I/O. */
   ApiFactory(
       Vertx vertx,
       HttpOptions options,
@@ -231,7 +231,7 @@ final class ApiFactory {
     return operators;
   }
 
-  /** Undoes what an operator has changed for a time. */
+  /** Reverts an operator's temporary log level. */
   void close() {
     logLevel.restore();
   }
@@ -290,7 +290,7 @@ final class ApiFactory {
     return api(streams, isLoopback && options.access() == Access.LOCAL, redirectsLocalhost);
   }
 
-  /** The same on the server of an application, which may listen anywhere. */
+  /** Creates the API for an embedding application's server, which may listen on any interface. */
   RequestPipeline mountedApi(EventStreams streams) {
     return api(streams, !options.trustForwardedFor() && options.access() == Access.LOCAL, false);
   }
@@ -361,7 +361,7 @@ final class ApiFactory {
     streamQuota.endAll(user::equals);
   }
 
-  /** Whether users should be sent here. */
+  /** Whether this node is ready for client traffic. */
   private boolean serves() {
     return readiness.isReady() && (!isPrivate || members.hasNode());
   }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A reverse proxy for the API of an untrusted node. The responses reach a page that holds keys, so
- * the proxy forwards only data, and only the headers that the page reads.
+ * the proxy forwards only data, and only the headers that the web client reads.
  */
 final class ApiProxy {
 
@@ -48,7 +48,7 @@ final class ApiProxy {
           .filter(name -> !name.equals("X-Page-Code"))
           .toList();
 
-  /** The response headers to forward. The page needs Date to learn the node's time. */
+  /** The response headers to forward. The web client needs Date to learn the node's time. */
   private static final List<String> RETURNED =
       List.of(
           "Content-Type",
@@ -100,7 +100,7 @@ final class ApiProxy {
 
   private static Future<HttpClientResponse> send(
       HttpClientRequest call, HttpServerRequest request) {
-    // If the page disconnects, cancel the call, even if it is an event stream.
+    // If the web client disconnects, cancel the call, even if it is an event stream.
     request.response().closeHandler(gone -> call.reset());
     if (request.response().closed()) {
       return call.reset().compose(done -> Future.failedFuture("the client has disconnected"));

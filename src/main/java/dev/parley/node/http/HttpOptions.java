@@ -182,7 +182,7 @@ public record HttpOptions(
     return copy.toOptions();
   }
 
-  /** The components, as fields that can be changed. */
+  /** A mutable copy of the options, for the {@code with} methods. */
   private final class Copy {
     boolean listens = listens();
     Access access = access();

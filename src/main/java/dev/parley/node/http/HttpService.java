@@ -100,7 +100,7 @@ public final class HttpService {
     return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
   }
 
-  /** What the port with TLS shows to its clients. */
+  /** Returns the certificates that the HTTPS port serves. */
   public Certificates certificates() {
     return factory.certificates();
   }
@@ -115,7 +115,7 @@ public final class HttpService {
     return factory.operators().code();
   }
 
-  /** What a load balancer is told. */
+  /** Returns the readiness state for load balancers. */
   public Readiness readiness() {
     return factory.readiness();
   }

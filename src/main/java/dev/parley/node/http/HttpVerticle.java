@@ -89,7 +89,10 @@ final class HttpVerticle extends VerticleBase {
         .compose(listening -> listenWithTls(pipeline, router));
   }
 
-  /** At a private node only connections without a member's request count for an IP address. */
+  /**
+   * Returns the connection limit per IP address. At a private node it applies only to connections
+   * that no member has authenticated.
+   */
   private int perIp(HttpLimits limits) {
     if (options.trustForwardedFor()) {
       return limits.connections();
@@ -183,10 +186,9 @@ final class HttpVerticle extends VerticleBase {
     server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
     // HTTP/2 only with TLS: no browser uses it without.
     server.setHttp2ClearTextEnabled(false);
-    // Otherwise each connection has a queue of 5 KiB for what other threads write.
+    // Strict thread mode saves a 5 KiB queue per connection for writes from other threads.
     server.setStrictThreadMode(true);
-    // Otherwise each connection gets a compression handler, which closes the connection if the
-    // client pipelines many requests.
+    // Disable WebSocket compression: its handler closes a connection that pipelines many requests.
     server.setPerMessageWebSocketCompressionSupported(false);
     server.setPerFrameWebSocketCompressionSupported(false);
     return server;

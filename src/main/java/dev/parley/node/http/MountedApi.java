@@ -39,7 +39,7 @@ final class MountedApi {
     return EndpointRouter.forApplication(vertx, this::handle);
   }
 
-  /** Ends the event streams, and refuses further requests. */
+  /** Ends the event streams, and rejects further requests. */
   Future<Void> close() {
     closed = true;
     return Future.join(instances.values().stream().map(Instance::close).toList()).mapEmpty();

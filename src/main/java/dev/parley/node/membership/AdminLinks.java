@@ -1,7 +1,5 @@
 package dev.parley.node.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.JoinLink;
@@ -30,12 +28,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Appoints those who join by a link of the root key for admins, and offers the first such link
  * until the network has an admin. The address of that link is saved before the link exists, and
- * forgotten after the admin is appointed, so a start can finish what a crash interrupted. For use
- * on one context only.
+ * forgotten after the admin is appointed, so a start can finish what a crash interrupted. Confined
+ * to one Vert.x context.
  */
 final class AdminLinks {
 
@@ -62,7 +61,7 @@ final class AdminLinks {
     this.file = file;
   }
 
-  /** The first link; null if there is none, or no need for it. Any thread may call it. */
+  /** The first link; null if there is none, or no need for it. Thread-safe. */
   @Nullable JoinLink first() {
     return link;
   }

@@ -10,7 +10,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the users of an application to the roster, with the root key. For one context. */
+/**
+ * Adds the users of an application to the roster, with the root key. Confined to one Vert.x
+ * context.
+ */
 final class Admissions {
 
   private final LocalNode node;
@@ -24,7 +27,7 @@ final class Admissions {
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /** One after the other, so that two calls for one user make one op. */
+  /** Adds a user to the roster. Calls are serialized, so that two for one user create one op. */
   Future<Void> admit(Address user) {
     last =
         last.transform(earlier -> reader.standings(List.of(user)))

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Signs an op with the root key after an admin has left or stepped down. Until a senior admin does
- * that, the former admin could still sign ops that count, with the help of a node. For use on one
- * context only.
+ * that, the former admin could still sign authorized ops, with the help of a node. Confined to one
+ * Vert.x context.
  */
 final class DepartedAdmins {
   private static final Logger LOG = LoggerFactory.getLogger(DepartedAdmins.class);
@@ -27,7 +27,9 @@ final class DepartedAdmins {
   private final Hash network;
   private final ReaderClient reader;
 
-  /** The adds that the last op was for. If they still have no end, another would not help. */
+  /**
+   * The adds that the last op should have terminated. If it did not, another op would not either.
+   */
   private List<Hash> confirmed = List.of();
 
   private boolean isRunning;
@@ -39,7 +41,7 @@ final class DepartedAdmins {
     reader = new ReaderClient(node.vertx(), node.addresses(), 1);
   }
 
-  /** Does nothing without the root key. */
+  /** Terminates the authority of departed admins. Does nothing without the root key. */
   void check() {
     runsAgain = isRunning;
     if (isRunning) {
@@ -72,7 +74,8 @@ final class DepartedAdmins {
   }
 
   /**
-   * A link ends with its author's role, but a printed poster must work while no admin is online.
+   * Renews a poster (an invite link with approval) whose author is no longer an admin, since a
+   * printed link must keep working while no admin is online.
    */
   private Future<Void> renewPoster(OpWriter root) {
     return reader

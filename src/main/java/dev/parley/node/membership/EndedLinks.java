@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
  * that names the joins, so a node that was off accepts them even from a node that it does not know
- * yet. For use on one context only.
+ * yet. Confined to one Vert.x context.
  */
 final class EndedLinks {
 
@@ -42,7 +42,7 @@ final class EndedLinks {
     peers = new P2pClient(node.vertx(), node.addresses(), System::nanoTime);
   }
 
-  /** Does nothing without the root key. */
+  /** Revokes the ended invite links. Does nothing without the root key. */
   Future<Void> revoke() {
     return OpWriter.ofRoot(node, network)
         .compose(root -> root == null ? Future.succeededFuture() : revokeIfInSync(root));
@@ -60,7 +60,10 @@ final class EndedLinks {
                     : Future.succeededFuture());
   }
 
-  /** A node that is catching up or cut off may lack joins, which its revocation would make void. */
+  /**
+   * Whether it is safe to revoke. A lagging or partitioned node may be missing joins, which its
+   * revocation would invalidate.
+   */
   private static boolean isInSync(RosterSummary roster, NetworkState state) {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
@@ -86,7 +89,8 @@ final class EndedLinks {
   }
 
   /**
-   * Very many joins may be a flood through a hostile node. An admin should look before they stay.
+   * Revokes a link unless it has too many joins. They may be a flood through a hostile node, which
+   * an admin should review first.
    */
   private Future<Void> revokeWithinBudget(OpWriter root, Invitation link) {
     return root.revoke(link.address(), joins -> budget.spend(joins, node.clock().millis()))

@@ -28,13 +28,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Maintains the listed groups that this node has created: their admins follow those of the network,
  * and whoever is out of the network or banned is removed. The store says what is to do, so a pass
- * that was interrupted loses nothing. For use on one context only.
+ * that was interrupted loses nothing. Confined to one Vert.x context.
  */
 final class ListedGroupMaintenance {
 
   private static final Logger LOG = LoggerFactory.getLogger(ListedGroupMaintenance.class);
 
-  /** Changes within this time share one pass. */
+  /** The debounce delay: changes within it share one maintenance pass. */
   private static final long DELAY_MS = 100;
 
   private static final long RETRY_MS = 5_000;
@@ -58,7 +58,7 @@ final class ListedGroupMaintenance {
   private String lastFailure = "";
 
   /**
-   * @param key the node's own
+   * @param key the node's signing key
    */
   ListedGroupMaintenance(LocalNode node, Hash network, SigningKey key) {
     this.node = node;
@@ -165,7 +165,10 @@ final class ListedGroupMaintenance {
     };
   }
 
-  /** A removal keeps the join that it names for good, so a flood is left to an admin's undo. */
+  /**
+   * Rate-limits removals of strangers. A removal makes the join that it references permanent, so a
+   * flood is left to an admin's undo.
+   */
   private boolean mayRemoveStranger() {
     try {
       strangers.spend(1, node.clock().millis());

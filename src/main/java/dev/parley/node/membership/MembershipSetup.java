@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Settles who may use a node, before its store opens, and saves that in the data directory. */
+/** Determines the node's access mode before the store opens, and saves it in the data directory. */
 public final class MembershipSetup {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipSetup.class);
@@ -131,7 +131,10 @@ public final class MembershipSetup {
         e);
   }
 
-  /** Also fails if a running node has the database, whose directory must not be changed then. */
+  /**
+   * Whether the database has records. Fails if a running node has it open, since its directory must
+   * not be changed then.
+   */
   private boolean hasRecords() {
     if (!Repair.isPossible(store.directory())) {
       return false;
@@ -168,7 +171,7 @@ public final class MembershipSetup {
     }
   }
 
-  /** Notes the network id beside the files of the open database. Blocks on the disk. */
+  /** Notes the network id beside the files of the open database. Blocks on disk I/O. */
   public void markDatabase(NodeMembership membership) {
     try {
       if (membership.isPrivate() && !Files.exists(mark())) {

@@ -40,7 +40,7 @@ public final class MembershipVerticle extends VerticleBase {
   private @Nullable RosterWatch watch;
 
   /**
-   * @param key the node's own
+   * @param key the node's signing key
    */
   public MembershipVerticle(LocalNode node, NetworkFile file, SigningKey key) {
     this.key = key;
@@ -75,7 +75,7 @@ public final class MembershipVerticle extends VerticleBase {
     appointAdmins();
   }
 
-  /** Never fails: the next change of the roster tries again. */
+  /** Appoints invited admins. Never fails; the next roster change retries. */
   private Future<Void> appointAdmins() {
     return adminLinks
         .check()
@@ -95,7 +95,10 @@ public final class MembershipVerticle extends VerticleBase {
             .completion());
   }
 
-  /** A failure is only logged: a node with a full disk must still start. */
+  /**
+   * Stores the network's initial ops. A failure is only logged, since a node with a full disk must
+   * still start.
+   */
   private Future<?> storeFounding() {
     List<MemberOp> ops = file.founding();
     WriterClient writer = new WriterClient(vertx, node.addresses(), Source.REPLICA, ops.size());
@@ -137,7 +140,7 @@ public final class MembershipVerticle extends VerticleBase {
         .otherwiseEmpty();
   }
 
-  /** Makes a user a member of the private network. Any thread may call it. */
+  /** Makes a user a member of the private network. Thread-safe. */
   public Future<Void> admit(Address user) {
     return Future.future(
         done -> context.runOnContext(turn -> admissions.admit(user).onComplete(done)));

@@ -37,10 +37,10 @@ public final class NetworkBootstrap {
   }
 
   /**
-   * The file of a new network. Its ops are stamped already, so each start can store the same ones
-   * again: after a crash, and after the database was lost.
+   * The file of a new network. Its ops are timestamped already, so each start can store the same
+   * ones again: after a crash, and after the database was lost.
    *
-   * @param key the node's own
+   * @param key the node's signing key
    */
   static NetworkFile of(
       SigningKey root, SigningKey key, NodeId node, MembershipOptions options, long nowMs) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code network.json}: what a data directory remembers about who may use its node. A
- * local node has none. Methods block on the disk.
+ * local node has none. Methods block on disk I/O.
  *
  * @param founding the first ops of the roster and of the first group; empty unless this node is the
  *     founder
@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 public record NetworkFile(
     NodeMembership membership, List<MemberOp> founding, @Nullable Address firstLink, Stage stage) {
 
-  /** What is left to do after a restart. */
+  /** The progress of creating or joining a network, from which a restart resumes. */
   enum Stage {
-    /** The node has asked to join, and has not seen the answer. */
+    /** The node has asked to join, and has not seen the response. */
     JOINING,
     /** The network has had no admin yet. */
     AWAITING_ADMIN,
@@ -71,7 +71,10 @@ public record NetworkFile(
     return true;
   }
 
-  /** Throws if the file is damaged: to guess could open a private node to everybody. */
+  /**
+   * Reads the file. Fails closed if it is corrupt, since a default could open a private node to
+   * everybody.
+   */
   static NetworkFile read(Path data) {
     Path file = in(data);
     try {

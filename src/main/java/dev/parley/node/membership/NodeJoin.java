@@ -73,8 +73,8 @@ final class NodeJoin {
   }
 
   /**
-   * The network is saved before the request. If the node is killed before the answer, the link may
-   * be used up, and could not tell the network a second time.
+   * The network is saved before the request. If the node is killed before the response, the link
+   * may be used up, and could not tell the network a second time.
    */
   private Future<NetworkFile> join(ParleyClientImpl client, NetworkFile before) {
     LinkClient links = LinkClient.of(client);

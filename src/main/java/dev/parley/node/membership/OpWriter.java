@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one chat with a key that the node has. For use on one context only. */
+/** Changes one chat with a key that the node has. Confined to one Vert.x context. */
 final class OpWriter implements OpAttempts.Target<Void> {
 
   /** How often an op is submitted while the store replays its group. */
@@ -63,8 +63,8 @@ final class OpWriter implements OpAttempts.Target<Void> {
   }
 
   /**
-   * For the roster, with the root key; null without that. It reads the key for each use, so that
-   * moving its file takes effect at once.
+   * Returns a writer that signs roster ops with the root key; null without that key. The key file
+   * is read on each use, so that removing it takes effect immediately.
    */
   static Future<@Nullable OpWriter> ofRoot(LocalNode node, @Nullable Hash network) {
     return node.vertx()
@@ -80,18 +80,18 @@ final class OpWriter implements OpAttempts.Target<Void> {
     return make(Change.add(target, role).withTerms(terms));
   }
 
-  /** Signs an op that is after the heads. */
+  /** Signs an op whose parents are the current heads. */
   Future<Void> make(Change change) {
     return OpAttempts.run(this, change, joins -> {});
   }
 
-  /** Signs an op that names one earlier op only. */
+  /** Signs an op with a single parent. */
   Future<Void> makeAfter(Hash prev, ChatKind kind, Change change) {
     return sign(kind, List.of(prev), change).compose(op -> store(op, Source.UNDO, BUSY_ATTEMPTS));
   }
 
   /**
-   * Ends a link, and keeps those who have joined by it.
+   * Revokes an invite link, and keeps its invitees.
    *
    * @param budget see {@link OpAttempts#run}
    */

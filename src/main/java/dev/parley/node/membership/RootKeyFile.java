@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file with the root key of a network, in the data directory of its founder. The operator may
- * move it away at any time. Methods block on the disk.
+ * move it away at any time. Methods block on disk I/O.
  */
 public final class RootKeyFile {
 

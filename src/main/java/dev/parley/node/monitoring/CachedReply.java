@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches an answer of the store for {@code GET /node}, which everybody may call. For one context.
+ * Caches a response of the store for {@code GET /node}, which everybody may call. Confined to one
+ * Vert.x context.
  */
 public final class CachedReply<T extends @Nullable Object> {
 
@@ -25,7 +26,7 @@ public final class CachedReply<T extends @Nullable Object> {
   private long askedAt;
 
   /**
-   * @param initial what is given until the store has answered
+   * @param initial what is given until the store has responded
    */
   public CachedReply(Supplier<Future<T>> question, @Nullable T initial, LongSupplier nanoTime) {
     this.question = question;
@@ -33,7 +34,7 @@ public final class CachedReply<T extends @Nullable Object> {
     this.nanoTime = nanoTime;
   }
 
-  /** The answer, at most a second old unless the store is busy. Never fails. */
+  /** The response, at most a second old unless the store is busy. Never fails. */
   public Future<T> latest() {
     long now = nanoTime.getAsLong();
     if (asked == null || now - askedAt > MAX_AGE_NANOS) {

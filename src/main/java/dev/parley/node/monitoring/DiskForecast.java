@@ -11,7 +11,9 @@ final class DiskForecast {
   private static final long SAMPLE_MS = TimeUnit.MINUTES.toMillis(30);
   private static final long WEEK_MS = TimeUnit.DAYS.toMillis(7);
 
-  /** Shorter periods are misleading, because compaction uses and frees much space. */
+  /**
+   * The minimum history for a forecast. Compaction makes free space fluctuate over shorter periods.
+   */
   static final long MIN_SPAN_MS = TimeUnit.HOURS.toMillis(6);
 
   private record Sample(long ms, long freeBytes) {}

@@ -82,7 +82,7 @@ public final class HealthMonitor {
     return List.copyOf(problems.values());
   }
 
-  /** Whether the network would survive a loss; empty while the store does not answer. */
+  /** Returns the disaster recovery checks; empty while the store does not respond. */
   public List<RecoveryCheck> survival() {
     return survival;
   }
@@ -97,7 +97,7 @@ public final class HealthMonitor {
     return counts.messagesPerMinute();
   }
 
-  /** When the disk will be full at the present rate; null if unknown or never. */
+  /** When the disk will be full at the current rate; null if unknown or never. */
   public @Nullable Long diskFullInMs() {
     return disk.fullInMs(now.nowMs(), now.condition().freeBytes(), now.condition().minFreeBytes());
   }

@@ -40,8 +40,8 @@ public final class MetricsScraper {
   /**
    * Takes milliseconds, so call it on a worker thread.
    *
-   * @param stats null if the store does not answer
-   * @param recovery null if the store does not answer
+   * @param stats null if the store does not respond
+   * @param recovery null then too
    */
   public synchronized String scrape(
       @Nullable StoreStats stats,

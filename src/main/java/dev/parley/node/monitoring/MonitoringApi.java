@@ -105,7 +105,8 @@ public final class MonitoringApi {
         .stats()
         .onComplete(
             answer -> {
-              // A busy node stays ready, or a flood could take all nodes from their balancer.
+              // An overloaded node stays ready, or a flood could remove all nodes from the load
+              // balancer.
               boolean works =
                   answer.succeeded()
                       ? answer.result().writable()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the peer id for which requests are signed
  * @param version the version of the software
- * @param releasedMs when that version was released, in milliseconds since 1970
+ * @param releasedMs when that version was released, in Unix milliseconds
  * @param listening ports of other servers in the process by name, for {@code /health/ready}
  * @param url where others reach the node
  */

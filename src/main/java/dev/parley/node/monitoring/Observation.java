@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a node at one time.
  *
- * @param recovery null if the store does not answer
+ * @param recovery null if the store does not respond
  * @param networkAnswers if false, {@code network} is only the last known state
  */
 public record Observation(

@@ -16,13 +16,13 @@ public record PeerView(Peer peer, long lostMs) {
 
   /** The state of a peer in one word. */
   public enum State {
-    /** Its last comparisons failed, or it is gone. */
+    /** The last sync sessions with the peer failed, or it has disconnected. */
     SILENT,
-    /** It has records that this node lacks. */
+    /** The peer has records that this node is missing. */
     AHEAD,
-    /** It lacks records that this node has. */
+    /** The peer is missing records that this node has. */
     BEHIND,
-    /** No comparison with it has finished yet. */
+    /** No sync session with the peer has finished yet. */
     NEW,
     SAME;
 

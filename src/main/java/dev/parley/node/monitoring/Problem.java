@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Something that an operator should know.
  *
- * @param sinceMs when it began, in milliseconds since 1970
+ * @param sinceMs when it began, in Unix milliseconds
  * @param reason what was observed, with its figures
  * @param values the figures by name, for programs that read them
  */
@@ -16,7 +16,6 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     values = Map.copyOf(values);
   }
 
-  /** The severity. */
   public enum Level {
     /** The node does not work. */
     ERROR,

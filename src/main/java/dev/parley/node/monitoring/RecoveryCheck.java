@@ -4,16 +4,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One answer to the question whether the network would survive a loss.
+ * The result of one disaster recovery check.
  *
- * @param text what is so, in a sentence or two
- * @param step what mends it
- * @param timeMs the time that the text is about, in milliseconds since 1970; 0 if there is none
+ * @param text the finding, in a sentence or two
+ * @param step the remedy; null if none is needed
+ * @param timeMs the time that the text refers to, in Unix milliseconds; 0 if there is none
  */
 public record RecoveryCheck(
     Topic topic, Risk risk, String text, @Nullable String step, long timeMs) {
 
-  /** What a fact is about. */
+  /** The subject of a recovery check. */
   public enum Topic {
     ADMINS("run/administration#make-somebody-an-admin"),
     NODES("run/second-server"),
@@ -43,9 +43,9 @@ public record RecoveryCheck(
   /** The metrics give a risk as its ordinal. */
   public enum Risk {
     OK,
-    /** It could be better. */
+    /** Recovery readiness could be improved. */
     NOTE,
-    /** One bad day could end the network. */
+    /** A single failure could destroy the network. */
     WARNING;
 
     @Override

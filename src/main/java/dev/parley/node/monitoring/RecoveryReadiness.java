@@ -18,24 +18,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges whether the network would survive the loss of this machine or of an admin's phone. Doctor,
- * the admin's page and the metrics all show these facts.
+ * Assesses disaster recovery: whether the network would survive the loss of this machine or of an
+ * admin's device. The doctor command, the admin page and the metrics all show these checks.
  */
 public final class RecoveryReadiness {
 
-  /** Longer than a restart or an upgrade of another node. */
+  /**
+   * How long another node may be offline before it is reported; longer than a restart or an
+   * upgrade.
+   */
   private static final long AWAY_MS = TimeUnit.MINUTES.toMillis(5);
 
-  /** A busy node is equal to this one only in quiet moments. */
+  /**
+   * How long a replica may be out of sync before it is reported. A busy one is in sync only in
+   * quiet moments.
+   */
   private static final long BEHIND_MS = TimeUnit.DAYS.toMillis(1);
 
-  /** Weekly backups are still in time. */
+  /** The age at which a backup is stale; weekly backups stay below it. */
   private static final long OLD_BACKUP_MS = TimeUnit.DAYS.toMillis(8);
 
   private static final long OLD_VERSION_MS = TimeUnit.DAYS.toMillis(183);
   private static final int NODES_NAMED = 5;
 
-  /** Another node, with the time at which it last had the same records as this one. */
+  /** Another node, with the time at which it was last in sync with this one. */
   private record Replica(String name, long equalAt, Risk risk) {}
 
   private final NodeDescription node;
@@ -54,7 +60,7 @@ public final class RecoveryReadiness {
   }
 
   /**
-   * @param state null if the store does not answer; then no fact is known
+   * @param state null if the store does not respond; then no fact is known
    */
   public static List<RecoveryCheck> facts(
       NodeDescription node, @Nullable RecoveryState state, NetworkState network, long nowMs) {
@@ -201,7 +207,7 @@ public final class RecoveryReadiness {
     return backupMs != 0 && isWithin(backupMs, OLD_BACKUP_MS);
   }
 
-  /** A time far ahead is from a wrong clock, and would look fresh for ever. */
+  /** A time far ahead is from a wrong clock, and would look fresh forever. */
   private boolean isWithin(long timeMs, long ageMs) {
     return Math.abs(nowMs - timeMs) < ageMs;
   }

@@ -15,7 +15,7 @@ final class StoreChecks {
 
   private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
 
-  /** Half of the writer's queue. */
+  /** The backlog at which the writer is reported as busy: half of its queue. */
   private static final int MANY_QUEUED = 8_192;
 
   /** Fewer rate-limited requests are normal: a single client may hit its limit. */

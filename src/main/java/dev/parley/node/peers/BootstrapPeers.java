@@ -69,7 +69,7 @@ final class BootstrapPeers implements PeerListener {
     private final Redialer dialer;
     private final List<Multiaddr> addresses = new ArrayList<>(1);
 
-    /** Whether the settings name it. */
+    /** Whether the peer is configured in the settings. */
     private boolean fixed;
 
     /** Those of its addresses that were named without a peer id. */
@@ -304,7 +304,7 @@ final class BootstrapPeers implements PeerListener {
     }
     long now = host.loop().now();
     boolean hasOthers = ConnectionSummary.of(host).areEnough();
-    // Copies, since a dial that fails at once may change the lists.
+    // Iterate over copies, since a dial that fails synchronously may modify the collections.
     new LinkedHashMap<>(targets)
         .forEach(
             (peer, target) -> {

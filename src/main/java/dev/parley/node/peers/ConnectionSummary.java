@@ -13,10 +13,10 @@ import java.util.Set;
  */
 record ConnectionSummary(Set<PeerId> connected, Set<PeerId> dialled, Set<IpGroup> dialledGroups) {
 
-  /** Enough for the gossip mesh, and a few more for sync. */
+  /** The target number of connected peers: enough for the gossip mesh, and a few more for sync. */
   static final int ENOUGH = 16;
 
-  /** Enough for the mesh of gossip. */
+  /** The target number of outbound peers: enough for the gossip mesh. */
   static final int ENOUGH_DIALLED = 8;
 
   static ConnectionSummary of(Host host) {

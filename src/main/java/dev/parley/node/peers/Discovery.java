@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds peers: the bootstrap peers of the settings, those of the last run, and those that other
- * peers know (Kademlia). For the host's loop only.
+ * peers know (Kademlia). Confined to the libp2p event loop.
  */
 final class Discovery implements PeerListener {
 

@@ -23,12 +23,15 @@ import org.slf4j.LoggerFactory;
  */
 final class IsolationWarning implements PeerListener {
 
-  /** Longer than the restart of a peer. */
+  /** How long the node must be isolated before it warns; longer than a peer's restart. */
   static final long DELAY_MILLIS = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(IsolationWarning.class);
 
-  /** A single such peer may have lost its connection by chance. */
+  /**
+   * How many peers must expect another peer id before the node warns. A single one may have
+   * disconnected by chance.
+   */
   private static final long MIN_VISITORS = 2;
 
   private final Host host;
@@ -91,7 +94,7 @@ final class IsolationWarning implements PeerListener {
     hadPeer = hasPeer;
   }
 
-  /** A peer that refuses this node is connected for a moment too, but never answers identify. */
+  /** A peer that rejects this node is connected for a moment too, but never answers identify. */
   private boolean hasPeer() {
     long settled = host.loop().now() - delayMillis / 6;
     return host.connections().stream()

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers when peers were last connected, and when they last had the same records. For the host's
- * loop only.
+ * Remembers when peers were last connected, and when they last had the same records. Confined to
+ * the libp2p event loop.
  */
 final class LastSeenPeers implements PeerListener {
 
-  /** With more peers, the one that has been away for longest is forgotten. */
+  /** The maximum number of remembered peers; the least recently seen is evicted. */
   static final int MAX_PEERS = 1_024;
 
   private static final PeerBytes.Total NOTHING = new PeerBytes.Total(0, 0);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the peer commands of operators: add, remove, block. For the host's loop only. */
+/** Runs the peer commands of operators: add, remove, block. Confined to the libp2p event loop. */
 final class PeerCommands {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerCommands.class);
@@ -134,7 +134,10 @@ final class PeerCommands {
     return save(peers.with(address), peer, () -> bootstrap.add(address, false));
   }
 
-  /** A name may lead into the node's own network, where the details would allow a port scan. */
+  /**
+   * Reports a failed dial without details: a DNS name may resolve to the internal network, where
+   * they would allow a port scan (SSRF).
+   */
   private <T> Future<T> notReached(Throwable failure) {
     if (host.peerId().equals(BootstrapPeers.answered(failure))) {
       return refused(Refused.INVALID, ITSELF);

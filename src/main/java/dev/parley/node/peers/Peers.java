@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Combines what the host, gossip and sync know about the peers. For the host's loop only. */
+/**
+ * Combines what the host, gossip and sync know about the peers. Confined to the libp2p event loop.
+ */
 public final class Peers {
 
   private final Host host;

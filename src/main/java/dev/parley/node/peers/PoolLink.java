@@ -166,7 +166,7 @@ public final class PoolLink implements Pool, PeerListener {
     return MessageDigest.isEqual(proof(from, host.peerId()).getBytes(), given.getBytes());
   }
 
-  /** The limits of streams and of their length bound the memory. */
+  /** Serves a pool stream. The limits on stream count and message length bound its memory. */
   private void serve(Stream stream) {
     if (proven.contains(stream.connection().remotePeer())) {
       Requests.answer(stream, host.loop(), REQUESTS, budget, this::answer);
@@ -175,7 +175,7 @@ public final class PoolLink implements Pool, PeerListener {
     }
   }
 
-  /** A topic that this node does not serve, or does not know, gets an empty answer. */
+  /** A topic that this node does not serve, or does not know, gets an empty response. */
   private Future<Buffer> answer(Buffer bytes) {
     try {
       JsonObject request = bytes.toJsonObject();
@@ -225,7 +225,7 @@ public final class PoolLink implements Pool, PeerListener {
       this.peer = peer;
     }
 
-    /** The result is null if there is no answer. */
+    /** The result is null if there is no response. */
     Future<@Nullable JsonObject> ask(Buffer request) {
       Promise<JsonObject> answer = Promise.promise();
       waiting.add(new Waiting(request, answer));

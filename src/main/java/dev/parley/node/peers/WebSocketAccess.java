@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Which peers may connect through the HTTP port, by a WebSocket. */
 enum WebSocketAccess {
-  /** Nobody: the setting says so, or the process serves no HTTP. */
+  /** No peers: WebSockets are disabled, or the process serves no HTTP. */
   OFF,
 
   /**
@@ -27,10 +27,10 @@ enum WebSocketAccess {
   /** Programs on this machine, without a proxy: the same as a peer port on loopback. */
   THIS_MACHINE,
 
-  /** Whoever reaches the port, which by the settings only this machine can. */
+  /** Any peer that reaches the HTTP port, which listens only on loopback. */
   LOOPBACK,
 
-  /** Whoever reaches the port, which other machines can. */
+  /** Any peer that reaches the HTTP port, which other machines can reach. */
   EXPOSED;
 
   static WebSocketAccess of(NodeOptions options, Access access) {

@@ -23,7 +23,7 @@ public interface Pool {
         }
       };
 
-  /** What a request is about. The names are sent. */
+  /** The subject of a pool request. The constant names are on the wire. */
   enum Topic {
     MAILBOX,
     SUBSCRIPTIONS,
@@ -31,15 +31,15 @@ public interface Pool {
   }
 
   /**
-   * Answers the requests of a topic. Both functions may run on any event loop.
+   * Handles the requests of a topic. Both functions may run on any event loop.
    *
    * @param onJoin called when a node is reached that may have missed requests
    */
   void serve(Topic topic, UnaryOperator<JsonObject> answer, Runnable onJoin);
 
   /**
-   * Sends a request to all nodes that are reached now. The future has the answers that came in
-   * time. It completes on the caller's context, and never fails.
+   * Broadcasts a request to the connected pool nodes, and collects the responses that arrive in
+   * time. The future completes on the caller's context, and never fails.
    */
   Future<List<JsonObject>> tellAll(Topic topic, JsonObject request);
 }

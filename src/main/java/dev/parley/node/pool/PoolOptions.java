@@ -17,7 +17,10 @@ public record PoolOptions(Duration drain, @Nullable String secret) {
 
   public static final PoolOptions NONE = new PoolOptions(Duration.ZERO, null);
 
-  /** A peer can test guesses against the proof that it gets, so the secret must be long. */
+  /**
+   * The minimum length of the pool secret. A peer can brute-force it offline from the proof that it
+   * receives.
+   */
   public static final int MIN_SECRET_CHARS = 32;
 
   public PoolOptions {

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Readiness {
 
-  /** In this time, peers fetch the last records and pieces that only this node has. */
+  /**
+   * The grace period at shutdown, in which peers fetch the last records and pieces from this node.
+   */
   private static final long CLOSING_MS = 1_000;
 
   private enum State {
@@ -48,8 +50,8 @@ public final class Readiness {
   }
 
   /**
-   * Why a request is refused; null if it is not. Only requests that came through a proxy are
-   * refused, so that the operator can still ask the node directly.
+   * Why a request is rejected; null if it is not. Only requests that came through a proxy are
+   * rejected, so that the operator can still ask the node directly.
    */
   public @Nullable String refusal(HttpServerRequest request) {
     String reason =

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /**
  * Runs tasks in order, with limited concurrency. An item that is already waiting is not added
- * again. For one context.
+ * again. Confined to one Vert.x context.
  */
 final class LimitedQueue<T> {
 

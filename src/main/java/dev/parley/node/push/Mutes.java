@@ -16,7 +16,7 @@ import java.util.Base64;
  */
 final class Mutes {
 
-  /** The most muted chats, and the most blocked people. */
+  /** The maximum number of muted chats, and the most blocked people. */
   static final int MAX = 500;
 
   static final Mutes NONE = new Mutes(new byte[0]);

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A user's news while it waits for the store's decision: the latest of each chat. */
+/**
+ * A user's candidate notifications, the latest per chat, while the store decides whether to push
+ * them.
+ */
 final class PendingNotification {
 
   /** A flood of messages from strangers can reach this limit; then another batch begins. */

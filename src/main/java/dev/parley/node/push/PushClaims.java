@@ -23,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class PushClaims {
 
-  /** An older push may be sent again by a node that gets its message late. */
+  /**
+   * The size of the deduplication cache. An evicted push may be sent again by a node that receives
+   * its message late.
+   */
   private static final int MAX_REMEMBERED = 20_000;
 
   enum Verdict {
     SEND,
-    /** Another node sends it. */
+    /** Another node of the pool sends the push. */
     TAKEN,
     /** The user has an event stream at another node, and may read the message there. */
     ONLINE
@@ -39,7 +42,10 @@ final class PushClaims {
     SENT
   }
 
-  /** Nodes may give one message different stamps, so only an invitation is known by its stamp. */
+  /**
+   * The deduplication key of a push. Nodes may assign one message different HLC timestamps, so only
+   * an invitation is identified by its timestamp.
+   */
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
     static Key of(Address user, Notification news) {
@@ -124,12 +130,15 @@ final class PushClaims {
         : new JsonObject();
   }
 
-  /** Whether the news is from before this node's start, so that it comes by catching up. */
+  /** Whether the event predates this node's start, and so arrived by catching up. */
   private boolean isLate(Notification news) {
     return Hlc.physicalMs(news.hlc()) < startedMs;
   }
 
-  /** A node that was running at the time of the news goes first, and otherwise the lower id. */
+  /**
+   * Breaks a tie between claims: a node that was running at the time of the event wins, and
+   * otherwise the lower id.
+   */
   private synchronized boolean objects(Key key, boolean isLate, JsonObject request) {
     boolean isOtherLate = request.getBoolean("late");
     if (isOtherLate && !isLate) {

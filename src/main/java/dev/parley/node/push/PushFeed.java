@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the events of many users, and reads lost events again. See {@link EventQuery}. For one
- * context.
+ * Follows the events of many users, and reads lost events again. See {@link EventQuery}. Confined
+ * to one Vert.x context.
  */
 final class PushFeed {
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The file of the subscriptions. Only its owner can read it. Methods block on the disk. */
+/** The file of the subscriptions. Only its owner can read it. Methods block on disk I/O. */
 final class PushFiles {
 
   private final Path file;

@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends notifications without content to push services (RFC 8030). For one context. */
+/**
+ * Sends notifications without content to push services (RFC 8030). Confined to one Vert.x context.
+ */
 final class PushSender {
 
   private static final Logger LOG = LoggerFactory.getLogger(PushSender.class);
@@ -94,9 +96,9 @@ final class PushSender {
         .setFollowRedirects(false)
         .putHeader("Authorization", authorization)
         .putHeader("TTL", Long.toString(KEPT_SECONDS))
-        // Otherwise a sleeping phone may show it an hour later.
+        // Without high urgency, a sleeping phone may delay the push by an hour.
         .putHeader("Urgency", "high")
-        // It replaces an earlier one that the browser has not fetched yet.
+        // The topic makes this push replace an earlier undelivered one.
         .putHeader("Topic", "parley")
         .putHeader("Content-Length", "0");
   }

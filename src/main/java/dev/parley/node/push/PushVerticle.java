@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends a push for each unread message in a conversation that its user has accepted, or that a
- * fellow member has begun. Strangers, blocked people and muted chats cause none.
+ * co-member has begun. Strangers, blocked people and muted chats cause none.
  */
 public final class PushVerticle extends VerticleBase {
 
@@ -60,7 +60,10 @@ public final class PushVerticle extends VerticleBase {
 
   private static final int TEXT = 0;
 
-  /** News for a user with an event stream, who may read it until {@code dueMs}. */
+  /**
+   * A notification that is delayed until {@code dueMs}, because its user is online and may read the
+   * message first.
+   */
   private record Delayed(Address user, Notification news, long dueMs) {}
 
   private final WebPush push;
@@ -218,8 +221,8 @@ public final class PushVerticle extends VerticleBase {
   }
 
   /**
-   * A text is news. Any other message may delete or edit the text that a notification shows: if it
-   * has the same author, that news is pushed again. Otherwise null.
+   * Returns the notification for a text message. Any other message may delete or edit the text on
+   * display, so it repeats the chat's last notification if the author is the same.
    */
   private @Nullable Notification newsOf(Address user, Message message) {
     if (message.type() == TEXT) {

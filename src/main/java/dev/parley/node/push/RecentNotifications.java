@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user's pushes were about: the latest unread news of each chat. A push has no content, so
- * the browser asks for this. Thread-safe.
+ * A user's latest unread notification for each chat. A push has no payload, so the browser fetches
+ * this list. Thread-safe.
  */
 final class RecentNotifications {
 
@@ -33,7 +33,7 @@ final class RecentNotifications {
     all.removeIf(news -> news.chat().equals(chat) && news.hlc() <= position);
   }
 
-  /** That of the latest push first. */
+  /** Returns the notifications, most recently pushed first. */
   synchronized List<Notification> list() {
     return List.copyOf(all);
   }

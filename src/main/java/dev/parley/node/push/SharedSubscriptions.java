@@ -12,12 +12,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the subscriptions and mutes equal at all nodes of a pool. They are copied for one user at a
- * time, and the later change wins. Thread-safe.
+ * Replicates push subscriptions and mutes across a pool, per user, with last write wins.
+ * Thread-safe.
  */
 public final class SharedSubscriptions {
 
-  /** A request takes no further user above this size. One user has less than 30 KB. */
+  /** The size at which a batch is closed. One user's state is below 30 KB. */
   private static final int BATCH_CHARS = 64 * 1024;
 
   private final Subscriptions subscriptions;

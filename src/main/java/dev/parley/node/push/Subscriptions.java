@@ -158,7 +158,7 @@ public final class Subscriptions {
     remove(evicted.user(), evicted.id());
   }
 
-  /** A renewed subscription keeps its place. */
+  /** Stores a subscription. A renewed one keeps its rank in the eviction order. */
   private void put(Subscription added, ClientNetwork network, long renewedMs) {
     if (!owners.containsKey(added.user())) {
       newUserHandler.accept(added.user());
@@ -205,7 +205,10 @@ public final class Subscriptions {
     return true;
   }
 
-  /** Removes them at this node only: each node of a pool decides whom it serves. */
+  /**
+   * Removes a user's subscriptions at this node only, since each node of a pool decides whom it
+   * serves.
+   */
   public synchronized void removeAll(Address user) {
     of(user).forEach(subscription -> removeHere(user, subscription.id()));
   }
@@ -255,7 +258,7 @@ public final class Subscriptions {
     return owner == null ? Mutes.NONE : owner.mutes;
   }
 
-  /** Nothing is kept for a user without a subscription. */
+  /** Returns a user's recent notifications, which are retained only for subscribed users. */
   synchronized RecentNotifications news(Address user) {
     Owner owner = owners.get(user);
     return owner == null ? new RecentNotifications() : owner.news;

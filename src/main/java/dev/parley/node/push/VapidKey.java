@@ -49,7 +49,7 @@ public final class VapidKey {
     this.publicKey = publicKey;
   }
 
-  /** Blocks on the disk. */
+  /** Blocks on disk I/O. */
   static VapidKey loadOrCreate(Path file) throws IOException {
     try {
       if (!Files.exists(file)) {

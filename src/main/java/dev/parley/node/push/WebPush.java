@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the API and {@link PushVerticle} share.
+ * The state shared by the API and {@link PushVerticle}.
  *
  * @param key null if this node sends no notifications
  */
@@ -18,7 +18,7 @@ public record WebPush(PushOptions options, @Nullable VapidKey key, Subscriptions
   private static final Logger LOG = LoggerFactory.getLogger(WebPush.class);
 
   /**
-   * Reads key and subscriptions. Blocks on the disk. If that fails, the node runs without Web Push.
+   * Reads key and subscriptions. Blocks on disk I/O. If that fails, the node runs without Web Push.
    */
   public static WebPush load(PushOptions options, PoolOptions pool) {
     Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));

@@ -21,10 +21,10 @@ public final class ClientFiles {
   private static final String RESOURCES = "/web" + DIRECTORY;
 
   /**
-   * A strict Content Security Policy, because the page holds keys: only its own scripts run, and
-   * nothing can turn text into HTML. The only Trusted Types policy lets the page set the URL of its
-   * service worker. The page may connect to any HTTPS address, so that it can go on at another
-   * node: a list of the nodes would show them to strangers, and go stale in caches.
+   * A strict Content Security Policy, because the web client holds keys: only its own scripts run,
+   * and nothing can turn text into HTML. The only Trusted Types policy lets the web client set the
+   * URL of its service worker. The web client may connect to any HTTPS address, so that it can go
+   * on at another node: a list of the nodes would show them to strangers, and go stale in caches.
    */
   static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; "
@@ -34,7 +34,9 @@ public final class ClientFiles {
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";
 
-  /** The page may ask for the microphone, to record voice messages, and for no other sensor. */
+  /**
+   * The web client may ask for the microphone, to record voice messages, and for no other sensor.
+   */
   static final String PERMISSIONS = "microphone=(self), camera=(), geolocation=()";
 
   private static final Map<String, String> TYPES =

@@ -19,7 +19,7 @@ public enum DocsLocation {
     }
   },
 
-  /** In files. */
+  /** In exported static files. */
   FILES {
     @Override
     String page(String from, String name) {

@@ -25,7 +25,10 @@ public final class Page {
   /** Where the web client and its service worker may connect. */
   static final String ANY_NODE = "connect-src 'self' https:";
 
-  /** The same for a page on loopback, whose other nodes may have no certificates. */
+  /**
+   * The CSP directive for a web client on loopback, whose failover nodes may have no TLS
+   * certificates.
+   */
   private static final String ANY_NODE_OR_LOOPBACK = ANY_NODE + " http://127.0.0.1:*";
 
   /** The Content Security Policy of the service worker. */
@@ -96,7 +99,8 @@ public final class Page {
       // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
     }
-    // Whoever broke into the node could have served changed code under the right ETag.
+    // Do not trust the ETag of the client's entry points: a compromised node could have served
+    // modified code under it.
     boolean startsClient = policy.equals(WORKER_POLICY) || policy.equals(ClientFiles.POLICY);
     if (!startsClient && routing.isFresh()) {
       return null;

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
  */
 final class ClientCapacity {
 
-  /** For the Java runtime, the event loops and the log. */
+  /** The file descriptors reserved for the JVM, the event loops and the log. */
   private static final int RUNTIME_FILES = 128;
 
-  /** Connections to peers that are being opened or closed. */
+  /** The file descriptors reserved for peer connections that are opening or closing. */
   private static final int CHANGING_PEERS = 32;
 
   private static final int MIN_CLIENTS = 16;

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Closes what a node has opened, in reverse order. For any thread. */
+/** Closes what a node has opened, in reverse order. Thread-safe. */
 public final class Closers {
 
   private static final Logger LOG = LoggerFactory.getLogger(Closers.class);

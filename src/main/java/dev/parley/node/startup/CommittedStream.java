@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads committed messages from the store's arrival log, at most one page ahead of the reader. A
- * slow reader therefore neither holds up the writer nor fills the heap.
+ * slow reader therefore neither delays the writer nor fills the heap.
  *
  * <p>Any thread may call the methods. The handlers run on the context that created the stream.
  */

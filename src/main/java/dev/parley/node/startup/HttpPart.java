@@ -119,7 +119,7 @@ public final class HttpPart implements NodePart {
     return service == null ? -1 : service.httpsPort();
   }
 
-  /** Only for a node with a port for HTTPS. */
+  /** Completes when the first certificate is available. Requires an HTTPS port. */
   public Future<Void> certified() {
     return requireNonNull(service).certificates().first();
   }

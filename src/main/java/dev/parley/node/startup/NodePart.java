@@ -8,6 +8,6 @@ import io.vertx.core.Future;
  */
 interface NodePart {
 
-  /** Starts, and tells {@code closers} of each thing as soon as it is open. */
+  /** Starts the part, and registers each resource with {@code closers} as soon as it is open. */
   Future<?> start(Closers closers);
 }

@@ -80,7 +80,7 @@ public final class P2pPart implements NodePart {
     return verticle == null ? PeerAcceptor.NONE : verticle.webSocketPeers();
   }
 
-  /** Says goodbye to the peers that came through the HTTP port. */
+  /** Gracefully disconnects the peers that are connected through the HTTP port. */
   Future<Void> closeWebSockets() {
     return verticle == null ? Future.succeededFuture() : verticle.webSocketPeers().close();
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.startup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -30,10 +28,11 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Settles who may use the node, and runs the database, the files and the backups. A process without
- * the role store learns the first from the process that has it.
+ * Determines the access mode, and runs the database, file storage and backups. A process without
+ * the store role gets the access mode from the process that has it.
  */
 public final class StorePart implements NodePart {
 
@@ -155,7 +154,7 @@ public final class StorePart implements NodePart {
               () -> membership.isPrivate() && openedStore().roster().current().nodes().isEmpty());
       if (membership.isPrivate()) {
         openedStore().roster().onChange(roster -> backups.rosterChanged());
-        // It may also have changed just before the node stopped.
+        // The roster may also have changed just before the last shutdown.
         backups.rosterChanged();
       }
       backups.start();

@@ -71,7 +71,7 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
-  /** Sets who is told of the changed files. It is called during a write, and must not write. */
+  /** Sets the listener for changed files. It is called during a write, and must not write. */
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     writes.onFilesChanged(listener);
   }
@@ -122,12 +122,12 @@ public final class InlineStore implements AutoCloseable {
     time.compare(clocks);
   }
 
-  /** Answers a query, with the type that the query's documentation names. */
+  /** Handles a query, with the type that the query's documentation names. */
   public Object answer(Query query) {
     return query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query);
   }
 
-  /** Closes it without flushing, as if the process had been killed. */
+  /** Closes the store without flushing, to simulate a crash. */
   public void kill() {
     writes.close();
     store.kill();

@@ -112,7 +112,7 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Opens the database, loads the trees and restores the clock. Blocks on the disk.
+   * Opens the database, loads the trees and restores the clock. Blocks on disk I/O.
    *
    * @throws StoreException if the directory cannot be used, with an explanation for the operator
    */
@@ -120,11 +120,7 @@ public final class Store implements AutoCloseable {
     return open(options, time, System::nanoTime);
   }
 
-  /**
-   * The same with a monotonic clock.
-   *
-   * @param nanoTime a monotonic clock
-   */
+  /** Opens the store with an injected monotonic clock. */
   public static Store open(StoreOptions options, InstantSource time, LongSupplier nanoTime) {
     Database database = Database.open(options, Column.LAYOUT);
     try {
@@ -152,7 +148,7 @@ public final class Store implements AutoCloseable {
         ClientQuotas.largestFile(roster.current(), options));
   }
 
-  /** Recovers records from a damaged log, and logs warnings if some are missing. */
+  /** Recovers records from a corrupt log, and logs warnings if some are missing. */
   private void recover() {
     LogRecovery recovery = database.recovery();
     try (RecordSalvage rescue = new RecordSalvage(database, index, recent)) {

@@ -38,7 +38,7 @@ final class ComparedNode {
         .recover(failure -> Future.failedFuture(named(side.name(), failure)));
   }
 
-  /** The answers of both nodes. */
+  /** The responses of both nodes. */
   record Pair<A>(A left, A right) {}
 
   /** Asks both nodes at the same time. */
@@ -58,7 +58,7 @@ final class ComparedNode {
                     failure instanceof UnknownDomain ? failure : named(name, failure)));
   }
 
-  /** A failure because of an invalid answer. */
+  /** A failure because of an invalid response. */
   Libp2pException violation(String what) {
     return new Libp2pException(Reason.VIOLATION, name + ": " + what);
   }

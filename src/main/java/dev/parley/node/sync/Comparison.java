@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares two remote nodes record by record and stores nothing. Ranges with equal digests are
- * skipped; of the others, the records of both nodes are merged in order. For one loop only.
+ * skipped; of the others, the records of both nodes are merged in order. Confined to one event
+ * loop.
  *
  * <p>The newest records are left out, because gossip may still be delivering them.
  */
@@ -141,7 +142,7 @@ public final class Comparison {
 
   Future<Result> run() {
     return greet(0)
-        // A second time, so that both nodes use the later cutoff.
+        // Repeat the handshake, so that both nodes use the later cutoff.
         .compose(first -> greet(first.fromMs()))
         .compose(
             both -> {

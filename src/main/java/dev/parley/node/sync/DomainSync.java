@@ -2,7 +2,7 @@ package dev.parley.node.sync;
 
 import io.vertx.core.Future;
 
-/** The asking side of a session in one domain. */
+/** The initiator's side of a sync session for one domain. */
 sealed interface DomainSync permits RangeSync, TreeSync {
 
   /** Compares the domain with the peer and exchanges the records that differ. */

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only
- * itself. Its length is bounded, since a peer has a few streams with two requests each. For one
- * loop only.
+ * itself. Its length is bounded, since a peer has a few streams with two requests each. Confined to
+ * one event loop.
  */
 final class FairQueue {
 

@@ -62,7 +62,7 @@ final class FetchPhase implements RequestWindow.Source {
       requested = NONE;
       return Future.succeededFuture(storing.run(() -> store(records)));
     }
-    // The answer was cut, so the rest is requested again. It is computed before the workers are
+    // The response was cut, so the rest is requested again. It is computed before the workers are
     // busy with the signatures.
     unsearched = context.after(unsearched, records);
     Future<long[]> rest =

@@ -17,10 +17,13 @@ final class FirstSync {
   /** The wait ends if no peer brings records for this long. */
   static final long QUIET_MILLIS = 10_000;
 
-  /** The same once a session has finished, while the node waits for a later one. */
+  /**
+   * The idle timeout after the first sync session has finished, while the node waits for a later
+   * one.
+   */
   static final long QUIET_AFTER_SESSION_MILLIS = 30_000;
 
-  /** It also ends after this time, since a hostile peer could bring records for ever. */
+  /** The overall deadline of the initial sync, since a hostile peer could send records forever. */
   static final long MAX_MILLIS = 300_000;
 
   private static final long TICK_MILLIS = 500;

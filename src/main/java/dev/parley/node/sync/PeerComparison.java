@@ -21,10 +21,12 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares this node with a connected peer, and stores nothing. For the host's loop only. */
+/**
+ * Compares this node with a connected peer, and stores nothing. Confined to the libp2p event loop.
+ */
 final class PeerComparison {
 
-  /** The most differing records to list; the others are only counted. */
+  /** The maximum number of differing records to list; the others are only counted. */
   static final int MAX_RECORDS = 100;
 
   /** Shorter than the idle timeout of an HTTP request. */

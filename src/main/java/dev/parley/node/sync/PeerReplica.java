@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /**
  * The replica as one peer adds to it: counts its records, and slows it down above its limit.
  *
- * @param isPush whether the peer sends the records. They never wait, since that would hold up the
+ * @param isPush whether the peer sends the records. They never wait, since that would delay the
  *     pushes of others
  * @param isUnlimited whether no limit applies to the peer now
  */
@@ -23,7 +23,10 @@ record PeerReplica(
     Replica replica, Loop loop, String peer, boolean isPush, BooleanSupplier isUnlimited)
     implements Replica {
 
-  /** Records wait in memory, so a longer debt refuses them; a later session brings them again. */
+  /**
+   * The longest wait for a peer's rate limit, during which records stay in memory. Beyond it they
+   * are rejected, and a later session fetches them again.
+   */
   private static final long MAX_WAIT_MILLIS = 20_000;
 
   @Override

@@ -21,7 +21,8 @@ final class PeerSync {
   /**
    * @param failure why the last session failed in this domain
    * @param failures how many sessions in a row have failed in it
-   * @param stalledSessions in how many sessions in a row the peer has not fetched what it lacks
+   * @param stalledSessions in how many sessions in a row the peer has not fetched what it is
+   *     missing
    */
   private record Compared(
       long equalAt,
@@ -98,7 +99,7 @@ final class PeerSync {
             && error.reason() == Reason.UNSUPPORTED;
     shared.add(report.domain());
     Compared before = last(report.domain());
-    // A slow line may end each session early, and still bring all records.
+    // A slow connection may end each session early, and still bring all records.
     boolean slow = !(failure instanceof Unavailable) && report.fetched().stored() > 0;
     boolean fetches = report.pushed() == 0 && report.surplus() < before.missingThere();
     boolean waiting = report.surplus() > 0 && !fetches;
@@ -127,7 +128,9 @@ final class PeerSync {
     return domains.getOrDefault(domain, Compared.NEVER);
   }
 
-  /** Whether the peer does not fetch what it lacks: it only answers, or others keep it busy. */
+  /**
+   * Whether the peer does not fetch what it is missing: it only answers, or others keep it busy.
+   */
   boolean needsPush(Domain domain) {
     return last(domain).stalledSessions() == STALLED_SESSIONS_BEFORE_PUSH;
   }

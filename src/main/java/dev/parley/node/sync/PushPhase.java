@@ -14,10 +14,12 @@ import java.util.function.Function;
  */
 final class PushPhase implements RequestWindow.Source {
 
-  /** Keeps the peer busy until the next push arrives. */
+  /** The size of one push, large enough to keep the peer busy until the next arrives. */
   static final int MAX_BYTES = 1 << 20;
 
-  /** The peer works on two pushes, one is on its way, and one is being read. */
+  /**
+   * The pipeline depth: the peer processes two pushes, one is in transit, and one is being read.
+   */
   private static final int MAX_IN_FLIGHT = 4;
 
   private final SyncContext context;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the records that two nodes have in a range, and reports those that differ. Each suspect is
- * requested again by its key, because the other node may have it with another stamp, and because it
- * may have changed during the comparison.
+ * requested again by its key, because the other node may have it with another HLC timestamp, and
+ * because it may have changed during the comparison.
  */
 final class RangeMerge {
 
@@ -151,7 +151,7 @@ final class RangeMerge {
   private boolean differs(
       RecordPosition position, @Nullable HashedCopy one, @Nullable HashedCopy other) {
     boolean same = one == null ? other == null : other != null && one.hash().equals(other.hash());
-    // Copies with different stamps are found twice, and reported at the earlier position.
+    // Copies with different HLC timestamps are found twice, and reported at the earlier position.
     boolean first = position.hlc() <= Math.min(stamp(one), stamp(other));
     return !same && first && !isChanging(one) && !isChanging(other);
   }

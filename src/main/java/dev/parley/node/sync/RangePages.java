@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over a node's records of a range, with one answer at a time in memory. */
+/** Iterates over a node's records of a range, with one response at a time in memory. */
 final class RangePages {
 
   private final ComparedNode node;

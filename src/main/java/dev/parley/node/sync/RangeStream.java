@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the records of a range from a peer, in the order of their positions. The next answer is
+ * Streams the records of a range from a peer, in the order of their positions. The next response is
  * requested while earlier ones are verified and stored.
  */
 final class RangeStream {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The asking side of version 2. Compares the digest of a whole domain with a peer, and splits it
- * where it differs, until each range is small enough for a sketch or one node has nothing in it.
+ * The initiator's side of version 2. Compares the digest of a whole domain with a peer, and splits
+ * it where it differs, until each range is small enough for a sketch or one node has nothing in it.
  * Memory does not depend on the size of the store or of the difference. A session that ends early
  * loses nothing, since the next one finds the finished ranges equal.
  */
@@ -72,7 +72,7 @@ final class RangeSync implements DomainSync {
   public Future<SyncReport> run() {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
-    // Both at once, to save a round trip: the peer cuts the range to the span of the session.
+    // Pipeline both requests to save a round trip; the peer clips the range to the session's span.
     Future<SyncResponse.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
     Future<SyncResponse.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
     return hello

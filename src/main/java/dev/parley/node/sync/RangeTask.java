@@ -15,15 +15,15 @@ import java.util.List;
 record RangeTask(Action action, Range range, long own, long theirs, boolean alone) {
 
   enum Action {
-    /** Ask for its digest. */
+    /** Request the range's digest. */
     COMPARE,
-    /** It differs: compare its parts. */
+    /** The range differs: compare its subranges. */
     SPLIT,
-    /** It differs and is small: find the differences by a sketch. */
+    /** The range differs and is small: reconcile it with a sketch. */
     SKETCH,
-    /** This node has nothing in it: ask for all its records. */
+    /** The range is empty locally: fetch all its records. */
     STREAM,
-    /** The peer has nothing in it: wait until the peer streams it, or push all its records. */
+    /** The range is empty at the peer: wait for the peer to fetch it, or push all its records. */
     OFFER
   }
 

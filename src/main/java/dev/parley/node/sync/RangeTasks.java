@@ -19,7 +19,7 @@ final class RangeTasks {
   /** Above this many tasks, ranges are split one at a time, which limits how many are added. */
   private static final int MANY = 2_048;
 
-  /** The ranges do not overlap. */
+  /** The pending tasks, whose ranges do not overlap. */
   private final NavigableSet<RangeTask> open =
       new TreeSet<>(Comparator.comparing((RangeTask task) -> task.range().from()).reversed());
 
@@ -71,7 +71,7 @@ final class RangeTasks {
     return open.stream().mapToLong(task -> Math.max(0, task.theirs() - task.own())).sum();
   }
 
-  /** The same for the peer. */
+  /** Returns a lower bound on the records that the peer is missing in the open ranges. */
   long surplus() {
     return open.stream().mapToLong(task -> Math.max(0, task.own() - task.theirs())).sum();
   }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Requests items one after the other while earlier ones are still being processed. A limit on the
- * items in flight gives backpressure: slow processing delays the next request. For one loop only.
+ * items in flight gives backpressure: slow processing delays the next request. Confined to one
+ * event loop.
  */
 final class RequestWindow {
 

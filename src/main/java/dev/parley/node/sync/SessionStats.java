@@ -56,8 +56,8 @@ final class SessionStats {
   }
 
   /**
-   * Whether to send the records that the peer lacks. Normally each node pulls its own, because all
-   * peers of a node would otherwise push the same gap at once.
+   * Whether to send the records that the peer is missing. Normally each node pulls its own, because
+   * all peers of a node would otherwise push the same gap at once.
    */
   boolean needsPush() {
     return listener.needsPush(domain);

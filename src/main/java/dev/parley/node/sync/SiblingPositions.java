@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /**
  * Finds out up to which position of a sibling's arrival log this node has everything, so that an
  * event stream can continue at that sibling. It asks for a position before each session, and a
- * session that leaves nothing out confirms it. For the loop of its host only.
+ * session that leaves nothing out confirms it. Confined to the libp2p event loop.
  */
 public final class SiblingPositions {
 
@@ -31,7 +31,7 @@ public final class SiblingPositions {
   private static final RequestOptions REQUEST =
       RequestOptions.DEFAULT.withMaxLength(64).withTimeoutMillis(2_000).withMaxPending(1);
 
-  /** The position, and the milliseconds of the newest stamp up to it. */
+  /** The position, and the milliseconds of the newest HLC timestamp up to it. */
   private static final Pattern ANSWER = Pattern.compile("([0-9]{1,18}-[0-9a-f]{8}) ([0-9]{1,18})");
 
   private static final LongConsumer NOTHING = edgeMs -> {};
@@ -41,7 +41,7 @@ public final class SiblingPositions {
   private final EventBus bus;
   private final Addresses addresses;
 
-  /** The limits of streams and of their length bound the memory. */
+  /** Unlimited, since the limits on stream count and message length already bound the memory. */
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
   /** Starts answering siblings; must be called before the host listens. */
@@ -72,7 +72,7 @@ public final class SiblingPositions {
   /**
    * Asks a peer for its position, if it is a sibling. Never fails.
    *
-   * @return takes the time before which the following session has fetched all stamps
+   * @return takes the time before which the following session has fetched all HLC timestamps
    */
   Future<LongConsumer> beforeSession(PeerId peer) {
     if (!isSibling.test(peer)) {

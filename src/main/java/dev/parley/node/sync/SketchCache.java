@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest sketch of each session, because the peer will ask for more of its symbols. The
- * total size is bounded; a dropped sketch is read from the store again. For one loop only.
+ * total size is bounded; a dropped sketch is read from the store again. Confined to one event loop.
  */
 final class SketchCache {
 

@@ -8,12 +8,12 @@ import dev.parley.protocol.sync.Range;
  * The time that a session compares.
  *
  * @param fromMs older messages may be deleted
- * @param toMs newer records may still be on their way
+ * @param toMs newer records may still be in transit
  * @param isPrivate whether all ops are compared, whatever their timestamps
  */
 record Span(long fromMs, long toMs, boolean isPrivate) {
 
-  /** The positions that are compared in a domain. The asker leaves out expired files itself. */
+  /** The positions that are compared in a domain. The initiator leaves out expired files itself. */
   Range in(Domain domain) {
     return Admission.acceptsFuture(domain, isPrivate)
         ? Range.ALL

@@ -20,15 +20,16 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests over a libp2p stream. For its loop only. */
+/** Sends requests over a libp2p stream. Confined to the libp2p event loop. */
 final class StreamChannel implements SyncChannel {
 
   /**
-   * The longest valid answer has 4 MiB of records. There are few sessions, so they need no budget.
+   * The longest valid response has 4 MiB of records. There are few sessions, so they need no
+   * budget.
    */
   private static final int MAX_ANSWER_BYTES = 5 << 20;
 
-  /** Enough for the longest answer over a slow line, or from a busy store. */
+  /** Enough for the longest response over a slow connection, or from a busy store. */
   private static final long TIMEOUT_MILLIS = 60_000;
 
   /** The length in front of each frame. */

@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules sync sessions with the connected peers, usually one at a time: at once after connecting
- * and while records differ, at intervals otherwise. For the loop of its host only.
+ * The scheduler of anti-entropy sync, which repairs what gossip has missed. It usually runs one
+ * {@link SyncSession} at a time: promptly after a peer connects and while the replicas differ, and
+ * periodically otherwise. Confined to the libp2p event loop.
  */
 public final class Sync implements PeerListener {
 
@@ -39,8 +40,8 @@ public final class Sync implements PeerListener {
   private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
   /**
-   * The most concurrent sessions: one that makes progress, plus stalled ones. Those with peers that
-   * have dialled this node do not count when a peer that it chose is next.
+   * The maximum number of concurrent sessions: one that makes progress, plus stalled ones. Those
+   * with peers that have dialled this node do not count when a peer that it chose is next.
    */
   private static final int MAX_SESSIONS = 3;
 
@@ -53,13 +54,13 @@ public final class Sync implements PeerListener {
   private final FirstSync firstSync;
   private final SyncCounters counters = new SyncCounters();
 
-  /** The peer with the oldest last session comes first. */
+  /** The connected peers, least recently synced first. */
   private final Map<PeerId, PeerSync> peers = new LinkedHashMap<>();
 
   /** Peers that should not wait for the next tick. */
   private final Set<PeerId> urgent = new LinkedHashSet<>();
 
-  /** The oldest session comes first. */
+  /** The running sessions, oldest first. */
   private final Map<PeerId, SyncSession> sessions = new LinkedHashMap<>();
 
   /** Whether the first of {@link #peers} is next, before all urgent ones. */
@@ -216,7 +217,7 @@ public final class Sync implements PeerListener {
     }
     if (tickDue) {
       PeerSync leastRecent = first(peers.values());
-      // While sessions run, the tick waits for the peers that they hold up.
+      // While sessions run, the tick waits for the peers that they delay.
       tickDue = leastRecent == null && !sessions.isEmpty();
       if (leastRecent != null) {
         return leastRecent;
@@ -240,15 +241,18 @@ public final class Sync implements PeerListener {
         && (isUnlimited(peer) || verifier.debtMillis(peer.peer().toString()) == 0);
   }
 
-  /** A new node must be able to get everything from the peers that it chose. */
+  /**
+   * Whether a peer is exempt from the bandwidth limit: a new node must be able to bootstrap from
+   * its outbound peers.
+   */
   private boolean isUnlimited(PeerSync peer) {
     return peer.isDialled() && isCatchingUp();
   }
 
   /**
-   * One session makes progress at a time, else several peers would send the same records. But a
-   * peer that this node chose waits for one that has dialled it only during a bulk transfer:
-   * strangers could take turns for ever, each with a few new records.
+   * Whether a session may start. Only one makes progress at a time, to avoid duplicate transfers.
+   * But an outbound peer waits for an inbound one only during a bulk transfer, or strangers could
+   * starve it by taking turns with a few records each.
    */
   private boolean mayStart(PeerSync peer) {
     List<SyncSession> before =

@@ -15,7 +15,7 @@ interface SyncChannel {
     return 0;
   }
 
-  /** How many requests were sent while no answer was outstanding; 0 if they are not counted. */
+  /** How many requests were sent while no response was outstanding; 0 if they are not counted. */
   default int roundTrips() {
     return 0;
   }

@@ -14,7 +14,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * What the phases of a session of version 2 share.
+ * The state shared by the phases of a session of version 2.
  *
  * @param salt the salt of the short keys
  */
@@ -29,7 +29,7 @@ record SyncContext(
   /** Answers that are requested or being stored: both nodes stay busy, and memory stays small. */
   static final int MAX_IN_FLIGHT = 4;
 
-  /** Some nodes cut an answer after the record that exceeds the limit, not before it. */
+  /** Some nodes cut a response after the record that exceeds the limit, not before it. */
   private static final long MAX_ANSWER_BYTES = SyncServer.MAX_RECORD_BYTES + Limits.RECORD_BYTES;
 
   /** Rejects answers that are larger than the memory reserved for them. */

@@ -42,19 +42,21 @@ final class SyncProtocol {
 
   /**
    * Two requests of a stream at a time: one push is verified while another one is written. The
-   * timeout is twice that of the asking side.
+   * timeout is twice that of the initiator.
    */
   private static final RequestOptions ANSWERING =
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);
 
   /**
-   * Memory for requests that are partially received or wait, and for answers that are not sent yet,
-   * of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
+   * Memory for requests that are partially received or wait, and for responses that are not sent
+   * yet, of all peers together: 64 MiB, or an eighth of a small heap, but at least one message.
    */
   static final long MESSAGE_BYTES =
       Math.min(64 << 20, Math.max(SyncCodec.MAX_FRAME, Runtime.getRuntime().maxMemory() / 8));
 
-  /** An answer takes at most this part of the free memory, so that many peers can fetch at once. */
+  /**
+   * A response takes at most this part of the free memory, so that many peers can fetch at once.
+   */
   private static final int ANSWER_SHARE = 8;
 
   private static final int MIN_RECORD_BYTES = 64 << 10;
@@ -73,7 +75,7 @@ final class SyncProtocol {
     private int served;
   }
 
-  /** Without worker threads. */
+  /** Creates a protocol that runs CPU-bound work inline, without worker threads. */
   SyncProtocol(Host host, Replica replica) {
     this(host, replica, WorkerPool.INLINE, (peer, records) -> {});
   }
@@ -91,7 +93,7 @@ final class SyncProtocol {
     host.handle(RANGES, LIMITS, this::accept);
   }
 
-  /** Sets to which peers the limit of bytes does not apply. */
+  /** Sets to which peers the bandwidth limit does not apply. */
   void exemptFromLimit(Predicate<PeerId> peers) {
     unlimited = peers;
   }

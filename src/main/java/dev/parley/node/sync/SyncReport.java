@@ -14,7 +14,7 @@ import dev.parley.protocol.records.Domain;
  * @param pushed how many of the sent records were new at the peer
  * @param streamed how many records arrived as parts of whole ranges
  * @param bytes sent and received
- * @param roundTrips how often the session waited for an answer
+ * @param roundTrips how often the session waited for a response
  */
 record SyncReport(
     Domain domain,

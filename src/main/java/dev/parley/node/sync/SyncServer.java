@@ -28,13 +28,13 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the requests of one peer on one stream, in both versions of the protocol. */
+/** Handles the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
 
   /** The error code for a request that is not understood. */
   static final String MALFORMED = "malformed";
 
-  /** Records of one answer. */
+  /** Records of one response. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
   private static final int FIRST_RECORD_BYTES = 256 << 10;
@@ -44,11 +44,11 @@ final class SyncServer {
           "limit", "the ranges have more than %d records".formatted(SyncQuery.MAX_SCANNED));
 
   /**
-   * What the servers of all peers share.
+   * The state shared by the servers of all peers.
    *
    * @param reads limits how many reads of the store run at the same time
    * @param pushes limits how many pushes are decoded and stored at the same time
-   * @param maxRecordBytes where the next answer is cut
+   * @param maxRecordBytes where the next response is cut
    * @param received takes the outcome of the records that a peer has pushed
    */
   record Shared(
@@ -59,7 +59,10 @@ final class SyncServer {
       IntSupplier maxRecordBytes,
       BiConsumer<PeerId, Stored> received) {
 
-    /** Half of the usual number of reader verticles: the others are for the users. */
+    /**
+     * The concurrent store reads for sync: half of the default readers, leaving the rest for
+     * clients.
+     */
     private static final int MAX_READS = 2;
 
     /** One push is verified while another one is written. */
@@ -96,7 +99,7 @@ final class SyncServer {
   }
 
   /**
-   * Answers an encoded request. Never fails: failures become error answers. A request is decoded
+   * Handles an encoded request. Never fails: failures become error responses. A request is decoded
    * only when it is its turn, since it takes more memory then.
    */
   Future<byte[]> answer(byte[] frame) {
@@ -183,14 +186,14 @@ final class SyncServer {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);
-    // This node's edge applies to both nodes, because the request has none.
+    // The responder's upper time bound applies to both nodes, because the request has none.
     span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge, replica.isPrivate());
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());
     return new SyncResponse.Hello(nonce, cutoffMs, edge);
   }
 
-  /** Answers requests that need a {@link SyncRequest.Hello} before them. */
+  /** Handles requests that need a {@link SyncRequest.Hello} before them. */
   private Future<? extends SyncResponse> answerInSession(SyncRequest<?> request) {
     if (request instanceof SyncRequest.Digests asked) {
       Bytes nonce = askerNonce;
@@ -217,7 +220,10 @@ final class SyncServer {
     return ranges.stream().map(requireNonNull(span).in(domain)::intersect).toList();
   }
 
-  /** Answers begin small and grow, so that a peer on a slow line makes progress from the start. */
+  /**
+   * Slow start: responses begin small and grow, so that a peer on a slow connection makes progress
+   * early.
+   */
   private int nextRecordBytes() {
     int bytes = Math.min(recordBytes, shared.maxRecordBytes().getAsInt());
     recordBytes = Math.min(MAX_RECORD_BYTES, 2 * recordBytes);

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncSession implements SessionStats.Listener {
 
-  /** A session that brings too few new records in this time does not keep others waiting. */
+  /**
+   * The time after which a session with too few new records is stalled, and no longer blocks
+   * others.
+   */
   private static final long STALLED_MILLIS = 5_000;
 
   private static final int MIN_RECORDS = 16;
@@ -34,7 +37,7 @@ final class SyncSession implements SessionStats.Listener {
 
   private static final int BULK_RECORDS_PER_SECOND = 200;
 
-  /** After this time a domain makes way for the next, if it has moved records. */
+  /** The time slice of one domain, after which it yields if it has transferred records. */
   private static final long DOMAIN_MILLIS = 25_000;
 
   /** After this time the session ends; the next one continues from there. */
@@ -67,7 +70,10 @@ final class SyncSession implements SessionStats.Listener {
   private long pushed;
   private long bytes;
 
-  /** All stamps before this time were fetched in all domains so far; 0 if some may be missing. */
+  /**
+   * All HLC timestamps before this time were fetched in all domains so far; 0 if some may be
+   * missing.
+   */
   private long completeBeforeMs = Long.MAX_VALUE;
 
   /** The end of the span that is compared in this domain; 0 if the peer has not told it. */
@@ -215,7 +221,7 @@ final class SyncSession implements SessionStats.Listener {
     if (channel != null) {
       channel.abort(reason);
     }
-    // Frees the session's place, whatever it still waits for.
+    // Release the session's slot, even if requests are still pending.
     result.tryFail(failure);
   }
 
@@ -224,7 +230,7 @@ final class SyncSession implements SessionStats.Listener {
     return stored;
   }
 
-  /** How many records only one of the nodes had, without those that this node refuses. */
+  /** How many records only one of the nodes had, without those that this node rejects. */
   long differences() {
     return Math.max(0, differences - refused);
   }
@@ -239,7 +245,9 @@ final class SyncSession implements SessionStats.Listener {
     return finished;
   }
 
-  /** After a success, this node has all the peer's records with a stamp before this time. */
+  /**
+   * After a success, this node has all the peer's records with an HLC timestamp before this time.
+   */
   long completeBeforeMs() {
     return completeBeforeMs;
   }

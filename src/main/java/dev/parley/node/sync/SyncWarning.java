@@ -14,8 +14,8 @@ final class SyncWarning {
   private SyncWarning() {}
 
   /**
-   * A warning if a domain fails again and again in this node's store, or with every peer. One
-   * broken peer among working ones raises none, since any stranger could be that peer.
+   * A warning if a domain fails repeatedly in this node's store, or with every peer. One broken
+   * peer among working ones raises none, since any stranger could be that peer.
    */
   static List<Warning> of(Collection<PeerSync> peers) {
     List<String> details = new ArrayList<>();

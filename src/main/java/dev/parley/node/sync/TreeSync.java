@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The asking side of version 1: descends the hash trees to the buckets that differ, and compares
- * their items. It takes a few kilobytes for each difference, and an attacker can forge its leaves,
- * so it is used only with peers that do not support version 2.
+ * The initiator's side of version 1: descends the hash trees to the buckets that differ, and
+ * compares their items. It takes a few kilobytes for each difference, and an attacker can forge its
+ * leaves, so it is used only with peers that do not support version 2.
  */
 final class TreeSync implements DomainSync {
 
@@ -228,7 +228,7 @@ final class TreeSync implements DomainSync {
         .mapEmpty();
   }
 
-  /** Records are in the order of their keys. An answer without any is the last for these keys. */
+  /** Records are in the order of their keys. A response without any is the last for these keys. */
   private static void removeAnswered(
       Deque<Hash> keys, List<Hash> some, SyncResponse.Records answer) {
     boolean cut = answer.more() && !answer.records().isEmpty();

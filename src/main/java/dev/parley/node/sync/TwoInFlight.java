@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import java.util.function.Supplier;
 
 /**
- * Runs tasks in order, at most two at a time: the writer always has work and is never flooded. For
- * one loop only.
+ * Runs tasks in order, at most two at a time: the writer always has work and is never flooded.
+ * Confined to one event loop.
  */
 final class TwoInFlight {
 

@@ -26,7 +26,7 @@ final class Unavailable extends RuntimeException {
     return new Unavailable("a range has other records than were announced", null);
   }
 
-  /** The failure for an error answer: of this class, unless the peer did not understand. */
+  /** The failure for an error response: of this class, unless the peer did not understand. */
   static RuntimeException of(SyncResponse.Error error) {
     String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
     return switch (error.code()) {

@@ -121,7 +121,7 @@ public final class CborInput implements AutoCloseable {
     heads.end();
   }
 
-  /** Gives Jackson's buffers back. */
+  /** Releases Jackson's recycled buffers. */
   @Override
   public void close() {
     try {

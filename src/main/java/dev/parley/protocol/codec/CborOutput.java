@@ -105,7 +105,6 @@ public final class CborOutput {
     return write(CBORGenerator::writeNull);
   }
 
-  /** How many bytes there are. */
   public int size() {
     return bytes.size() + generator.getOutputBuffered();
   }

@@ -19,10 +19,10 @@ final class AncestorSets {
   }
 
   /**
-   * Marks some ops and their ancestors, and forgets earlier marks.
+   * Marks the given ops and their ancestors, replacing earlier marks.
    *
-   * @param ops in ascending order
-   * @param lowest no op below this one will be asked for
+   * @param ops graph indexes in ascending order
+   * @param lowest the lowest index that will be queried
    */
   void mark(List<Integer> ops, int lowest) {
     last = ops.get(ops.size() - 1);

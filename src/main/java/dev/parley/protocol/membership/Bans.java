@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds the removals that also revoke joins which they have not seen. Without that rule, a removed
- * user could return by signing a new join with an old link. Ops are identified by their index in
- * the graph.
+ * Resolves bans: removals that also revoke joins which are not among their ancestors. Without that
+ * rule, a removed user could return by signing a new join with an old invite link. Ops are
+ * identified by their index in the graph.
  */
 final class Bans {
 
@@ -61,7 +61,8 @@ final class Bans {
       ancestorSets.mark(joins, 0);
       for (int i = 0; i < joins.size(); i++) {
         for (int ban : bansOfTarget(joins.get(i))) {
-          // A join names only its link, so it is after a ban exactly if its link is.
+          // A join references only its invitation, so it descends from a ban exactly if the
+          // invitation does.
           if (isListed || !ancestorSets.isBefore(ban, i)) {
             revokers.put(joins.get(i), ban);
             break;

@@ -4,16 +4,17 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 
 /**
- * A role granted by an Add or Create that counts, and the period in which it was valid.
+ * A role granted by an authorized Add or Create, and the period in which it was valid.
  *
- * @param place the op's place in its group
+ * @param place the seniority of the op in its group
  * @param role the role that the op gave its target
  * @param by the op's author
- * @param from the time at which it took effect
+ * @param from the time at which the grant took effect
  * @param until the time at which another op revoked it, {@link #OPEN} if none did
- * @param removed whether somebody else revoked it
- * @param power whether ops that its target signs can still count by it. An admin who has left keeps
- *     this power until a more senior admin acts, because another device may not know of the leave
+ * @param removed whether another user revoked it
+ * @param power whether the grant can still authorize its target's ops. An admin who has left keeps
+ *     this authority until a more senior admin acts, because another device may not know of the
+ *     leave
  */
 public record Grant(
     Seniority place, Role role, Address by, long from, long until, boolean removed, boolean power) {

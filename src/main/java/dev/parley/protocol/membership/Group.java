@@ -26,12 +26,16 @@ public record Group(ChatKind kind, String title, boolean takesResponses, boolean
     return new Group(kind, next, takesResponses, isListed);
   }
 
-  /** Whether a role may write: send files, and messages that are unread. */
+  /**
+   * Whether a role may post: send files, and messages that increase unread counts.
+   *
+   * @param role null for a non-member
+   */
   public boolean mayWrite(@Nullable Role role) {
     return role == Role.ADMIN || role == Role.MEMBER && kind == ChatKind.GROUP;
   }
 
-  /** Whether a role may send messages, if only responses. */
+  /** Whether a role may send any message, even if only a response in a channel. */
   public boolean maySend(@Nullable Role role) {
     return mayWrite(role) || role == Role.MEMBER && takesResponses;
   }

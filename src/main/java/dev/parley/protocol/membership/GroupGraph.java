@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ops of one group as a directed acyclic graph, in topological order (oldest first). Each op
- * points to the ops that it names. An op with missing ancestors has no place in the graph yet.
+ * points to its parents. An op with missing ancestors is not in the graph yet.
  */
 public final class GroupGraph {
 
@@ -49,7 +49,7 @@ public final class GroupGraph {
     }
   }
 
-  /** How many ops have a place. */
+  /** Returns the number of ops in the graph, excluding those with missing ancestors. */
   public int size() {
     return ops.size();
   }
@@ -58,7 +58,7 @@ public final class GroupGraph {
     return ops.get(index);
   }
 
-  /** The index of an op, -1 if it has no place. */
+  /** Returns the topological index of an op, or -1 if it is not in the graph. */
   public int indexOf(@Nullable Hash id) {
     return indexes.getOrDefault(id, -1);
   }
@@ -83,7 +83,7 @@ public final class GroupGraph {
     return ops.get(index).hlc();
   }
 
-  /** The ops that an op names. The caller must not change the array. */
+  /** Returns the indexes of an op's parents. The caller must not change the array. */
   int[] prev(int index) {
     return prev[index];
   }
@@ -93,7 +93,7 @@ public final class GroupGraph {
     return waiting;
   }
 
-  /** A topological sort: an op gets its place as soon as all ops that it names have theirs. */
+  /** A topological sort: an op is emitted as soon as all its parents have been. */
   private static final class Placing {
 
     final GroupOp[] ops;
@@ -101,7 +101,7 @@ public final class GroupGraph {
     final int[][] prev;
     private final int[] placed;
 
-    /** For each op: how many of the ops that it names have no place yet. */
+    /** For each op, the number of its parents that are not sorted yet. */
     private final int[] missing;
 
     private int count;
@@ -127,7 +127,7 @@ public final class GroupGraph {
       }
     }
 
-    /** Fills {@link #prev}, and returns the reverse edges: for each op, the ops that name it. */
+    /** Fills {@link #prev}, and returns the reverse edges: the children of each op. */
     private List<List<Integer>> link() {
       Map<Hash, Integer> known = new HashMap<>(2 * ops.length);
       List<List<Integer>> next = new ArrayList<>(ops.length);

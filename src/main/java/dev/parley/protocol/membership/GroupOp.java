@@ -28,7 +28,7 @@ public record GroupOp(
     Terms terms,
     long hlc) {
 
-  /** Of several ops that revoke the same Add, the first in this order ends it. */
+  /** Orders the ops that revoke the same Add; the first one determines the revocation time. */
   static final Comparator<GroupOp> EARLIEST_FIRST =
       Comparator.comparingLong(GroupOp::hlc).thenComparing(GroupOp::id);
 
@@ -90,8 +90,8 @@ public record GroupOp(
   }
 
   /**
-   * Whether this op, if authorized, also holds against unseen joins of its target. The node of a
-   * listed group only mirrors the roster.
+   * Whether this op, if authorized, is a ban, which also revokes concurrent joins of its target. A
+   * removal by the node of a listed group is no ban, since it only mirrors the roster.
    */
   public boolean isBanIn(GroupOp create) {
     boolean isByNode = create.terms.has(Term.LISTED) && author.equals(create.author);
@@ -103,7 +103,7 @@ public record GroupOp(
     return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
   }
 
-  /** The key that an invitation replaces. The same applies. */
+  /** Returns the lost key that an invitation replaces. Meaningful only in a roster. */
   public @Nullable Address replaces() {
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }

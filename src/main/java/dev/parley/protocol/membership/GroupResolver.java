@@ -21,19 +21,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
- * protocol, under "Group membership"; the names here are those of the rules. The "past" of an op is
- * the set of its ancestors.
+ * The merge function of the membership CRDT: computes a {@link GroupState} from all ops of a group.
+ * The rules are in the protocol documentation, under "Group membership".
  *
- * <p>Ops are identified by their index in the graph. The admins' ops are decided first, since they
- * depend on nothing else; then the limited ops; then which Adds are revoked.
+ * <p>Ops are identified by their index in the graph. The resolver first authorizes the admins' ops,
+ * which depend on nothing else, then the limited ops, and finally finds the revoked Adds.
  */
 final class GroupResolver {
 
   private static final int CREATE = 0;
   private static final int NONE = -1;
 
-  // Flags of an op, used while deciding which ops count by one Add of an admin.
+  // Per-op flags, used while deciding which ops one Add of an admin authorizes.
   private static final int AFTER_ADD = 1;
   private static final int AFTER_END = 2;
 
@@ -52,10 +51,10 @@ final class GroupResolver {
   private final Map<Address, List<Integer>> byAuthor = new HashMap<>();
   private final Map<Address, List<Integer>> byTarget = new HashMap<>();
 
-  /** For each op: the oldest Add by which it counts, or {@link #NONE}. */
+  /** For each op, the oldest Add that authorizes it, or {@link #NONE}. */
   private final int[] power;
 
-  /** For each Add: whether it has an end. */
+  /** The Adds that have a terminator. */
   private final BitSet ended = new BitSet();
 
   private final byte[] known;
@@ -85,7 +84,7 @@ final class GroupResolver {
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("interrupted while resolving a group");
       }
-      // An op can only count by an older Add, so this op is already decided.
+      // Only an older Add can authorize an op, so this op's authorization is already decided.
       if (counts(op) && graph.op(op).makesAdmin()) {
         judgeOpsBy(op);
       }
@@ -115,14 +114,16 @@ final class GroupResolver {
         limitedAdds(limited, revoked));
   }
 
-  /** Whether it is an admin's op that counts. */
+  /** Whether the op is an authorized op of an admin. */
   private boolean counts(int op) {
     return power[op] != NONE;
   }
 
-  // Which ops of admins count.
+  // Authorization of the admins' ops.
 
-  /** Decides which ops of an admin count by one Add, and notes whether the Add has an end. */
+  /**
+   * Decides which ops of an admin one Add authorizes, and records whether the Add has a terminator.
+   */
   private void judgeOpsBy(int add) {
     Address admin = graph.op(add).target();
     List<Integer> own = after(add, byAuthor.get(admin));
@@ -158,8 +159,8 @@ final class GroupResolver {
   }
 
   /**
-   * The last op to check for an end. After the last op by or about an admin, there can be an end
-   * only if the admin stepped down.
+   * Returns the last op that could be a terminator. After the last op by or about an admin, there
+   * can be one only if the admin stepped down.
    */
   private int lastThatMatters(List<Integer> own, @Nullable List<Integer> about) {
     for (int op : own) {
@@ -171,8 +172,8 @@ final class GroupResolver {
   }
 
   /**
-   * The ends of an Add that have no other end as an ancestor. Fills {@link #known} up to {@code
-   * last}.
+   * Returns the terminators of an Add that do not descend from another of its terminators. Fills
+   * {@link #known} up to {@code last}.
    */
   private List<Integer> findEnds(int add, Address admin, int last) {
     List<Integer> ends = new ArrayList<>();
@@ -194,7 +195,7 @@ final class GroupResolver {
       if (about && it.isSteppingDown()) {
         past |= STEPPED_DOWN;
       }
-      // At this point, only ops that count by an older Add are marked as counting.
+      // So far, only the ops that an older Add authorizes are marked as authorized.
       boolean isEnd = counts(op) && ((past & STEPPED_DOWN) != 0 || about && it.isRevoking());
       if (isEnd && (past & AFTER_END) == 0) {
         ends.add(op);
@@ -222,7 +223,9 @@ final class GroupResolver {
     return revocations.first();
   }
 
-  /** Whether an op revokes an earlier Add as member or admin. Notes if it also ends the Add. */
+  /**
+   * Whether an op revokes an earlier Add as member or admin. Records if it also terminates the Add.
+   */
   private boolean revokesRole(Revoker revoker, int add) {
     GroupOp op = revoker.op();
     boolean ofAdmin = graph.op(add).makesAdmin();

@@ -19,19 +19,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a group, computed from its ops. It is a pure function of the set of ops, so all
- * nodes with the same ops have the same members, in whatever order the ops arrived.
+ * The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT), so
+ * all nodes with the same ops have the same members, in whatever order the ops arrived.
  *
  * @param group null without a Create
- * @param titled the place of the op that set the title
+ * @param titled the seniority of the op that set the title
  * @param heads the admins' ops that are not an ancestor of another one
- * @param counting the ops that count: those of admins, and limited ops
- * @param limitedOps the ops that count because an invitation or a node may sign them
- * @param revokers for each revoked Add: the op that revokes it first
- * @param leaves those of the revokers that do not count: their author left or stepped down
- * @param bans the removals in force that also hold against unseen joins
+ * @param counting the authorized ops: those of admins, and limited ops
+ * @param limitedOps the authorized ops that an invitation or a node has signed
+ * @param revokers for each revoked Add, the first op that revokes it
+ * @param leaves the unauthorized revokers, by which their author left or stepped down
+ * @param bans the removals in force that also revoke concurrent joins
  * @param users everybody who was ever a member
- * @param limited the Adds of invitations and nodes that count, by id, oldest first
+ * @param limited the authorized Adds of invitations and nodes, by id, oldest first
  */
 public record GroupState(
     @Nullable Group group,
@@ -88,9 +88,10 @@ public record GroupState(
   }
 
   /**
-   * The timer of the youngest create or set_title that counts and has one.
+   * Returns the timer for disappearing messages, from the latest authorized create or set_title
+   * that has one.
    *
-   * @param ops those from which this state was computed
+   * @param ops the ops from which this state was computed
    */
   public Duration timer(Collection<MemberOp> ops) {
     return Duration.ofSeconds(setting(Term.TIMER, ops));
@@ -112,8 +113,8 @@ public record GroupState(
   }
 
   /**
-   * The value of the youngest op that counts and has one. Of a listed group's node, only the create
-   * is read.
+   * Resolves a setting by last write wins among the authorized ops. Of the ops of a listed group's
+   * node, only the create is considered.
    */
   public <T> Optional<T> youngest(Collection<MemberOp> ops, Function<MemberOp, Optional<T>> read) {
     Map<Hash, T> values = new HashMap<>();

@@ -12,17 +12,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Add that made a key an invitation or a node, and what has become of it.
+ * An Add that made a key an invitation or a node, with its usage and revocation state.
  *
  * @param key the op's target
  * @param inviter the member for whom a node signed this invitation
  * @param expires in Unix milliseconds, or {@link #NO_LIMIT}
- * @param uses how many may join by it, or {@link #NO_LIMIT}
+ * @param uses the maximum number of joins, or {@link #NO_LIMIT}
  * @param group for an invitation in a roster, the group that the link leads to
- * @param from the time at which it took effect
+ * @param from the time at which the Add took effect
  * @param until the time at which another op revoked it, {@link Grant#OPEN} if none did
- * @param ended whether an admin has ended it. If the key only removed itself, its ops still count
- * @param used how many limited ops count by it
+ * @param ended whether it has a terminator. If the key only removed itself, its ops stay authorized
+ * @param used the number of limited ops that it authorizes
  * @param lastUsed the time of the latest of them, 0 if there is none
  */
 public record LimitedAdd(
@@ -43,7 +43,10 @@ public record LimitedAdd(
 
   public static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /** What a new op gives; null if it is not an Add in a role that this kind of chat has. */
+  /**
+   * Returns the initial state for an op; null unless it is an Add in a limited role that this kind
+   * of chat supports.
+   */
   public static @Nullable LimitedAdd of(GroupOp op, ChatKind chat, Seniority place, long from) {
     boolean isRoster = chat == ChatKind.NETWORK;
     boolean isLimited = op.role() == Role.INVITATION || isRoster && op.role() == Role.NODE;
@@ -77,17 +80,20 @@ public record LimitedAdd(
     return until == Grant.OPEN;
   }
 
-  /** The person who wanted it: its inviter, or else its author. */
+  /** Returns the user who requested the invitation: its inviter, or else its author. */
   public Address maker() {
     return inviter == null ? author : inviter;
   }
 
-  /** Those whose removal ends it, apart from its own key. */
+  /** Returns the users whose removal terminates this Add, apart from its own key. */
   public Set<Address> makers() {
     return role == Role.INVITATION ? Set.copyOf(List.of(author, maker())) : Set.of();
   }
 
-  /** Whether an op is signed by its key, names only this Add, and does what the role allows. */
+  /**
+   * Whether an op is signed by this key, has this Add as its only parent, and is allowed for the
+   * role.
+   */
   public boolean permits(GroupOp op) {
     if (op.type() != OpType.ADD
         || !op.author().equals(key)
@@ -100,12 +106,14 @@ public record LimitedAdd(
         : op.role() == (forNodes ? Role.NODE : Role.MEMBER);
   }
 
-  /** Whether an op removes its key in its role. */
+  /** Whether an op removes this invitation or node. */
   public boolean isRemovedBy(GroupOp op) {
     return op.type() == OpType.REMOVE && op.role() == role && op.target().equals(key);
   }
 
-  /** Whether an op ends it, given that the op is an admin's and is after it. */
+  /**
+   * Whether an op terminates this Add, given that it is an admin's op and descends from the Add.
+   */
   public boolean isEndedBy(GroupOp op) {
     boolean removesMaker =
         op.type() == OpType.REMOVE
@@ -124,7 +132,7 @@ public record LimitedAdd(
     return with(Math.min(until, Math.max(from, time)), ended || byAnEnd, used, lastUsed);
   }
 
-  /** This Add, with one more op that counts by it. */
+  /** Returns a copy with one more use recorded. */
   public LimitedAdd usedAt(long time) {
     return with(until, ended, used + 1, Math.max(lastUsed, time));
   }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides which ops of invitations and nodes count, once the admins' ops are known. Ops are
+ * Authorizes the ops of invitations and nodes, after the admins' ops are resolved. Ops are
  * identified by their index in the graph.
  */
 final class LimitedResolver {
@@ -25,19 +25,19 @@ final class LimitedResolver {
   private final BitSet byAdmins;
   private final AncestorSets ancestorSets;
 
-  /** All Adds in a limited role; in the end only those that count. */
+  /** All Adds of invitations and nodes; after resolution, only the authorized ones. */
   private final SortedMap<Integer, LimitedAdd> adds = new TreeMap<>();
 
-  /** For each key: the Adds that an op about it may end. */
+  /** For each key, the Adds that an op targeting that key may terminate. */
   private final Map<Address, List<Integer>> concerning = new HashMap<>();
 
   /** For each Add: the ops that it permits. */
   private final Map<Integer, List<Integer>> permitted = new HashMap<>();
 
-  /** For each Add that has an end: the earliest one. */
+  /** The earliest terminator of each terminated Add. */
   private final Map<Integer, Integer> firstEnds = new HashMap<>();
 
-  /** Permitted ops that some end is not after. */
+  /** Permitted ops that are unauthorized, because some terminator does not descend from them. */
   private final BitSet voided = new BitSet();
 
   private final BitSet counting = new BitSet();
@@ -54,17 +54,20 @@ final class LimitedResolver {
     count();
   }
 
-  /** The limited ops that count. */
+  /** Returns the authorized ops of invitations and nodes. */
   BitSet counting() {
     return counting;
   }
 
-  /** The Adds in a limited role that count, oldest first. Only ends have revoked them so far. */
+  /**
+   * Returns the authorized Adds of invitations and nodes, oldest first. So far, only revocations by
+   * terminators are applied.
+   */
   SortedMap<Integer, LimitedAdd> adds() {
     return adds;
   }
 
-  /** For each Add that has an end: the earliest one. */
+  /** Returns the earliest terminator of each terminated Add. */
   Map<Integer, Integer> firstEnds() {
     return firstEnds;
   }
@@ -86,7 +89,7 @@ final class LimitedResolver {
     }
   }
 
-  /** The Adds that an admin's op ends if it is after them. */
+  /** Returns the Adds that an admin's op terminates if it descends from them. */
   private List<Integer> endedBy(int op) {
     GroupOp it = graph.op(op);
     boolean mayEnd = it.type() == OpType.REMOVE || it.isRevoking();

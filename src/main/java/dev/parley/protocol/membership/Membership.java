@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One user's membership of a group over time: a grant for each op that counts and made the user a
+ * One user's membership of a group over time: a grant for each authorized op that made the user a
  * member or admin, oldest first.
  */
 public record Membership(List<Grant> grants) {
@@ -44,12 +44,12 @@ public record Membership(List<Grant> grants) {
     return role() == Role.ADMIN;
   }
 
-  /** Whether an add of the user was ever taken back. */
+  /** Whether an add of the user was ever revoked. */
   public boolean hasEndedGrant() {
     return !grants.stream().allMatch(Grant::isOpen);
   }
 
-  /** The oldest open grant as admin. */
+  /** Returns the user's oldest unrevoked admin grant. */
   public @Nullable Grant seniorGrant() {
     return grants.stream()
         .filter(grant -> grant.isOpen() && grant.isAdmin())
@@ -57,7 +57,7 @@ public record Membership(List<Grant> grants) {
         .orElse(null);
   }
 
-  /** The oldest open grant of the current role, null for a non-member. */
+  /** Returns the oldest unrevoked grant of the user's current role. */
   public @Nullable Grant origin() {
     Role role = role();
     return grants.stream()
@@ -81,7 +81,7 @@ public record Membership(List<Grant> grants) {
 
   /**
    * When the user last left or was removed, 0 if never. That can be after {@link #since}: an Add
-   * with an early stamp leaves no gap between two memberships.
+   * with an early HLC timestamp leaves no gap between two memberships.
    */
   public long removedAt() {
     return departures().stream().mapToLong(Grant::until).max().orElse(0);

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 
 /**
- * Finds the op that revokes each Add first. Ops are identified by their index in the graph. A leave
- * outside the trunk may have none, since it takes effect even if a part of its past is missing.
+ * Finds the first op that revokes each Add. Ops are identified by their index in the graph. A leave
+ * outside the trunk may have no index, since it takes effect even if ancestors are missing.
  */
 final class Revocations {
 
@@ -29,7 +29,7 @@ final class Revocations {
    */
   record Revoker(GroupOp op, int index, int[] named) {}
 
-  /** Whether an op revokes an Add that it is after. */
+  /** Decides whether an op revokes an Add among its ancestors. */
   interface Rule {
     boolean revokes(Revoker revoker, int add);
   }
@@ -42,7 +42,7 @@ final class Revocations {
   private final Map<Address, List<Revoker>> byTarget = new HashMap<>();
   private final Map<Integer, Revoker> first = new HashMap<>();
 
-  /** For each op: which of up to 64 Adds it is after. */
+  /** For each op, a bit mask of the Adds (up to 64) from which it descends. */
   private final long[] bits;
 
   Revocations(GroupGraph graph, BitSet trunk, BitSet byAdmins) {
@@ -85,7 +85,9 @@ final class Revocations {
     first.merge(add, revoker, BinaryOperator.minBy(EARLIER));
   }
 
-  /** Applies the rule to each of these Adds and each op about its target that is after it. */
+  /**
+   * Applies the rule to each of these Adds, paired with each descendant that has the same target.
+   */
   void find(BitSet adds, Rule rule) {
     List<Integer> some =
         adds.stream().filter(add -> byTarget.containsKey(target(add))).boxed().toList();
@@ -121,7 +123,7 @@ final class Revocations {
     int lowest = adds.get(0);
     int next = 0;
     for (int op = lowest; op <= last; op++) {
-      // The Create that counts is in every past, also in that of another Create.
+      // The authorized Create is treated as an ancestor of every op, even of another Create.
       bits[op] = lowest == 0 ? 1 : 0;
       bits[op] |= bitsOf(graph.prev(op), lowest);
       if (next < adds.size() && adds.get(next) == op) {

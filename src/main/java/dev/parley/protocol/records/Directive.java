@@ -88,7 +88,7 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return to.isEmpty() && erases.isEmpty();
   }
 
-  /** Whether nodes delete and refuse the message at this time, because of {@link #until}. */
+  /** Whether nodes delete and reject the message at this time, because of {@link #until}. */
   public boolean hasPassed(long nowMs) {
     return until != 0 && until <= lastPassed(nowMs);
   }

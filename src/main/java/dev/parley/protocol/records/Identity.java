@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) implements SignedRecord {
 
   /**
-   * What orders the identities of one user: the highest (ts, digest) is the newest. The hlc has no
-   * part in it: it is not signed, so anybody could raise that of an old identity.
+   * The last-write-wins order of a user's identities: the highest (ts, digest) is the newest. The
+   * HLC timestamp is not used, because it is unsigned and anybody could raise it.
    */
   public record Version(long ts, Hash digest) implements Comparable<Version> {
 

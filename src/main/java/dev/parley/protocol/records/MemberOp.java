@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * One operation on a group or channel. Any well-formed op is stored; {@link GroupState} decides
- * whether it counts.
+ * whether it is authorized.
  *
  * @param nonce an input of the chat id in a Create; empty in all other ops
  * @param title of a Create or SetTitle, empty otherwise

@@ -60,7 +60,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
 
-  /** The same with a directive. */
+  /** Creates a direct message with a directive. */
   public static Message dialog(
       Address peer, int type, String text, Bytes control, Directive directive, Signed signed) {
     Hash chat = Ids.dmChat(signed.author(), peer);
@@ -74,7 +74,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return group(chat, kind, type, text, control, Directive.NONE, signed);
   }
 
-  /** The same with a directive. */
+  /** Creates a message to a group or channel with a directive. */
   public static Message group(
       Hash chat,
       ChatKind kind,
@@ -116,7 +116,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return new Message(chat, kind, peer, type, text, control, directive, signed, digest, id);
   }
 
-  /** The same without hashing it, for a message that is stored under its id. */
+  /** Rebuilds a stored message whose id is known, without hashing it. */
   public static Message stored(
       Hash id,
       Hash chat,
@@ -189,7 +189,7 @@ public final class Message implements SignedRecord, SignedMessage {
     return signed.author();
   }
 
-  /** Its position in the chat; 0 before a node has assigned one. */
+  /** Returns the HLC timestamp, which orders the chat; 0 before a node has assigned one. */
   @Override
   public long hlc() {
     return signed.hlc();

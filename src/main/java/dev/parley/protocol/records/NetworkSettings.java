@@ -3,7 +3,7 @@ package dev.parley.protocol.records;
 import java.util.List;
 
 /**
- * The settings that the admins of a private network choose for all its nodes. 0 means for ever, or
+ * The settings that the admins of a private network choose for all its nodes. 0 means forever, or
  * no limit.
  *
  * @param messageDays how long nodes keep messages
@@ -20,7 +20,7 @@ public record NetworkSettings(long messageDays, long fileDays, long quota, long 
   public static final List<Term> TERMS =
       List.of(Term.MESSAGE_DAYS, Term.FILE_DAYS, Term.QUOTA, Term.LARGEST_FILE);
 
-  /** How many days nodes keep files; 0 for ever. */
+  /** How many days nodes keep files; 0 forever. */
   public long effectiveFileDays() {
     return fileDays == 0 ? messageDays : fileDays;
   }

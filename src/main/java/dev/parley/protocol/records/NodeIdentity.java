@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of a private network says about itself in the blob of its {@link Identity}: a row of
- * items {@code u8 type, u8 length, value}. The node's peer id is the origin of that record.
+ * What a node of a private network says about itself in the blob of its {@link Identity}: a
+ * sequence of items {@code u8 type, u8 length, value}. The node's peer id is the origin of that
+ * record.
  *
  * @param name empty if it has none
  * @param url where clients reach it

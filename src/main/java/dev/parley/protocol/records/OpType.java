@@ -25,7 +25,7 @@ public enum OpType {
     return ALL[number];
   }
 
-  /** The name in JSON. */
+  /** Returns the name used in JSON. */
   @Override
   public String toString() {
     return text;

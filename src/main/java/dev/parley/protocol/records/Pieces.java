@@ -19,12 +19,12 @@ public final class Pieces {
   /** The last slice is filled with zeros to a multiple of this. */
   public static final int PADDING_BYTES = 1_024;
 
-  /** The least that a file counts. It takes an inode, and ext4 has one for each 16 KiB. */
+  /** The minimum quota charge for a file. Each file uses an inode, and ext4 has one per 16 KiB. */
   public static final int MIN_CHARGED_BYTES = 16 * 1024;
 
   private Pieces() {}
 
-  /** What a file counts against quotas and limits of bytes; 0 for a withdrawal. */
+  /** Returns the bytes that a file is charged against quotas; 0 for a withdrawal. */
   public static long charged(long size) {
     return size == 0 ? 0 : Math.max(MIN_CHARGED_BYTES, size);
   }

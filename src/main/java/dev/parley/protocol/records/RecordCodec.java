@@ -273,7 +273,7 @@ public final class RecordCodec {
     private final SerializedString key = new SerializedString(name().toLowerCase(Locale.ROOT));
     private final Type type;
 
-    /** The most bytes of a string, or entries of a list. */
+    /** The maximum number of bytes of a string, or entries of a list. */
     private final int max;
 
     /** The record checks the exact length of a short string. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The fields that all records have in common.
  *
  * @param author the user who signed
- * @param originTs the signed time, in milliseconds since 1970
+ * @param originTs the signed time, in Unix milliseconds
  * @param origin the node to which the author sent it; signed, too
  * @param version the signature scheme: see {@link SigningString}
  * @param signature of the record's signing string

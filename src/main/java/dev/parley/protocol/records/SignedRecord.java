@@ -18,7 +18,7 @@ public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMa
   Hash key();
 
   /**
-   * Whether a node that has this record has no use for what {@code other} says.
+   * Whether this record equals or supersedes {@code other}.
    *
    * @param other a record of the same domain with the same key
    */

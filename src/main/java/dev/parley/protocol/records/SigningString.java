@@ -6,7 +6,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import java.nio.charset.StandardCharsets;
 
-/** The text of seven lines that users sign, for records and for read requests. */
+/**
+ * Builds the canonical seven-line text that a user signs to authenticate a record or a request. The
+ * verifier rebuilds the same text from what it has received.
+ */
 public final class SigningString {
 
   /** Scheme 1: the signature is over Keccak-256 of the text. */
@@ -43,7 +46,7 @@ public final class SigningString {
     return ofHashedRequest(method, pathAndQuery, user, ts, node, Hash.of(Blake3.hash(body)));
   }
 
-  /** The same for a body whose hash is known. */
+  /** Returns the signing string of a request whose body is already hashed. */
   public static byte[] ofHashedRequest(
       String method, String pathAndQuery, Address user, long ts, String node, Hash body) {
     return lines(method, pathAndQuery, user, ts, node, body.toHex());

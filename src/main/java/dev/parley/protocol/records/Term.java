@@ -6,59 +6,59 @@ import dev.parley.protocol.Signature;
 
 /** The items that an op's {@link Terms} can have. */
 public enum Term {
-  /** Of an invitation: when it expires, in Unix milliseconds. */
+  /** A term of an invitation: when it expires, in Unix milliseconds. */
   EXPIRES(1, 8),
-  /** Of an invitation: how many may join by it. */
+  /** A term of an invitation: how many may join by it. */
   USES(2, 4),
-  /** Of an invitation: it lets nodes in, not people. */
+  /** A term of an invitation: it lets nodes in, not people. */
   FOR_NODES(3, 0),
   /**
    * For whom a node signed an op: the key whose successor an invitation is for, or the member who
    * asked for a listed group.
    */
   INVITER(4, Address.LENGTH),
-  /** Of an invitation in the roster: the lost key whose owner it is for. */
+  /** A term of an invitation in the roster: the lost key whose owner it is for. */
   REPLACES(5, Address.LENGTH),
-  /** Of a leave of the roster: its author's new key. */
+  /** A term of a leave of the roster: its author's new key. */
   SUCCESSOR(6, Address.LENGTH),
-  /** Of the op that gives the title: the group's picture, as a list of bytes. */
+  /** A term of the op that gives the title: the group's picture, as a list of bytes. */
   PICTURE(7, 1),
-  /** Of a create or set_title: the seconds after which messages disappear, 0 for never. */
+  /** A term of a create or set_title: the seconds after which messages disappear, 0 for never. */
   TIMER(8, 4),
-  /** Of an invitation in the roster: the group that the link leads to. */
+  /** A term of an invitation in the roster: the group that the link leads to. */
   GROUP(9, Hash.LENGTH),
-  /** Of a leave with a successor: that key's signature, by which it agrees. */
+  /** A term of a leave with a successor: that key's signature, by which it agrees. */
   CONSENT(10, Signature.LENGTH),
-  /** Of a create or set_title: 1 if new members may read earlier messages. */
+  /** A term of a create or set_title: 1 if new members may read earlier messages. */
   HISTORY(11, 1),
-  /** Of an invitation in the roster: its author will make the newcomer an admin. */
+  /** A term of an invitation in the roster: its author will make the newcomer an admin. */
   ADMIN(12, 0),
-  /** Of a create that a node signed: everybody in its network may join. */
+  /** A term of a create that a node signed: everybody in its network may join. */
   LISTED(13, 0),
-  /** Of a channel's create: nodes take the messages of all members, such as reactions. */
+  /** A term of a channel's create: nodes take the messages of all members, such as reactions. */
   RESPONSES(14, 0),
-  /** Of an invitation in the roster: who joins by it waits until an admin adds them. */
+  /** A term of an invitation in the roster: who joins by it waits until an admin adds them. */
   APPROVAL(15, 0),
 
-  // Of a configure: see NetworkSettings.
+  // A term of a configure: see NetworkSettings.
   MESSAGE_DAYS(16, 8),
   FILE_DAYS(17, 8),
   QUOTA(18, 8),
   LARGEST_FILE(19, 8),
-  /** Of a configure: the listed groups that clients join without being asked. */
+  /** A term of a configure: the listed groups that clients join without being asked. */
   EVERYONE(21, Hash.LENGTH),
 
-  // Of a configure in a group.
+  // A term of a configure in a group.
   DESCRIPTION(22, 1),
   PINS(23, Hash.LENGTH + Long.BYTES),
 
-  /** Of a purge: message ids. */
+  /** A term of a purge: message ids. */
   RECORDS(32, Hash.LENGTH),
-  /** Of a purge: chat ids. */
+  /** A term of a purge: chat ids. */
   CHATS(33, Hash.LENGTH),
-  /** Of a purge: addresses. */
+  /** A term of a purge: addresses. */
   AUTHORS(34, Address.LENGTH),
-  /** Of a purge: all keys that the roster does not know. */
+  /** A term of a purge: all keys that the roster does not know. */
   STRANGERS(35, 0);
 
   private final int type;

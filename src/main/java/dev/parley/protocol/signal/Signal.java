@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that its author is typing in a chat. It is no record: it has no stamp and is never stored.
- * Its signature may be unverified.
+ * A typing indicator. Unlike a record, it has no HLC timestamp and is never stored. Its signature
+ * may be unverified.
  *
  * @param peer the other user of a dialog
  */

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Encodes a signal as a CBOR map. Its fields may have any order, and unknown ones are skipped. */
 public final class SignalCodec {
 
-  /** Longer than any field. Their types check the exact lengths. */
+  /** An upper bound on a field's length; the field types check their exact lengths. */
   private static final int FIELD_BYTES = 128;
 
   private static final Set<String> REQUIRED =

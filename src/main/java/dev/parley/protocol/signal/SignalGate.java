@@ -5,8 +5,8 @@ import dev.parley.protocol.Address;
 import java.util.Map;
 
 /**
- * Lets a signal pass only if it was signed {@link Signal#INTERVAL_MS} or more after the last one of
- * its author. That also stops replays. Not thread-safe.
+ * Throttles typing signals per author: a signal must be signed at least {@link Signal#INTERVAL_MS}
+ * after the previous one. That also prevents replays. Not thread-safe.
  */
 public final class SignalGate {
 

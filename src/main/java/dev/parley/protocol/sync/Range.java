@@ -25,7 +25,7 @@ public record Range(BigInteger from, BigInteger to) {
   /** A range is split by one hexadecimal digit. */
   private static final int DIGIT_BITS = 4;
 
-  /** The most parts of {@link #split}. */
+  /** The maximum number of parts of {@link #split}. */
   public static final int PARTS = 1 << DIGIT_BITS;
 
   /** The bits of a position after its milliseconds: the counter of the timestamp, and the key. */

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record RangeDigest(long count, Bytes hash) {
 
-  /** The most records whose items are hashed directly. */
+  /** The maximum number of records whose items are hashed directly. */
   public static final int LEAF_RECORDS = 64;
 
   private static final byte[] LEAF = {0};

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer the other user of the dialog that a read position is about
  * @param standing for a membership op: the receiver's role after it, null for a non-member
  * @param isSilent whether it causes no push: a response in a channel, or a record that has only got
- *     a lower stamp
+ *     a lower HLC timestamp
  */
 public record Event(
     String cursor,

@@ -23,7 +23,7 @@ public sealed interface EventQuery
         EventQuery.Confirm {
 
   /**
-   * Asks for the events after a cursor, answered by {@link EventPage}.
+   * Asks for the events after a cursor. The reply is {@link EventPage}.
    *
    * @param listener the event bus address that takes the {@link LiveEvents} of this stream
    * @param stream a number that the listener uses for no other stream
@@ -40,18 +40,18 @@ public sealed interface EventQuery
       int maxBytes)
       implements EventQuery {}
 
-  /** Ends a stream. There is no answer. */
+  /** Ends a stream. There is no response. */
   record Close(String listener, long stream) implements EventQuery {}
 
   /**
-   * Asks whether the feed still knows a listener, answered by {@link Checked}. A listener with
+   * Asks whether the feed still knows a listener. The reply is {@link Checked}. A listener with
    * streams asks every {@link #CHECK_MS}; the feed forgets one that is silent for three times as
    * long.
    */
   record Check(String listener) implements EventQuery {}
 
   /**
-   * The answer to {@link Check}.
+   * The response to {@link Check}.
    *
    * @param session see {@link EventPage#session}
    * @param sent the {@link LiveEvents#number} of the last message to the listener, 0 for none
@@ -60,19 +60,19 @@ public sealed interface EventQuery
   record Checked(long session, long sent, String cursor) {}
 
   /**
-   * Hands a fresh and verified signal to the live streams of its chat. The answer is a {@link
+   * Hands a fresh and verified signal to the live streams of its chat. The response is a {@link
    * Boolean}: false if it came too soon after its author's last one. Fails with {@link
    * Refusal#NOT_MEMBER} or {@link Refusal#NOT_ADMIN} if the author may not write there.
    */
   record Relay(Signal signal) implements EventQuery {}
 
-  /** Asks for the newest {@link Position} whose stamps are all older than this. */
+  /** Asks for the newest {@link Position} whose HLC timestamps are all older than this. */
   record OlderPosition(long ageMs) implements EventQuery {}
 
   /**
    * A position in a node's arrival log.
    *
-   * @param stampMs no record up to there has a later stamp
+   * @param stampMs no record up to there has a later HLC timestamp
    */
   record Position(@Nullable String cursor, long stampMs) {
     public static final Position NONE = new Position(null, 0);
@@ -80,7 +80,7 @@ public sealed interface EventQuery
 
   /**
    * Says that the store has all that a sibling had at a {@link Position#cursor}. There is no
-   * answer.
+   * response.
    */
   record Confirm(String peerId, String cursor) implements EventQuery {}
 

@@ -13,10 +13,12 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Client of the store's event feed, for many streams. For use on one context only. */
+/** Client of the store's event feed, for many streams. Confined to one Vert.x context. */
 public final class EventsClient {
 
-  /** A page is a few small writes for the client's socket, and little memory for the node. */
+  /**
+   * The size of a page of missed events, small enough for a few socket writes and little memory.
+   */
   private static final int PAGE_BYTES = 64 * 1024;
 
   private final Vertx vertx;

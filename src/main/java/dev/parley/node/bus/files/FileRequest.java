@@ -11,10 +11,10 @@ public sealed interface FileRequest {
   /** The index that stands for the list of a file, where that of a piece is expected. */
   int LIST = -1;
 
-  /** Answered by {@link FileState}. */
+  /** The reply is {@link FileState}. */
   record State(LiveFile file) implements FileRequest {}
 
-  /** Reads a piece or the list. Answered by {@link FileBytes}. */
+  /** Reads a piece or the list. The reply is {@link FileBytes}. */
   record Read(LiveFile file, int index) implements FileRequest {}
 
   /**
@@ -25,11 +25,11 @@ public sealed interface FileRequest {
   record Write(LiveFile file, int index, Bytes bytes, @Nullable Hash hash) implements FileRequest {}
 
   /**
-   * Publishes {@link FileWanted}, and waits a few seconds for the piece or the list. Answered by
+   * Publishes {@link FileWanted}, and waits a few seconds for the piece or the list. The reply is
    * {@link FileBytes}.
    */
   record Await(LiveFile file, int index) implements FileRequest {}
 
-  /** Answered by {@link FileStats}. */
+  /** The reply is {@link FileStats}. */
   record Stats() implements FileRequest {}
 }

@@ -15,7 +15,7 @@ public record FileState(int pieces, boolean hasList, Bytes stored) {
     return new FileState(pieces, false, Bytes.EMPTY);
   }
 
-  /** The indexes of the pieces that the node lacks. The caller may change the set. */
+  /** The indexes of the pieces that the node is missing. The caller may change the set. */
   public BitSet missing() {
     BitSet missing = BitSet.valueOf(stored.view());
     missing.flip(0, pieces);

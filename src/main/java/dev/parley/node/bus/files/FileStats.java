@@ -10,7 +10,7 @@ package dev.parley.node.bus.files;
  * @param readBytes counts the bytes of the pieces that clients and peers have read
  * @param damaged counts the pieces and lists that were dropped because they were damaged
  * @param freed counts the files that were deleted
- * @param diskLow whether new pieces are refused for lack of free space
+ * @param diskLow whether new pieces are rejected for lack of free space
  */
 public record FileStats(
     long files,

@@ -3,8 +3,8 @@ package dev.parley.node.bus.files;
 import dev.parley.node.bus.LiveFile;
 
 /**
- * Published when a reader waits for something that the node lacks, and when the node has dropped
- * something that was damaged.
+ * Published when a reader waits for something that the node is missing, and when the node has
+ * dropped something that was damaged.
  *
  * @param index of the piece, or {@link FileRequest#LIST}
  */

@@ -54,12 +54,12 @@ public final class FilesClient {
     return ask(new FileRequest.State(file));
   }
 
-  /** The list. */
+  /** The list, null if the node is missing it. */
   public Future<@Nullable Bytes> list(LiveFile file) {
     return piece(file, FileRequest.LIST);
   }
 
-  /** A piece. */
+  /** A piece, null if the node is missing it or the file has no such index. */
   public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);
   }
@@ -75,8 +75,8 @@ public final class FilesClient {
   }
 
   /**
-   * The same for what a client has sent. A list is refused if the whole file does not fit on the
-   * disk.
+   * Verifies and stores a piece or a piece list that a client has uploaded. A list is rejected if
+   * the whole file does not fit on the disk.
    *
    * @param hash computed by the caller from these bytes
    */
@@ -88,7 +88,10 @@ public final class FilesClient {
     return ask(new FileRequest.Stats());
   }
 
-  /** Reads a piece or the list. If the node lacks it, it asks its peers and waits a few seconds. */
+  /**
+   * Reads a piece or the list. If the node is missing it, it asks its peers and waits a few
+   * seconds.
+   */
   public Future<@Nullable Bytes> await(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Await(file, index)).map(FileBytes::bytes);
   }

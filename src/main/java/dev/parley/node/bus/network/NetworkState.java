@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The network as a node sees it, for operators. Times are milliseconds since 1970, 0 for never.
+ * The network as a node sees it, for operators. Times are Unix milliseconds, 0 for never.
  *
  * @param addresses the addresses of this node, each with its peer id
  * @param catchingUp whether there are peers, but none was found to have the same records yet
@@ -48,7 +48,7 @@ public record NetworkState(
    * A peer that is or was connected.
    *
    * @param lastSeen when it was last connected; the present if it still is
-   * @param equalAt when it last had the same records as this node
+   * @param equalAt when it was last in sync with this node
    * @param bytes of the new records that it has brought in the last day
    * @param strangerBytes the part of them whose authors have no add in the roster
    */
@@ -75,7 +75,7 @@ public record NetworkState(
    * @param clockMs how far its clock is ahead of this node's
    * @param score its score in gossip
    * @param mesh the topics in whose mesh it is
-   * @param silentMs how long it has not answered in gossip; 0 if it answers
+   * @param silentMs how long it has not responded in gossip; 0 if it answers
    * @param domains what the last sync session found in each domain; empty before the first
    * @param lastSession how the last session ended, empty before the first
    */
@@ -129,7 +129,7 @@ public record NetworkState(
    * @param rejected invalid messages
    * @param ignored messages that were too early, too late or unknown
    * @param dropped records that could not be published or stored; sync exchanges them later
-   * @param reconnects connections replaced because the peer did not answer in gossip any more
+   * @param reconnects connections replaced because the peer did not respond in gossip any more
    * @param commitP50Micros median time from the arrival of a message to its commit, in the last two
    *     minutes
    * @param commitP99Micros the 99th percentile of it
@@ -173,7 +173,7 @@ public record NetworkState(
    * @param refused forged records from peers
    * @param pushed records that were new at the peer
    * @param bytes sent and received in these sessions
-   * @param roundTrips how often they waited for an answer
+   * @param roundTrips how often they waited for a response
    * @param signatureChecks verified signatures, of gossip and sync together
    */
   public record Sync(
@@ -195,7 +195,8 @@ public record NetworkState(
   /**
    * The bytes of files. The last three are counters since the start.
    *
-   * @param missing live files of which this node lacks pieces; their upload may still be running
+   * @param missing live files of which this node is missing pieces; their upload may still be
+   *     running
    * @param missingBytes the size of those pieces
    * @param fetchedBytes of the lists and pieces that peers have sent
    * @param servedBytes of those that this node has sent to peers

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client of the peer-to-peer verticles on the event bus. For use on one context only.
+ * Client of the peer-to-peer verticles on the event bus. Confined to one Vert.x context.
  *
  * <p>The state is cached for a second, so that many clients add no load to the gossip event loop.
  */
@@ -69,7 +69,7 @@ public final class P2pClient {
 
   /**
    * The state of the network without the cache; {@link NetworkState#ALONE} if there is no such
-   * verticle. Fails if the verticle does not answer in time.
+   * verticle. Fails if the verticle does not respond in time.
    */
   public Future<NetworkState> currentState(long timeoutMs) {
     return this.<NetworkState>ask(addresses.network(), new NetworkQuery(), timeoutMs)
@@ -104,7 +104,9 @@ public final class P2pClient {
             state -> state.catchingUp() ? askPeers(domain, keys) : Future.succeededFuture(false));
   }
 
-  /** The same whether or not the node is catching up, for records that are known to exist. */
+  /**
+   * Fetches records that are known to exist from the peers, even if the node is not catching up.
+   */
   public Future<Boolean> askPeers(Domain domain, List<Hash> keys) {
     Future<Boolean> running = fetches.get(keys);
     if (running != null) {

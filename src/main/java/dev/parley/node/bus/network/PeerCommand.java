@@ -1,7 +1,7 @@
 package dev.parley.node.bus.network;
 
 /**
- * An operator's command to the peer-to-peer side, answered by the id of the peer. A refusal fails
+ * An operator's command to the peer-to-peer side. The reply is the id of the peer. A refusal fails
  * with the ordinal of its {@link Refused} and a sentence for the operator.
  */
 public sealed interface PeerCommand {
@@ -18,7 +18,7 @@ public sealed interface PeerCommand {
   /** Removes a block that an operator has set. */
   record Unblock(String peer) implements PeerCommand {}
 
-  /** Why a command was refused. */
+  /** Why a command was rejected. */
   enum Refused {
     INVALID,
     /** No such peer. */

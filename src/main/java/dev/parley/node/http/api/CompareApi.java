@@ -32,7 +32,7 @@ public final class CompareApi {
   private static final int MAX_CHATS = 256;
   private static final int MESSAGES_A_PART = 100;
 
-  /** So many rows count as one request in the rate limits. */
+  /** The scanned rows that cost one rate-limit token. */
   private static final int ROWS_A_TOKEN = 250;
 
   private final Authenticator authenticator;

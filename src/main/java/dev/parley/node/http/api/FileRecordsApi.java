@@ -24,8 +24,8 @@ public final class FileRecordsApi {
   private record Body(Hash fileId, long size) {}
 
   /**
-   * A further record of a file is a retry for this long. A later one is charged, since it keeps the
-   * file for longer.
+   * The window in which another record for the same file is a free retry. A later one is charged,
+   * since it extends the file's retention.
    */
   private static final long RETRY_MS = Hlc.DAY_MS / 4;
 

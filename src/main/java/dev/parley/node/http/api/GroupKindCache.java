@@ -118,7 +118,7 @@ public final class GroupKindCache {
         });
   }
 
-  /** Refuses a record for the kind of its chat. Only members learn that reason. */
+  /** Rejects a record for the kind of its chat. Only members learn that reason. */
   private void refuse(HttpCall call, Hash chat, HttpError forMembers) {
     call.then(
         reader.members(new Query.Members(call.credentials().user(), chat, 1, null)),

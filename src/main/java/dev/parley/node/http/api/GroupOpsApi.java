@@ -68,7 +68,8 @@ public final class GroupOpsApi {
     boolean untilDurable = call.query().untilDurable();
     Address user = call.credentials().user();
     if (user.equals(ListedGroupOps.linkKey(chat).address())) {
-      // Anybody can compute this key, and bring it into the network. Only the node signs with it.
+      // Anybody can derive the key of a listed group's link, so only the node itself may sign with
+      // it.
       throw HttpError.by(Refusal.NOT_INVITED);
     }
     OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
@@ -152,7 +153,8 @@ public final class GroupOpsApi {
         HttpError error = HttpError.invalid("terms", "must have the consent of the successor");
         return Future.succeededFuture(OpResult.rejected(op, error));
       }
-      // The leave stands even if the successor is not let in. That key then asks for itself.
+      // The lock-out stays valid even if admitting the successor fails. The successor then retries
+      // by itself.
       return submit(call, op, writer, untilDurable)
           .compose(
               result ->

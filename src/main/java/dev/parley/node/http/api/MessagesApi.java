@@ -29,7 +29,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for messages and read positions of dialogs, groups and channels. */
+/**
+ * The endpoints for the messages and read positions of dialogs, groups and channels.
+ *
+ * <p>A client's message enters the node here: the handler builds the record from the request,
+ * authenticates it, checks its preconditions, and passes it to {@link RecordSubmitter}. Runs on an
+ * HTTP event loop.
+ */
 public final class MessagesApi {
 
   /** Long pages would block the event loop: 500 messages may have 64 MiB. */
@@ -94,7 +100,8 @@ public final class MessagesApi {
   /** Submits a verified message if its conditions hold. */
   private void submit(HttpCall call, Message message, @Nullable Conditions conditions) {
     Runnable submit = () -> submitter.submitVerified(call, message, sent(message));
-    // A stale request stores nothing, and anybody who has seen the record could have sent it.
+    // Skip the preconditions of a stale request: it stores nothing, and may be a replay by anybody
+    // who has seen the record.
     if (conditions == null || !call.credentials().isFresh()) {
       submit.run();
       return;

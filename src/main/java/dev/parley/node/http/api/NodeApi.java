@@ -110,7 +110,10 @@ public final class NodeApi {
         all -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
   }
 
-  /** What a client needs to sign and a node to join, and nothing about peers or traffic. */
+  /**
+   * Returns the public node information: what a client needs to sign and a node to join, without
+   * peers or traffic.
+   */
   private JsonWriter forStrangers(NetworkState state, StoreCondition.Limits kept) {
     JsonWriter json = basics(state, kept).name("network").object();
     return json.field("catching_up", state.catchingUp()).end().end();
@@ -154,7 +157,7 @@ public final class NodeApi {
   }
 
   /**
-   * @param kept what the store keeps; null if the store has not answered yet
+   * @param kept what the store keeps; null if the store has not responded yet
    */
   private JsonWriter basics(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();

@@ -131,7 +131,7 @@ public final class OpsBody {
       try {
         return Bytes.of(HexFormat.of().parseHex(hex));
       } catch (IllegalArgumentException notHex) {
-        // Refused below.
+        // Falls through to the validation error.
       }
     }
     throw in.invalid("must be " + 2 * Limits.NONCE_BYTES + " hex digits");

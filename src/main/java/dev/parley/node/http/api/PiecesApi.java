@@ -32,7 +32,9 @@ public final class PiecesApi {
 
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,3}");
 
-  /** For how many pieces the state of a file waits, one after the other. */
+  /**
+   * The maximum number of pieces that a file status request awaits from other nodes, sequentially.
+   */
   private static final int MAX_GATHERED = 32;
 
   /**
@@ -142,7 +144,7 @@ public final class PiecesApi {
                     : Future.failedFuture(failure));
   }
 
-  /** A file that the caller may not read gets the same answer as one that does not exist. */
+  /** A file that the caller may not read gets the same response as one that does not exist. */
   private void withFile(HttpCall call, Target target, Consumer<LiveFile> next) {
     call.then(
         reader.fileOf(new Query.FileOf(target.ref(), call.credentials().user())),

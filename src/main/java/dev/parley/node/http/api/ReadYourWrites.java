@@ -38,24 +38,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a client read its own writes at any sibling. The response to a write names the record in a
  * header, and the client sends that header with its next requests. A request waits until this node
- * has those records too. For one event loop.
+ * has those records too. Confined to one event loop.
  */
 public final class ReadYourWrites implements AccessControl {
 
-  /** The longest wait while all siblings are connected, so that the record must be on its way. */
+  /** The longest wait while all siblings are connected, so that the record must be in transit. */
   static final long MAX_WAIT_MS = 5_000;
 
   /** The longest wait otherwise: the record may be lost with the node that took it. */
   static final long SHORT_WAIT_MS = 1_000;
 
-  /** Gossip is much faster than this. After it, the node asks its peers for the record. */
+  /** How long to wait for gossip before querying the peers for a record. */
   private static final long ASK_PEERS_MS = 250;
 
   private static final Backoff PAUSES = new Backoff(2, 100);
   static final int MAX_WAITING = 256;
   static final int MAX_WAITING_PER_IP = 64;
 
-  /** Somebody who has just joined at a sibling is still a stranger here. */
+  /** The limit on waiting requests of non-members, who may have just joined at a sibling. */
   static final int MAX_WAITING_STRANGERS = 64;
 
   /**
@@ -151,14 +151,18 @@ public final class ReadYourWrites implements AccessControl {
   }
 
   /**
-   * Whoever has seen a record can send it again, so its signature does not show who is asking. Such
-   * a call waits only for ops: otherwise its delay would tell what the author has written.
+   * Prevents a timing side channel. A record's signature can be replayed, so it does not
+   * authenticate the caller; such a call waits only for ops, or its delay would reveal what the
+   * author has written.
    */
   private static boolean mayWaitFor(HttpCall call, Query.Write write) {
     return call.endpoint().access() != Endpoint.Access.RECORD || write.domain() == Domain.MEMBERS;
   }
 
-  /** A forger must not learn from the delay what a user has written. The entrance refuses him. */
+  /**
+   * Verifies the signature before waiting, so that the delay reveals nothing to a forger. Access
+   * control then rejects the request.
+   */
   private boolean isSigned(HttpCall call, Consumer<HttpCall> endpoint) {
     try {
       authenticator.verifyOnly(call, endpoint);
@@ -168,7 +172,10 @@ public final class ReadYourWrites implements AccessControl {
     }
   }
 
-  /** An op has no effect before the ops that it names, so those need no token. */
+  /**
+   * Adds a write token to the response. An op's parents need none, since the op takes effect only
+   * after them.
+   */
   private void nameInResponse(HttpCall call, List<Query.Write> written, SignedRecord record) {
     if (record instanceof MemberOp op) {
       written.removeIf(earlier -> op.prev().contains(earlier.key()));

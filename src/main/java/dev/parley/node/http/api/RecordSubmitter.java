@@ -20,7 +20,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Submits verified records to the writer, and responds with the outcome. */
+/**
+ * Connects the HTTP API to the write path: sends an authenticated record to the writer over the
+ * event bus, and responds according to the request's write concern.
+ *
+ * <p>Retries are idempotent. A request whose signed time is stale stores nothing, and succeeds only
+ * if the record is already stored. Confined to one event loop.
+ */
 public final class RecordSubmitter {
 
   private final Authenticator authenticator;
@@ -61,7 +67,7 @@ public final class RecordSubmitter {
         outcome -> answer(call, record, outcome, json -> fields.accept(json, outcome)));
   }
 
-  /** Stores a verified record, and continues with its outcome unless it is refused. */
+  /** Stores a verified record, and continues with its outcome unless it is rejected. */
   void store(HttpCall call, SignedRecord record, Consumer<Outcome> next) {
     boolean untilDurable = call.query().untilDurable();
     call.then(

@@ -26,12 +26,12 @@ import java.util.function.Consumer;
 /** The endpoints by which users check whether their records are stored. */
 public final class RecordsApi {
 
-  /** The most ids in one question for missing records. */
+  /** The maximum number of ids in one question for missing records. */
   private static final int MAX_IDS = 2_000;
 
   private static final int MAX_FILES = 256;
 
-  /** So many ids count as one request in the rate limits. */
+  /** The ids that cost one rate-limit token. */
   private static final int IDS_A_TOKEN = 40;
 
   /** A file is looked up on the disk too, and so counts as several ids. */
@@ -116,7 +116,10 @@ public final class RecordsApi {
     return new Query.MissingRecords(user, messages, ops, files, List.of());
   }
 
-  /** Those without a record or with bytes missing. One at a time, so that uploads have room. */
+  /**
+   * Returns the files that have no record or missing pieces. Checks them sequentially, to leave
+   * capacity for uploads.
+   */
   private Future<List<Hash>> lackingFiles(Query.MissingRecords missing) {
     List<Hash> lacking = new ArrayList<>(missing.files());
     Future<?> done = Future.succeededFuture();

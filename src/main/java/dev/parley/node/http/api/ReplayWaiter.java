@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Submits ops, and holds back the outcome of one whose group is being replayed. It polls the writer
- * with exponential backoff, for about five seconds. For one context.
+ * with exponential backoff, for about five seconds. Confined to one Vert.x context.
  */
 public final class ReplayWaiter {
 

@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until applied records are durable here and at a sibling. Both happen at the same time, so a
- * write waits for one sync of a disk and one round trip. For one context.
+ * write waits for one sync of a disk and one round trip. Confined to one Vert.x context.
  */
 public final class ReplicationWaiter {
 
   /**
-   * The peer-to-peer side has its own timeout. This one is for a process that died in a cluster.
+   * The event-bus timeout, for a cluster process that has died. The peer-to-peer side has its own
+   * timeout.
    */
   private static final long BUS_TIMEOUT_MILLIS = ConfirmRequest.TIMEOUT_MILLIS + 500;
 

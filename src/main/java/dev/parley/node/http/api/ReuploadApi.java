@@ -33,8 +33,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The endpoint {@code POST /records}, by which a device hands back ops and messages that the node
- * has lost. This class checks the signatures. The writer decides what the caller may hand back.
+ * The endpoint {@code POST /records}, by which a device re-uploads ops and messages that the node
+ * has lost. This class checks the signatures. The writer decides what the caller may re-upload.
  */
 public final class ReuploadApi {
 
@@ -129,7 +129,8 @@ public final class ReuploadApi {
     if (record instanceof Message && !record.author().equals(caller)) {
       return new Checked(entry.id(), null, ErrorCode.USER_MISMATCH.toString());
     }
-    // No successor is let in here. So an author could hide under a key that no admin can remove.
+    // A re-upload admits no successor, so such a leave could hide its author behind a key that no
+    // admin can remove.
     boolean isBadLeave =
         record instanceof MemberOp op
             && GroupOp.of(op).successor() != null

@@ -3,7 +3,7 @@ package dev.parley.node.http.api;
 import dev.parley.protocol.records.MemberOp;
 import io.vertx.core.Future;
 
-/** What a private node does about a leave of its roster that names a successor. */
+/** Handles a lock-out at a private node: a roster leave that names a successor key. */
 public interface Successors {
   /** For a node that is not private. */
   Successors NONE = leave -> Future.succeededFuture();

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints for the inbox and for identities. */
 public final class UsersApi {
 
-  /** So many identities count as one request: unlike ops, they need no signature check here. */
+  /**
+   * The identities that cost one rate-limit token. Unlike ops, they need no signature verification
+   * here.
+   */
   private static final int IDENTITIES_A_TOKEN = 16;
 
   /** When a page of the inbox has this size, its remaining lines leave out their messages. */
@@ -148,7 +151,7 @@ public final class UsersApi {
     return IdentitiesSize.jsonBytes(identity.contentBytes());
   }
 
-  /** Asks the peers for those that are not here, in one query. */
+  /** Loads identities, and fetches the missing ones from the peers in one query. */
   private Future<List<SignedRecord>> identitiesOf(List<Hash> keys) {
     return reader
         .records(Domain.IDENTITY, keys)

@@ -3,7 +3,10 @@ package dev.parley.node.http.api;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.http.request.Wait;
 
-/** What a response says about a record that is stored. Of several, the first decides its code. */
+/**
+ * The durability status in the response to a write. For a batch, the first in this order determines
+ * the HTTP status.
+ */
 enum WriteStatus {
   /** A second node was asked for, and none has confirmed the record. */
   NOT_REPLICATED(202, "committed"),

@@ -17,10 +17,17 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/** Verifies signatures, then applies the rate limit of the user. */
+/**
+ * Authenticates HTTP requests by their signatures, and then applies the per-user rate limit.
+ *
+ * <p>There are no sessions. A client signs either the request (method, path, query and body hash)
+ * or the record that the request creates, which peers can then verify too. Authorization is
+ * separate: access control decides who may use the node, and the store who may use a chat. Runs on
+ * the request's event loop.
+ */
 public final class Authenticator {
 
-  /** Leaves an endpoint as soon as it has verified its record. */
+  /** A control-flow exception that aborts an endpoint once it has verified its record. */
   private static final class Verified extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -36,7 +43,10 @@ public final class Authenticator {
   private final boolean isPrivate;
   private final Predicate<Address> isMember;
 
-  /** Otherwise a thief could use up the tokens that the owner needs to lock him out. */
+  /**
+   * A rate-limit key per user and IP address, so that the thief of a key cannot exhaust the tokens
+   * that its owner needs for a lock-out.
+   */
   private record UserAtIp(Address user, Object ip) {}
 
   /**
@@ -183,7 +193,7 @@ public final class Authenticator {
     };
   }
 
-  /** Takes tokens from the IP address of a call that was refused, even if it has too few. */
+  /** Takes tokens from the IP address of a call that was rejected, even if it has too few. */
   public void penalize(HttpCall call, int tokens) {
     perIp.overdraw(clientIp.of(call.request()), tokens);
   }

@@ -44,7 +44,7 @@ public final class OneTimeCode {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** In groups, such as {@code K7QM-2XHD-94TB}. */
+  /** Formats the code in groups, such as {@code K7QM-2XHD-94TB}. */
   @Override
   public String toString() {
     return symbols.replaceAll("(.{" + GROUP + "})(?=.)", "$1-");

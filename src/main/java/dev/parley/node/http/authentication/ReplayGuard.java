@@ -14,7 +14,9 @@ import java.util.Map;
  */
 public final class ReplayGuard {
 
-  /** More requests within a minute can only come from a program that is stuck in a loop. */
+  /**
+   * The capacity of the replay cache. Only a runaway program sends more such requests in a minute.
+   */
   private static final int MAX_REQUESTS = 1_000;
 
   private final long startedMs;
@@ -23,7 +25,7 @@ public final class ReplayGuard {
   private final Map<Bytes, Long> taken = new LinkedHashMap<>();
 
   /**
-   * @param startedMs requests signed before this time are refused, because the previous run may
+   * @param startedMs requests signed before this time are rejected, because the previous run may
    *     have accepted them
    */
   public ReplayGuard(long startedMs) {

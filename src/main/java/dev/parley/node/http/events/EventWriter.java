@@ -48,7 +48,7 @@ final class EventWriter {
     return write(cursor, "ready", new JsonWriter(80).object().field("node", node).end());
   }
 
-  /** The state of the node. It has no cursor, since each stream begins with the present one. */
+  /** The state of the node. It has no cursor, since each stream begins with the current one. */
   EventWriter node(NodeStatus status) {
     return write("node", status.toJson());
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the event {@code node} says, so that clients need not poll {@code GET /node}.
  *
- * @param limits null if the store has not answered yet
+ * @param limits null if the store has not responded yet
  * @param replicated for each peer, the time up to which it is known to have the same messages
  */
 public record NodeStatus(
@@ -52,7 +52,7 @@ public record NodeStatus(
     return json.endArray().end();
   }
 
-  /** Asks the store and the network, at most once a second. For one context. */
+  /** Asks the store and the network, at most once a second. Confined to one Vert.x context. */
   public static final class Source {
     private final NodeDescription node;
     private final P2pClient network;
@@ -87,7 +87,10 @@ public record NodeStatus(
                       replicated(state.result(), Hlc.physicalMs(newest.result()))));
     }
 
-    /** No time is later than the newest message, so they stand still while nobody writes. */
+    /**
+     * Returns each peer's replication watermark, capped at the newest message so that it is stable
+     * while nobody writes.
+     */
     private static List<Long> replicated(NetworkState state, long newestMs) {
       return state.peers().stream()
           .flatMap(peer -> peer.domains().stream())

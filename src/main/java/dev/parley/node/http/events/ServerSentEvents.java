@@ -1,7 +1,5 @@
 package dev.parley.node.http.events;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
@@ -14,11 +12,14 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * The event stream of one client. It first reads the missed events page by page, then switches to
- * live events. If the client is too slow, live events are dropped, and read again after the client
- * has received the earlier ones.
+ * The server-sent events (SSE) stream of one client, which is the last hop of a message.
+ *
+ * <p>The stream first replays missed events page by page, then switches to live events. Under
+ * backpressure it drops live events, and resumes the replay from its cursor once the client has
+ * caught up. Confined to one event loop.
  */
 final class ServerSentEvents {
 
@@ -50,7 +51,7 @@ final class ServerSentEvents {
   /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
   private boolean ready;
 
-  /** What the client was last told of the node, and how many ticks ago. */
+  /** The node status last sent to the client. */
   @LateInit private NodeStatus told;
 
   private int ticksSinceTold;

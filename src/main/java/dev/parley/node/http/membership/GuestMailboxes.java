@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuestMailboxes {
 
-  /** A device code lasts five minutes, and the new device needs a moment to fetch the answer. */
+  /**
+   * A mailbox's lifetime: five minutes for the device-linking code, plus time to fetch the
+   * response.
+   */
   static final long LIFETIME_MS = 6 * 60_000;
 
   private static final int MAX_MAILBOXES = 1_000;
@@ -36,7 +39,7 @@ public final class GuestMailboxes {
 
   private record Mailbox(Address member, long expires, List<Message> messages) {}
 
-  /** By the address at which the devices meet, the oldest first. */
+  /** The mailboxes by rendezvous address, oldest first. */
   private final Map<Address, Mailbox> mailboxes = new LinkedHashMap<>();
 
   private final String process = UUID.randomUUID().toString();

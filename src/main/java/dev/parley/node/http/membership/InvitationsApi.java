@@ -35,7 +35,7 @@ public final class InvitationsApi {
   /** The first 16 bytes of a group's id, or more of them. */
   private static final Pattern LEAD = Pattern.compile("(\\p{XDigit}{2}){16,32}");
 
-  /** An invitation has up to 5 KB of JSON. */
+  /** The page size; an invitation has up to 5 KB of JSON. */
   private static final int PAGE = 100;
 
   private final Authenticator authenticator;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells the holder of a link who made it, and so whom to ask for a new one. */
 record Inviters(ReaderClient reader, Members members) {
 
-  /** Returns what adds the field {@code inviter}. The root key is no person, so it is null then. */
+  /** Returns a writer for the JSON field {@code inviter}, which is null for the root key. */
   Future<Consumer<JsonWriter>> of(Invitation link) {
     Address maker = link.maker();
     if (maker.equals(members.roster().root())) {

@@ -111,7 +111,10 @@ public final class JoinApi {
       }
     }
 
-    /** A stored join proves nothing: its newcomer may have been removed since. */
+    /**
+     * Checks the user's current roster status, since the user may have been removed after the
+     * stored join.
+     */
     private void checkStanding() {
       call.then(
           reader.standings(List.of(newcomer)),
@@ -152,7 +155,7 @@ public final class JoinApi {
       }
     }
 
-    /** Submits an op, and continues unless it is refused. */
+    /** Submits an op, and continues unless it is rejected. */
     private void submit(MemberOp op, Destination to, Runnable next) {
       call.then(
           ops.submit(call, op),

@@ -2,7 +2,7 @@ package dev.parley.node.http.membership;
 
 import io.vertx.core.Future;
 
-/** Is told that somebody has joined the network at this node. */
+/** A listener for users who join the network at this node. */
 @FunctionalInterface
 public interface JoinListener {
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, creates and joins listed groups. The node signs these ops for its client, and the writer
- * decides whether they are allowed. For one event loop.
+ * decides whether they are allowed. Confined to one event loop.
  */
 public final class ListedGroupsApi {
 
@@ -47,7 +47,7 @@ public final class ListedGroupsApi {
   private final InstantSource clock;
 
   /**
-   * @param key the node's own
+   * @param key the node's signing key
    */
   public ListedGroupsApi(
       Authenticator authenticator,
@@ -97,7 +97,7 @@ public final class ListedGroupsApi {
         .end();
   }
 
-  /** The same request again finds the group that the first one has made. */
+  /** Creates a listed group. Idempotent: a retry finds the group of the first request. */
   private void create(HttpCall call) {
     authenticator.requireRequest(call);
     call.query();

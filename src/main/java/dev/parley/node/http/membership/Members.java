@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is in the network, for all event loops. It caches only people who are in: so a newcomer is
- * found at once, and strangers take no room. Thread-safe.
+ * A cache of roster membership, shared by all event loops. There is no negative caching, so a new
+ * member is found immediately and strangers use no memory. Thread-safe.
  */
 public final class Members {
 
@@ -40,7 +40,7 @@ public final class Members {
     this.node = node;
   }
 
-  /** The newest known roster; {@link RosterSummary#NONE} until the store has answered. */
+  /** The newest known roster; {@link RosterSummary#NONE} until the store has responded. */
   RosterSummary roster() {
     return state.roster();
   }
@@ -84,7 +84,7 @@ public final class Members {
         .compose(
             standings -> {
               if (version < roster().lastRemoval()) {
-                // The store may have answered before that removal.
+                // The lookup raced with a removal and may be stale, so repeat it.
                 return outsiders(reader, users);
               }
               Set<Address> outsiders = new HashSet<>();

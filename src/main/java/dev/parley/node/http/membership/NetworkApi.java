@@ -35,7 +35,7 @@ public final class NetworkApi {
     actions.put(Endpoint.NETWORK, this::describe);
   }
 
-  /** Adds what a node answers that is not private. */
+  /** Registers the fallback handlers for a node that is not private. */
   public static void addAbsentTo(
       Map<Endpoint, Consumer<HttpCall>> actions, Authenticator authenticator) {
     for (Endpoint endpoint :

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeDirectory(
     ReaderClient reader, P2pClient network, @Nullable Address self, InstantSource clock) {
 
-  /** Returns what adds the field {@code nodes}. */
+  /** Returns a writer for the JSON field {@code nodes}. */
   Future<Consumer<JsonWriter>> of(RosterSummary roster) {
     List<Address> nodes = roster.nodes().stream().map(RosterSummary.Node::address).toList();
     return reader

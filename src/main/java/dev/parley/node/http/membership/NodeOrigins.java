@@ -24,10 +24,13 @@ import org.jspecify.annotations.Nullable;
 /** The origins of the network's nodes, whose pages may call this node. Thread-safe. */
 public final class NodeOrigins {
 
-  /** A node's URL is in its identity, which can change while the roster does not. */
+  /**
+   * The polling interval for node URLs, which are in identities and can change without a roster
+   * change.
+   */
   private static final long REFRESH_MS = 2_000;
 
-  /** For a node that is alone, and whose own identity was read. */
+  /** The polling interval for a single node whose own identity is already loaded. */
   private static final long IDLE_REFRESH_MS = 10_000;
 
   private volatile Set<String> origins;

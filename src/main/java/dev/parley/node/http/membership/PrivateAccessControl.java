@@ -15,16 +15,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The entrance of a private node, for one event loop. An endpoint that is not named here is for
- * members only.
+ * Access control for a private node, confined to one event loop. Endpoints are for members only
+ * unless listed here.
  *
- * <p>A request that names a known member goes straight to its endpoint, which verifies the
- * signature. Any other is verified first, and only then looked up. So a forged request gets the
- * same answer whether or not it names a member.
+ * <p>A request that claims a known member goes straight to its endpoint, which verifies the
+ * signature. Any other is verified before the roster lookup. A forged request thus gets the same
+ * response either way, which prevents user enumeration.
  */
 public final class PrivateAccessControl implements AccessControl {
 
-  /** A refused request counts as so many requests of its IP address, and more for its body. */
+  /**
+   * The rate-limit tokens that a rejected request costs its IP address, plus a charge for its body.
+   */
   private static final int REFUSAL_TOKENS = 10;
 
   private static final int BODY_BYTES_A_TOKEN = 256;
@@ -75,7 +77,7 @@ public final class PrivateAccessControl implements AccessControl {
 
   /**
    * A body must be read and hashed before the node knows who sent it. So an IP address pays for
-   * that afterwards, and its next bodies are refused before they are read.
+   * that afterwards, and its next bodies are rejected before they are read.
    */
   private void penalize(HttpCall call, ErrorCode code) {
     boolean mayBeForged = code.status() <= 401;
@@ -85,8 +87,8 @@ public final class PrivateAccessControl implements AccessControl {
   }
 
   /**
-   * An operator need not be a member, but a retired key is stolen. If the store cannot tell, the
-   * call fails. The key of the node's own commands always works.
+   * Authorizes an operator, who need not be a member but must not use a retired key. Fails closed
+   * if the store is unavailable. The key of the node's own commands always works.
    */
   private void admitOperator(HttpCall call, Consumer<HttpCall> endpoint) {
     Address user = call.credentials().user();
@@ -172,7 +174,7 @@ public final class PrivateAccessControl implements AccessControl {
     }
   }
 
-  /** Who waits for approval may publish a name, so that the admins see who asks. */
+  /** Lets a user who awaits approval publish a name, so that admins see who is asking. */
   private void admitIfWaiting(HttpCall call, Consumer<HttpCall> endpoint) {
     call.then(
         reader.standings(List.of(call.credentials().user())),
@@ -187,7 +189,7 @@ public final class PrivateAccessControl implements AccessControl {
         });
   }
 
-  /** The holder of a key that was in learns why it is refused. The signature has been verified. */
+  /** Rejects an authenticated non-member. A former member is told the reason. */
   private void refuseOutsider(HttpCall call) {
     Address user = call.credentials().user();
     call.then(

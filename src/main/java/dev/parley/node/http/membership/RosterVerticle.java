@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Follows the roster for the entrance, and ends the streams and push subscriptions of users who are
- * no longer in it.
+ * Follows the roster for access control, and ends the streams and push subscriptions of users who
+ * are no longer in it.
  */
 public final class RosterVerticle extends VerticleBase {
 
@@ -33,7 +33,9 @@ public final class RosterVerticle extends VerticleBase {
 
   private static final int USERS_A_QUERY = 500;
 
-  /** A request that was signed with a clock 30 seconds ahead is valid for so long. */
+  /**
+   * The longest time for which a signed request can be replayed, if its clock was 30 seconds ahead.
+   */
   private static final long REPLAY_MS = 2 * Limits.REQUEST_WINDOW_MS;
 
   private final Addresses addresses;
@@ -74,7 +76,7 @@ public final class RosterVerticle extends VerticleBase {
     reader = new ReaderClient(vertx, addresses, 10);
     ticks = Alarm.of(vertx, this::tick);
     watch = new RosterWatch(vertx, addresses, this::changed);
-    // In a cluster the store may start later. The entrance is closed until then.
+    // In a cluster the store may start later. Access control denies access until then.
     return Future.all(guests.listen(), watch.refresh().otherwiseEmpty());
   }
 
@@ -157,7 +159,7 @@ public final class RosterVerticle extends VerticleBase {
 
   private void disconnect(Set<Address> removed) {
     if (!removed.isEmpty()) {
-      // The pool may have sent the subscriptions of members whose joins are still on their way.
+      // The pool may have sent the subscriptions of members whose joins are still in transit.
       if (!readiness.isCatchingUp()) {
         removed.forEach(subscriptions::removeAll);
       }

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets in the key that a leave names as its successor, and lists such leaves. The writer decides
- * whether a successor may come in. For one event loop.
+ * whether a successor may come in. Confined to one event loop.
  */
 public final class SuccessorsApi implements Successors {
   private final Authenticator authenticator;
@@ -59,7 +59,7 @@ public final class SuccessorsApi implements Successors {
   private final InstantSource clock;
 
   /**
-   * @param key the node's own
+   * @param key the node's signing key
    */
   public SuccessorsApi(
       Authenticator authenticator,
@@ -112,7 +112,10 @@ public final class SuccessorsApi implements Successors {
                     .toList());
   }
 
-  /** Finishes what a crash has interrupted, at this node or at the one that took the leave. */
+  /**
+   * Completes the admission of a successor key that a crash has interrupted, here or at the node
+   * that accepted the leave.
+   */
   private void succeed(HttpCall call) {
     authenticator.requireRequest(call);
     call.query();

@@ -36,7 +36,7 @@ public final class BlockedUsers {
   }
 
   /**
-   * Reads the file, if there is one, and skips damaged lines. Blocks on the disk.
+   * Reads the file, if there is one, and skips damaged lines. Blocks on disk I/O.
    *
    * @param file null to keep the users in memory only
    */
@@ -69,7 +69,7 @@ public final class BlockedUsers {
   }
 
   /**
-   * Blocks or unblocks a user. Blocks on the disk; if that fails, nothing changes.
+   * Blocks or unblocks a user. Blocks on disk I/O; if that fails, nothing changes.
    *
    * @return false if the list is full
    */

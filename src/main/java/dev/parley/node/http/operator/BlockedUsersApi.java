@@ -97,7 +97,7 @@ public final class BlockedUsersApi {
           "address", "cannot be blocked: the list has %d users".formatted(BlockedUsers.MAX_USERS));
     }
     disconnectIfBlocked(user);
-    // Again, for a request that had passed the entrance of another event loop just before.
+    // Disconnect again later, in case a request raced with the block on another event loop.
     vertx.setTimer(1_000, later -> disconnectIfBlocked(user));
     call.answer(200, new JsonWriter(64).object().field("address", user).end());
   }

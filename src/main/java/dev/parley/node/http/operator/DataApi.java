@@ -85,7 +85,7 @@ public final class DataApi {
         });
   }
 
-  /** A replay stores nothing new, so it needs no guard. */
+  /** Imports records. The call is idempotent, so it needs no replay protection. */
   private void importRecords(HttpCall call) {
     if (!access.admitsMachine(call)) {
       return;

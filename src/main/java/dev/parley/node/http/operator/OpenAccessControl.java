@@ -9,7 +9,7 @@ import dev.parley.node.http.server.WriteLimit;
 import dev.parley.protocol.Address;
 import java.util.function.Consumer;
 
-/** The entrance of a local or open node: every key gets in, unless an operator has blocked it. */
+/** Access control for a local or open node: admits every user whom no operator has blocked. */
 public final class OpenAccessControl implements AccessControl {
 
   private final BlockedUsers blocked;
@@ -29,7 +29,7 @@ public final class OpenAccessControl implements AccessControl {
   public void enter(HttpCall call, Consumer<HttpCall> endpoint) {
     Address user = call.credentials().user();
     if (blocked.contains(user) && !operators.contains(user)) {
-      // Verified first, so that nobody else learns who is blocked.
+      // Authenticate first, so that the block list is not disclosed to others.
       authenticator.verifyOnly(call, endpoint);
       throw HttpError.because(ErrorCode.BLOCKED, "the operator has blocked you at this node");
     }

@@ -22,7 +22,6 @@ public record OperatorOptions(
     @Nullable LogControl log,
     @Nullable Path blockedFile) {
 
-  /** No operators. */
   public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
 
   public OperatorOptions {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The operators that the node knows by itself, and the one-time code that appoints the first one. A
- * private node has no code: its entrance lets the admins of the network in as operators.
+ * private node has no code: access control lets the admins of the network in as operators.
  * Thread-safe.
  */
 public final class Operators {
@@ -51,7 +51,7 @@ public final class Operators {
     operators.addAll(options.named());
   }
 
-  /** Loads the saved operator, or creates a code if there is none. Blocks on the disk. */
+  /** Loads the saved operator, or creates a code if there is none. Blocks on disk I/O. */
   public static Operators load(OperatorOptions options) {
     Operators loaded = new Operators(options);
     if (options.named().isEmpty() && options.file() != null) {
@@ -139,7 +139,7 @@ public final class Operators {
     return redeemed;
   }
 
-  /** Makes a user the operator permanently. Blocks on the disk, without a lock. */
+  /** Makes a user the operator permanently. Blocks on disk I/O, without a lock. */
   void save(Address user) throws IOException {
     SecretFile.create(
         requireNonNull(options.file()), (user + "\n").getBytes(StandardCharsets.UTF_8));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints for operators: comparing with peers, adding and blocking them. */
 public final class PeerAdminApi {
 
-  /** Longer than a comparison may take. */
+  /** An event-bus timeout longer than that of a comparison with a peer. */
   private static final DeliveryOptions PATIENT = new DeliveryOptions().setSendTimeout(25_000);
 
   private final Vertx vertx;

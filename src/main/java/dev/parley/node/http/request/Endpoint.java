@@ -94,9 +94,9 @@ public enum Endpoint {
 
   /** What a request must be signed with. */
   public enum Access {
-    /** Nothing. */
+    /** No signature is required. */
     OPEN,
-    /** Nothing. The endpoint serves a page or file. */
+    /** No signature is required; the endpoint serves a static page or file. */
     PAGE,
     /** A signature of the request by the user. */
     REQUEST,

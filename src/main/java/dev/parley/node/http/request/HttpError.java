@@ -1,7 +1,5 @@
 package dev.parley.node.http.request;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
@@ -11,6 +9,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 public final class HttpError extends RuntimeException {
@@ -21,7 +20,7 @@ public final class HttpError extends RuntimeException {
   private final @Nullable String field;
   private final int retryAfterSeconds;
 
-  /** The name of a further field of the answer, and its entries; none if they are empty. */
+  /** The name of a further field of the response, and its entries; none if they are empty. */
   private final @Nullable String listName;
 
   private final transient List<String> list;

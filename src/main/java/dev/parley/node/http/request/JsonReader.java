@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a JSON object from a request body, field by field. Refuses unknown and repeated fields,
+ * Reads a JSON object from a request body, field by field. Rejects unknown and repeated fields,
  * wrong types, and anything after the object. Errors name the path of the field.
  */
 public final class JsonReader implements AutoCloseable {
@@ -201,7 +201,7 @@ public final class JsonReader implements AutoCloseable {
         }
       }
     } catch (IOException beyondLong) {
-      // Refused below.
+      // Falls through to the validation error.
     }
     throw invalid("must be " + min + " to " + max);
   }
@@ -223,7 +223,7 @@ public final class JsonReader implements AutoCloseable {
         return Bytes.of(decoded);
       }
     } catch (IllegalArgumentException notBase64) {
-      // Refused below.
+      // Falls through to the validation error.
     }
     throw invalid("must be padded base64");
   }

@@ -3,7 +3,7 @@ package dev.parley.node.http.request;
 import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 
-/** Decodes percent-encoded text. Refuses invalid escapes. */
+/** Decodes percent-encoded text. Rejects invalid escapes. */
 public final class Percent {
 
   private Percent() {}

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a query string. Refuses unknown and repeated parameters. */
+/** Parses a query string. Rejects unknown and repeated parameters. */
 public final class QueryParameters {
 
   public static final int MAX_PAGE = 500;
@@ -81,7 +81,7 @@ public final class QueryParameters {
   }
 
   /**
-   * Whether the writer is to answer only when the record is durable. With {@code wait=replicated}
+   * Whether the writer is to respond only when the record is durable. With {@code wait=replicated}
    * it answers earlier, so that the record travels while the disk syncs.
    */
   public boolean untilDurable() {
@@ -132,7 +132,7 @@ public final class QueryParameters {
     return cursor(name, bytes, 1);
   }
 
-  /** The same for a cursor of several parts, each of this size. */
+  /** Parses a pagination cursor that consists of several fixed-size parts. */
   public @Nullable Bytes cursor(String name, int bytes, int maxParts) {
     String text = values.get(name);
     return text == null ? null : parseCursor(name, text, bytes, maxParts);
@@ -145,7 +145,7 @@ public final class QueryParameters {
       try {
         return Bytes.of(HexFormat.of().parseHex(text));
       } catch (IllegalArgumentException notHex) {
-        // Refused below.
+        // Falls through to the validation error.
       }
     }
     String digits =

@@ -1,11 +1,11 @@
 package dev.parley.node.http.request;
 
-/** When a write is answered: the query parameter {@code wait}. */
+/** The write concern, from the query parameter {@code wait}. */
 public enum Wait {
-  /** When its record is applied. */
+  /** Acknowledge the write when its record is applied. */
   ACCEPTED,
-  /** When its record is as durable as this node promises. */
+  /** Acknowledge the write when its record meets this node's durability setting. */
   COMMITTED,
-  /** When a second node has committed its record too, or none has done so in time. */
+  /** Acknowledge the write when a second node has committed it too, or after a timeout. */
   REPLICATED
 }

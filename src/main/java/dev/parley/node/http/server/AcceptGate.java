@@ -45,7 +45,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     if (unopened.incrementAndGet() == MAX_UNOPENED) {
       server.config().setAutoRead(false);
       if (unopened.get() <= MAX_UNOPENED / 2) {
-        // The event loops opened them meanwhile, and will not resume reading again.
+        // Race: the event loops have drained the backlog meanwhile, and will not resume accepting.
         server.config().setAutoRead(true);
       }
     }

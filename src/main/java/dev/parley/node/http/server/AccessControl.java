@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface AccessControl {
 
-  /** Lets every key in. */
+  /** Admits every user. */
   AccessControl OPEN = (call, endpoint) -> endpoint.accept(call);
 
   /**
-   * Passes a call to its endpoint, now or later, or refuses it. The signature is not verified yet.
+   * Passes a call to its endpoint, now or later, or rejects it. The signature is not verified yet.
    */
   void enter(HttpCall call, Consumer<HttpCall> endpoint);
 }

@@ -27,7 +27,7 @@ public final class BodyReader {
   /** Each time this many bytes have arrived, it counts as progress of the sender. */
   private static final int PROGRESS_BYTES = 16 * 1024;
 
-  /** The largest message fits, even if JSON escapes each of its characters. */
+  /** The body limit for a re-upload, which fits the largest message even if fully JSON-escaped. */
   private static final int MAX_REUPLOAD_BYTES = 512 * 1024;
 
   private final Vertx vertx;
@@ -38,7 +38,7 @@ public final class BodyReader {
     this.timeoutMs = limits.request().toMillis();
   }
 
-  /** A full list is as long as a full piece. */
+  /** Returns an endpoint's body limit. The longest piece list has the size of a piece. */
   private int maxBytes(Endpoint endpoint) {
     if (endpoint == Endpoint.REUPLOAD) {
       return MAX_REUPLOAD_BYTES;
@@ -187,7 +187,9 @@ public final class BodyReader {
       vertx.cancelTimer(timer);
     }
 
-    /** A piece takes long on a slow line, so the time limit is for each part of it. */
+    /**
+     * Restarts the request timeout on progress, since a piece takes long over a slow connection.
+     */
     private void extendTime() {
       if (exchange.ownsConnection()) {
         RequestTimeoutHandler.extend(exchange.request().connection());

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the CORS headers. vertx-web's handler does not fit: it refuses requests from origins that
+ * Sets the CORS headers. vertx-web's handler does not fit: it rejects requests from origins that
  * are not allowed, also those from the node's own pages and preflights whose error a page should
  * read.
  */

@@ -63,7 +63,7 @@ public final class EndpointRouter {
   public static Router forServer(
       Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
     EndpointRouter routes = new EndpointRouter(vertx, false, endpoints, handler);
-    // Without this, vertx-web would log each request that it refuses, and answer in plain text.
+    // Without this, vertx-web would log each request that it rejects, and answer in plain text.
     routes.router.route().failureHandler(routes::failed);
     return routes.router;
   }

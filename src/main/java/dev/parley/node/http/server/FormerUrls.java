@@ -1,8 +1,5 @@
 package dev.parley.node.http.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import io.vertx.core.Future;
@@ -19,13 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 /**
- * The public HTTPS URLs that a node had before its present one. A browser keeps an account for one
+ * The public HTTPS URLs that a node had before its current one. A browser keeps an account for one
  * origin, so people need the old URL until they have moved. Thread-safe.
  *
  * <p>The file {@code public-urls} has a line for each URL that has worked, the newest first. The
- * present URL gets its line only when it works too, so a mistyped one displaces none.
+ * current URL gets its line only when it works too, so a mistyped one displaces none.
  */
 public final class FormerUrls {
 
@@ -52,7 +51,11 @@ public final class FormerUrls {
     return new FormerUrls(null, null, List.of());
   }
 
-  /** Blocks on the disk. */
+  /**
+   * Blocks on disk I/O.
+   *
+   * @param url the node's URL; null if it has none
+   */
   public static FormerUrls read(Path data, @Nullable URI url) {
     URI present = url == null ? null : publicUrl(url.toString());
     if (present == null || !Files.isDirectory(data)) {
@@ -88,17 +91,17 @@ public final class FormerUrls {
     return LocalMachine.isHost(url.getHost()) ? null : url;
   }
 
-  /** The newest first. */
+  /** Returns the former URLs, newest first. */
   public List<URI> all() {
     return worked.stream().filter(url -> !url.equals(present)).limit(MAX_URLS).toList();
   }
 
-  /** The URLs from which people should move: none until the present one works. */
+  /** The URLs from which people should move: none until the current one works. */
   public List<URI> toLeave() {
     return confirmed.future().isComplete() ? all() : List.of();
   }
 
-  /** Succeeds when the present URL may take the place of the former ones. */
+  /** Succeeds when the current URL may take the place of the former ones. */
   public Future<Void> replaced() {
     return all().isEmpty() ? Future.succeededFuture() : confirmed.future();
   }
@@ -107,19 +110,19 @@ public final class FormerUrls {
     return all().stream().anyMatch(url -> origin.equals(Cors.originOf(url.toString())));
   }
 
-  /** Notes that the present URL works. Blocks on the disk. */
+  /** Notes that the current URL works. Blocks on disk I/O. */
   public synchronized void confirmPresent() {
     if (present != null && confirmed.tryComplete()) {
       save(Stream.concat(Stream.of(present), all().stream()).toList());
     }
   }
 
-  /** Blocks on the disk. */
+  /** Removes former URLs. Blocks on disk I/O. */
   public synchronized void forget(List<URI> urls) {
     save(worked.stream().filter(url -> !urls.contains(url)).toList());
   }
 
-  /** A failure is only logged: a node with a full disk must still start. */
+  /** Saves the URLs. A failure is only logged, since a node with a full disk must still start. */
   private void save(List<URI> urls) {
     if (urls.equals(worked)) {
       return;

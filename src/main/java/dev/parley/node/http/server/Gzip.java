@@ -40,12 +40,12 @@ public final class Gzip {
     return weight.replace(" ", "").matches("q=0(\\.0*)?");
   }
 
-  /** For files, which are compressed once. */
+  /** Compresses at the default level, for static files that are compressed once. */
   public static Buffer compress(byte[] content) {
     return compress(content, Deflater.DEFAULT_COMPRESSION);
   }
 
-  /** For single responses, which are compressed on an event loop. */
+  /** Compresses at a fast level, for dynamic responses on an event loop. */
   public static Buffer compressQuickly(byte[] content) {
     return compress(content, Deflater.BEST_SPEED);
   }

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class Http2Heads extends Http2FrameListenerDecorator {
 
-  /** The objects around one header. */
+  /** The estimated object overhead of one header. */
   private static final int HEADER_BYTES = 256;
 
   /** Vert.x keeps the path as it was sent, and also its parts. */
@@ -67,7 +67,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
       if (Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(header.getKey())) {
         pathBytes += PATH_COPIES * length;
       } else {
-        // As bytes, and as a string once it was read.
+        // A header is in memory twice: as bytes, and as a string once it is read.
         headerBytes += HEADER_BYTES + 2 * length;
       }
     }

@@ -44,7 +44,7 @@ public final class Http2Limits implements ConnectionActivity {
   /** How many pings, settings and tiny pieces of a body may come at once. */
   private static final int MAX_SMALL_FRAMES = 200;
 
-  /** Flow control holds back bodies, but not the heads of responses. */
+  /** The limit on unsent bytes. HTTP/2 flow control covers response bodies, but not headers. */
   private static final int MAX_UNSENT_BYTES = 256 * 1024;
 
   private static final int SMALL_FRAMES_PER_SECOND = 20;
@@ -87,7 +87,8 @@ public final class Http2Limits implements ConnectionActivity {
   /** Watches a connection. Call this when it is opened. */
   public static Http2Limits watch(HttpConnection connection, HttpLimits limits, OpenStreams all) {
     ChannelPipeline pipeline = Channels.of(connection).pipeline();
-    // It would close a quiet event stream, and any ping would reset it.
+    // Remove Netty's idle timeout: it would close a quiet event stream, and any ping would reset
+    // it.
     pipeline.remove(IdleStateHandler.class);
     Http2Limits watch =
         new Http2Limits(
@@ -114,7 +115,7 @@ public final class Http2Limits implements ConnectionActivity {
 
   private void start(OpenStreams all) {
     context.channel().attr(KEY).set(this);
-    // Also for a client that never acknowledges the settings.
+    // Enforce the stream limit even if the client never acknowledges the settings.
     codec.connection().remote().maxActiveStreams(MAX_STREAMS);
     codec.connection().addListener(new Streams(all));
     forgetFirstSettings();
@@ -155,7 +156,7 @@ public final class Http2Limits implements ConnectionActivity {
     return ip;
   }
 
-  /** Resets a stream, even after the end of its response was written, which Vert.x refuses. */
+  /** Resets a stream, even after the end of its response was written, which Vert.x rejects. */
   void reset(HttpServerRequest request, Http2Error reason) {
     int stream = (int) request.streamId();
     if (codec.connection().stream(stream) != null) {
@@ -218,7 +219,7 @@ public final class Http2Limits implements ConnectionActivity {
     }
   }
 
-  /** Limits the frames that take much more memory than their size: as an answer, or in a queue. */
+  /** Limits the frames that take much more memory than their size: as a response, or in a queue. */
   private final class SmallFrames extends Http2FrameListenerDecorator {
 
     private final TokenBucket frames =

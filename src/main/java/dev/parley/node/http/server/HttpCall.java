@@ -41,7 +41,7 @@ public record HttpCall(
 
   private static final CharSequence BINARY = HttpHeaders.createOptimized(BodyReader.BINARY);
 
-  /** Shorter responses fit into a few packets anyway. */
+  /** The smallest response that is compressed; shorter ones fit into a few packets anyway. */
   private static final int MIN_GZIP_BYTES = 4_096;
 
   public boolean isSigned() {

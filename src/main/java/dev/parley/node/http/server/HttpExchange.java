@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A request and its response, which is sent once. For use on one event loop. */
+/** A request and its response, which is sent once. Confined to one event loop. */
 public final class HttpExchange {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
@@ -146,7 +146,7 @@ public final class HttpExchange {
     this.onWrite = action;
   }
 
-  /** Reports such a record. Call it before the response. */
+  /** Reports a record that the request has stored or found stored. Call it before responding. */
   public void wrote(SignedRecord record) {
     onWrite.accept(record);
   }
@@ -160,7 +160,7 @@ public final class HttpExchange {
     this.bodyHash = hash;
   }
 
-  /** Whether the entrance has found that an operator signed the request. */
+  /** Whether access control has found that an operator signed the request. */
   public boolean isOfOperator() {
     return isOfOperator;
   }

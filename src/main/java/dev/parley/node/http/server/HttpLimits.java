@@ -35,7 +35,7 @@ public record HttpLimits(
   /** Heap that an idle connection takes, also one with an event stream. */
   public static final int CONNECTION_BYTES = 6 * 1024;
 
-  /** The same with TLS and HTTP/2. */
+  /** The heap that an idle connection uses with TLS and HTTP/2. */
   public static final int TLS_CONNECTION_BYTES = 24 * 1024;
 
   private static final long HEAP = Runtime.getRuntime().maxMemory();

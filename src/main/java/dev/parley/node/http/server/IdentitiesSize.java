@@ -5,7 +5,7 @@ import dev.parley.protocol.Limits;
 /** The size of a response with several identities. */
 public final class IdentitiesSize {
 
-  /** Enough for all readers of an encrypted group. */
+  /** The maximum number of identities per request. */
   public static final int MAX_USERS = 256;
 
   /** What a user takes at least in the request: an address in quotes. */

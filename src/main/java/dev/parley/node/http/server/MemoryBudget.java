@@ -80,7 +80,7 @@ public final class MemoryBudget {
 
   /**
    * @param maxWaiting how many requests may wait; above it, one request of the address with the
-   *     most waiting requests is refused
+   *     most waiting requests is rejected
    */
   MemoryBudget(long total, int maxWaiting, LongSupplier nanoTime, Gauges gauges) {
     this.total = total;
@@ -139,7 +139,7 @@ public final class MemoryBudget {
     return address.users.computeIfAbsent(user, key -> new User(address, key));
   }
 
-  /** Refuses requests that waited too long, and disconnects slow clients. Call it regularly. */
+  /** Rejects requests that waited too long, and disconnects slow clients. Call it regularly. */
   void tick() {
     long now = nanoTime.getAsLong();
     while (!arrivals.isEmpty()

@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the store does not answer, at most once a minute, since every request fails then. For
- * use on one event loop.
+ * Logs that the store does not respond, at most once a minute, since every request fails then.
+ * Confined to one event loop.
  */
 public final class MissingStoreLog {
 

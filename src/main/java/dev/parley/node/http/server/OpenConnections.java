@@ -24,7 +24,7 @@ public final class OpenConnections {
   /** Only this many of the oldest connections are searched for an idle one. */
   private static final int MAX_SEARCHED = 32;
 
-  /** Further connections of a member still count for their IP address. */
+  /** The connections attributed to one member; further ones count towards the per-IP limit. */
   private static final int MAX_OF_MEMBER = 64;
 
   /** Only a connection that counts for its IP address has this attribute. */

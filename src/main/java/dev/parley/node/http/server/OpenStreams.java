@@ -12,14 +12,20 @@ import java.util.Map;
  */
 public final class OpenStreams {
 
-  /** Enough for a browser that loads the page, however small the heap is. */
+  /**
+   * The minimum budget for request headers, which lets a browser load the web client even with a
+   * small heap.
+   */
   private static final long MIN_HEAD_BYTES = 1024 * 1024;
 
   private final HttpMetrics metrics;
   private final Shares streams;
   private final Shares heads;
 
-  /** Also those of closing connections: many more heads can arrive before their memory is free. */
+  /**
+   * The memory of all request headers, including those of closing connections, which is not free
+   * yet.
+   */
   private long allHeadBytes;
 
   /**
@@ -55,7 +61,7 @@ public final class OpenStreams {
     heads.subtract(connection, bytes);
   }
 
-  /** How much of something each connection has. */
+  /** Accounts each connection's use of one limited resource. */
   private final class Shares {
 
     private final long max;

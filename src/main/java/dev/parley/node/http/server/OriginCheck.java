@@ -39,7 +39,7 @@ public final class OriginCheck {
   }
 
   /**
-   * For the API of a node. A local node lets every key in, so it also refuses what a proxy or an
+   * For the API of a node. A local node lets every key in, so it also rejects what a proxy or an
    * application's server has brought from another machine.
    */
   public static OriginCheck ofApi(boolean isLocalNode, Cors cors, String pageCode) {

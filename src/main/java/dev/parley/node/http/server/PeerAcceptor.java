@@ -17,7 +17,7 @@ public interface PeerAcceptor {
               + " it");
 
   /**
-   * Returns why a peer is refused; null if it may connect.
+   * Returns why a peer is rejected; null if it may connect.
    *
    * @param isDirect whether the peer is on this machine, and no proxy is in between
    */
@@ -32,7 +32,7 @@ public interface PeerAcceptor {
    */
   void accept(Future<Channel> channel, InetSocketAddress remote, String key);
 
-  /** Refuses every peer, and tells it why. */
+  /** Rejects every peer, and tells it why. */
   static PeerAcceptor refusing(String reason) {
     return new PeerAcceptor() {
       @Override

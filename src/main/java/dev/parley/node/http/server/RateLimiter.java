@@ -48,7 +48,7 @@ public final class RateLimiter {
     this.fullAt =
         Caffeine.newBuilder()
             .maximumSize(MAX_KEYS)
-            // By then the bucket is full, so eviction changes nothing.
+            // An idle bucket has refilled by this time, so evicting it changes nothing.
             .expireAfterAccess(Duration.ofNanos(2 * bucketNanos + SECOND))
             .executor(Runnable::run)
             .ticker(ticker)

@@ -13,7 +13,7 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * Refuses requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
+ * Rejects requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
  * requests without exactly one Host header.
  */
 final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
@@ -33,7 +33,7 @@ final class RequestHeadValidator extends ChannelInboundHandlerAdapter {
     context.fireChannelRead(message);
   }
 
-  /** Throws for a head that the decoder of HTTP/1 would refuse, but that of HTTP/2 accepts. */
+  /** Throws for a head that the decoder of HTTP/1 would reject, but that of HTTP/2 accepts. */
   static void checkHttp2(HttpServerRequest request, HttpLimits limits) {
     String target = request.uri() == null ? "" : request.uri();
     if (target.length() > limits.uriBytes()) {

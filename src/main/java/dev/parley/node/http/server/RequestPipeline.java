@@ -25,8 +25,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the requests of one event loop and calls their endpoints. Each step is cheaper than the
- * next one: route, rate limit of the IP address, headers, memory, body, {@link AccessControl}.
+ * The entry point of every HTTP request on one event loop. It applies admission control, and then
+ * calls the endpoint's handler.
+ *
+ * <p>The cheapest checks come first, so that a flood is rejected early: routing, the per-IP rate
+ * limit, headers, the memory budget, the body, and {@link AccessControl}.
  */
 public final class RequestPipeline {
 
@@ -221,7 +224,7 @@ public final class RequestPipeline {
     HttpServerRequest request = exchange.request();
     Credentials claimed = Credentials.of(request.headers(), siblings, clock.millis());
     if (claimed.isForSibling() && endpoint.isForOperators()) {
-      // Otherwise a node could repeat at all others what an operator has asked of it.
+      // Prevents a node from replaying an operator's request at its siblings.
       throw HttpError.because(
           ErrorCode.NOT_THIS_NODE,
           "an operator's request must reach the node that it is signed for: use that node's own address, not a load balancer");
@@ -236,7 +239,7 @@ public final class RequestPipeline {
           endpoint,
           ip,
           claimed.user(),
-          // It is read into one array, which is passed on.
+          // A binary body is read into one array and never copied.
           bodies.expectedLength(request, endpoint) + MemoryBudget.MIN_BYTES,
           () ->
               bodies.read(

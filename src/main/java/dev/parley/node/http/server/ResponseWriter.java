@@ -88,7 +88,7 @@ public final class ResponseWriter {
     }
     send(request, content, memory);
     if (isOwnHttp2(request)) {
-      // A client that takes no response could make each of its streams keep 12 KiB.
+      // Free the headers, or a client that never reads could pin 12 KiB per stream.
       Http2Limits.clearHeaders(request);
     }
   }
@@ -147,7 +147,9 @@ public final class ResponseWriter {
     }
   }
 
-  /** Resets a stream whose client takes nothing. With HTTP/1, the idle timeout does that. */
+  /**
+   * Resets an HTTP/2 stream whose client stops reading. With HTTP/1, the idle timeout does that.
+   */
   private Future<Void> inTime(HttpServerRequest request, Future<Void> sent) {
     if (!sent.isComplete() && isOwnHttp2(request)) {
       long timer = vertx.setTimer(idleMs, late -> abort(request));
@@ -176,7 +178,7 @@ public final class ResponseWriter {
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(last.length()));
     }
-    // Vert.x refuses to reset a stream of HTTP/2 after end().
+    // Vert.x rejects to reset a stream of HTTP/2 after end().
     return response.write(last).compose(written -> response.end());
   }
 

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 /**
  * Limits the bytes that one IP address may write at an open node. Keys cost nothing there, so a
  * quota for each user would stop nobody. Files have an allowance of the same size for themselves,
- * so that they never hold up texts. Thread-safe.
+ * so that they never delay texts. Thread-safe.
  */
 public final class WriteLimit {
 

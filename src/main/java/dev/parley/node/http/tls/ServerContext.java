@@ -21,7 +21,7 @@ import javax.net.ssl.SSLParameters;
 /** The versions, ciphers and protocols that the HTTPS port offers. */
 final class ServerContext extends DelegatingSslContext {
 
-  /** Those of TLS 1.3, and those of TLS 1.2 with forward secrecy and authenticated encryption. */
+  /** The cipher suites of TLS 1.3, and those of TLS 1.2 with forward secrecy and AEAD. */
   private static final List<String> CIPHERS =
       List.of(
           "TLS_AES_128_GCM_SHA256",
@@ -56,7 +56,7 @@ final class ServerContext extends DelegatingSslContext {
   protected void initEngine(SSLEngine engine) {
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setAlgorithmConstraints(new OnlyCurves());
-    // Not by Netty's selector: with TLS 1.2 Java calls that only after it has chosen the key.
+    // Set ALPN directly: with TLS 1.2, Java calls Netty's selector only after choosing the key.
     parameters.setApplicationProtocols(
         new String[] {"h2", "http/1.1", "http/1.0", ServerKeys.ACME_PROTOCOL});
     engine.setSSLParameters(parameters);
@@ -74,7 +74,7 @@ final class ServerContext extends DelegatingSslContext {
   }
 
   /**
-   * Refuses key exchange in finite fields. No browser needs it, and an attacker would choose the
+   * Rejects key exchange in finite fields. No browser needs it, and an attacker would choose the
    * largest field to make each handshake as slow as possible.
    */
   private static final class OnlyCurves implements AlgorithmConstraints {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Gives each handshake the current certificate for its name, or that of a challenge. */
 final class ServerKeys extends X509ExtendedKeyManager {
 
-  /** The protocol by which an authority asks for the answer to its challenge (RFC 8737). */
+  /** The protocol by which an authority asks for the response to its challenge (RFC 8737). */
   static final String ACME_PROTOCOL = "acme-tls/1";
 
   private static final String ALIAS = "node";

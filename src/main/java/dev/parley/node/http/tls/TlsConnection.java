@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsConnection extends SslHandler {
 
-  /** Two records. More can pile up only while a step of the handshake waits for its thread. */
+  /**
+   * The limit on buffered ciphertext: two TLS records. More accumulates only while a handshake task
+   * is queued.
+   */
   private static final int MAX_UNDECRYPTED_BYTES = 32 * 1024;
 
   /** The messages that TLS itself may send. A handshake needs fewer than ten. */
@@ -95,7 +98,7 @@ final class TlsConnection extends SslHandler {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) throws Exception {
-    // Else the queue would keep the memory of connections that no limit counts any more.
+    // Cancel the queued handshake task, which would keep the closed connection in memory.
     if (steps.last != null) {
       handshakes.cancel(steps.last);
     }

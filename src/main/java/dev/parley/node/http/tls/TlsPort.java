@@ -14,7 +14,7 @@ import io.vertx.core.spi.tls.SslContextFactory;
 import java.io.UncheckedIOException;
 import javax.net.ssl.SSLException;
 
-/** What all event loops of the HTTPS port share. Thread-safe. */
+/** The state shared by all event loops of the HTTPS port. Thread-safe. */
 public final class TlsPort {
 
   private final HttpLimits limits;

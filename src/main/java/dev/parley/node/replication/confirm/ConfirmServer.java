@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the records that siblings send, and confirms them. For the loop of the host only. */
+/** Stores the records that siblings send, and confirms them. Confined to the libp2p event loop. */
 public final class ConfirmServer {
 
   /** A sibling uses one stream. The second is for the moment in which it replaces that. */
@@ -71,7 +71,7 @@ public final class ConfirmServer {
     }
   }
 
-  /** A failure resets the stream, which refuses all its records. */
+  /** A failure resets the stream, which rejects all its records. */
   private Future<Buffer> answer(PeerId peer, Buffer request) {
     byte[] bytes = FramedStream.bytes(request);
     return verifier

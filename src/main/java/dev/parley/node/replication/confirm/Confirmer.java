@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Gets records confirmed by a sibling. It asks all connected siblings at once, and the first
- * confirmation counts, so that a dead or slow one delays nothing. For the loop of the host only.
+ * Implements synchronous replication: sends records to all connected siblings in parallel, and
+ * completes on the first acknowledgement, so a dead or slow sibling adds no latency. Confined to
+ * the libp2p event loop.
  */
 public final class Confirmer {
 

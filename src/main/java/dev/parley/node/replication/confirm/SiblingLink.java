@@ -30,7 +30,7 @@ final class SiblingLink {
   private int inFlight;
   private boolean isFlushScheduled;
 
-  /** When the sibling last answered, or was asked while it owed no answer. */
+  /** When the sibling last responded, or was asked while it owed no response. */
   private long silentSince;
 
   SiblingLink(Connection connection, Loop loop) {
@@ -42,7 +42,7 @@ final class SiblingLink {
     return connection;
   }
 
-  /** Whether the sibling has let a request time out, and has not answered since. */
+  /** Whether the sibling has let a request time out, and has not responded since. */
   boolean isStalled() {
     return inFlight > 0 && loop.now() - silentSince >= ConfirmRequest.TIMEOUT_MILLIS;
   }

@@ -10,7 +10,7 @@ final class Unconfirmed {
   private final byte[] encoded;
   private final Promise<ConfirmResult> result = Promise.promise();
 
-  /** The siblings that may still confirm it. */
+  /** The number of siblings that may still acknowledge the record. */
   private int remaining;
 
   Unconfirmed(byte[] encoded, int siblings) {
@@ -30,7 +30,7 @@ final class Unconfirmed {
     result.tryComplete(ConfirmResult.REPLICATED);
   }
 
-  /** One sibling will not confirm it. */
+  /** Notes that one sibling will not acknowledge the record. */
   void refused() {
     if (--remaining == 0) {
       result.tryComplete(ConfirmResult.REFUSED);

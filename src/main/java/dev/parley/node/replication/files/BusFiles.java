@@ -14,7 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** Reaches the node's files over the event bus. For use on one context only. */
+/** Reaches the node's files over the event bus. Confined to one Vert.x context. */
 public final class BusFiles implements LocalFiles {
 
   /** The fetcher and the server limit their requests themselves; each peer adds up to two. */

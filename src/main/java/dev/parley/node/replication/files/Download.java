@@ -12,13 +12,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A file of which some peer has pieces that this node lacks: who has which, and who sends which.
+ * The state of one file download: which peers have which missing pieces, and which requests are in
+ * flight.
  */
 final class Download {
 
   static final int NONE = -2;
 
-  /** After so long, a piece for which a reader waits is also asked of another peer. */
+  /**
+   * The delay before a hedged request: a piece that a reader awaits is then also requested from
+   * another peer.
+   */
   static final long TAKEOVER_MILLIS = 2_000;
 
   private record Claim(PeerDownloader source, long at) {}
@@ -29,7 +33,7 @@ final class Download {
   private final Map<Integer, Claim> claims = new HashMap<>();
   private boolean hasList;
 
-  /** Pieces are fetched from here on: a reader is likely to want those after its last one. */
+  /** The read-ahead position: a reader is likely to want the pieces after its last one. */
   private int position;
 
   Download(LiveFile file, FileState state) {

@@ -19,12 +19,13 @@ final class Downloads {
 
   private static final Logger LOG = LoggerFactory.getLogger(Downloads.class);
 
-  /**
-   * Pieces on their way, 16 MiB. Beyond it each peer may have one, so none can block the others.
-   */
+  /** Pieces in transit, 16 MiB. Beyond it each peer may have one, so none can block the others. */
   private static final int MAX_IN_FLIGHT = 64;
 
-  /** With more, the oldest wish loses its place at the front, until its reader asks again. */
+  /**
+   * The maximum number of prioritized pieces. The oldest loses its priority until its reader asks
+   * again.
+   */
   private static final int MAX_WANTED = 64;
 
   private final LocalFiles files;
@@ -62,7 +63,7 @@ final class Downloads {
     diskLow = low;
   }
 
-  /** What readers wait for, the oldest first. */
+  /** Returns the pieces that readers are waiting for, oldest first. */
   Set<TransferRequest.Get> wanted() {
     return wanted;
   }

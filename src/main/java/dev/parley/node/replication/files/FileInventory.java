@@ -16,19 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds what the node lacks, by comparing its live files with its disk. Incomplete files for which
- * {@link MissingFiles} has no room are only counted, and paged from the store when they are needed.
+ * Finds what the node is missing, by comparing its live files with its disk. Incomplete files for
+ * which {@link MissingFiles} has no room are only counted, and paged from the store when they are
+ * needed.
  */
 final class FileInventory {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileInventory.class);
 
-  /** With more changes waiting, a scan of all files finds them. */
+  /** The maximum number of queued file changes; on overflow, a full scan finds them. */
   private static final int MAX_CHANGES = 4_096;
 
   private static final long MIN_SCAN_PAUSE_MILLIS = 1_000;
 
-  /** Scans pause so many times longer than they take. */
+  /** The cooldown between scans, as a multiple of a scan's duration. */
   private static final int SCAN_PAUSE_FACTOR = 20;
 
   /** A number of files, with their missing bytes. */

@@ -20,8 +20,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the requests of peers for lists and pieces. They take turns in one queue, in which each
- * peer has few places, so a flood of requests slows down only its sender.
+ * Serves piece lists and pieces to peers. Each peer has few slots in a shared queue, so a request
+ * flood slows down only its sender.
  */
 final class FileServer {
 
@@ -34,7 +34,7 @@ final class FileServer {
   /** How many requests of all peers use the disk at a time. */
   static final int MAX_RUNNING = 4;
 
-  /** Memory for unsent answers. Above it, the stream that has not read for longest is reset. */
+  /** Memory for unsent responses. Above it, the stream that has not read for longest is reset. */
   private static final long ANSWER_BYTES =
       Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 

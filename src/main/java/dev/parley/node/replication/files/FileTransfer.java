@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the bytes of the node's live files in the background, and serves them to its peers. It
- * stores nothing of its own: a restart finds again what is missing. For the loop of its host only.
+ * stores nothing of its own: a restart finds again what is missing. Confined to the libp2p event
+ * loop.
  */
 public final class FileTransfer implements PeerListener {
 
@@ -43,6 +44,7 @@ public final class FileTransfer implements PeerListener {
   private final Map<PeerId, PeerDownloader> sources = new LinkedHashMap<>();
   private final Alarm ticks;
 
+  /** The timer for disk-space checks, while started. */
   private Loop.@Nullable Timer diskChecks;
 
   private boolean checking;
@@ -51,7 +53,7 @@ public final class FileTransfer implements PeerListener {
   /**
    * Starts answering peers; must be called before the host listens.
    *
-   * @param limit for the bytes of files alone, so that they never hold up a peer's records
+   * @param limit for the bytes of files alone, so that they never delay a peer's records
    * @param isCatchingUp whether no peer was found to have the same records yet
    */
   public FileTransfer(
@@ -195,7 +197,7 @@ public final class FileTransfer implements PeerListener {
         rules.wrongPieces());
   }
 
-  /** That nobody has a file is no fault of this node, and no warning. */
+  /** Warns if low disk space blocks downloads. A file that no peer has causes no warning. */
   public List<Warning> warnings() {
     if (!downloads.isDiskLow() || inventory.missingFiles() == 0) {
       return List.of();

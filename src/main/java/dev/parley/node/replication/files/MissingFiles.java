@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incomplete files that the node tracks in memory, and when it asks for each. It waits half as
- * long as a file has made no progress, so it follows a running upload closely, and asks ever more
- * rarely for what nobody has.
+ * Tracks incomplete files and schedules their retries. The backoff is half the time since a file's
+ * last progress, so a running upload is followed closely and an unavailable file is polled ever
+ * more rarely.
  */
 final class MissingFiles {
 

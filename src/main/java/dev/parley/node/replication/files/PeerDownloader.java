@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches from one connected peer: asks what it has, and then for those pieces. Each peer has its
- * own queues, so one that is slow or has thousands of files holds up no other.
+ * own queues, so one that is slow or has thousands of files delays no other.
  */
 final class PeerDownloader {
 
@@ -39,7 +39,10 @@ final class PeerDownloader {
   private static final int FIRST_WINDOW = 2;
   private static final int MAX_WINDOW = 16;
 
-  /** Slower answers shrink the window, so that little waits in front of a reader's piece. */
+  /**
+   * The latency above which the request window shrinks, which limits head-of-line blocking for a
+   * reader's piece.
+   */
   private static final long SLOW_MILLIS = 1_000;
 
   private static final Backoff BACKOFF = new Backoff(1_000, 600_000);
@@ -52,7 +55,7 @@ final class PeerDownloader {
   private final PeerRules rules;
   private final long unlimitedBeforeMs;
 
-  /** The one that has waited longest comes first. */
+  /** The active downloads, least recently served first. */
   private final Map<FileRef, Download> downloads = new LinkedHashMap<>();
 
   private @Nullable RequestChannel channel;
@@ -66,7 +69,8 @@ final class PeerDownloader {
   private boolean closed;
 
   /**
-   * @param unlimitedBeforeMs files with an earlier stamp do not count against the limit of bytes
+   * @param unlimitedBeforeMs files with an earlier HLC timestamp do not count against the bandwidth
+   *     limit
    */
   PeerDownloader(
       Host host,
@@ -85,7 +89,7 @@ final class PeerDownloader {
     pausedUntil = loop.now();
   }
 
-  /** How long the peer is left alone, after a failure or a wrong piece. */
+  /** Returns the remaining backoff for this peer, after a failure or a corrupt piece. */
   long pauseMillis() {
     return Math.max(pausedUntil - loop.now(), rules.penaltyMillis(peer));
   }
@@ -193,7 +197,7 @@ final class PeerDownloader {
     shared.withdraw(this, download);
   }
 
-  /** What a reader waits for may exceed the window by two. */
+  /** Requests the pieces that readers await. They may exceed the request window by two. */
   private void requestWanted() {
     for (TransferRequest.Get wanted : List.copyOf(shared.wanted())) {
       Download download = downloads.get(wanted.ref());
@@ -203,7 +207,10 @@ final class PeerDownloader {
     }
   }
 
-  /** Files take turns, so that a small one does not wait for a large one. */
+  /**
+   * Requests the next piece, round-robin over the files, so that a large file cannot starve a small
+   * one.
+   */
   private boolean requestNext() {
     for (Download download : downloads.values()) {
       if (request(download, download.next(this))) {
@@ -256,7 +263,8 @@ final class PeerDownloader {
               pauses = 0;
               if (isLimited(download.file())) {
                 long size = download.file().size();
-                // The list creates the file on the disk, so it pays what a tiny file lacks.
+                // The piece list creates the file on disk, so it carries the minimum charge for a
+                // tiny file.
                 long extra = index == FileRequest.LIST ? Pieces.charged(size) - size : 0;
                 rules.charge(peer, bytes.length + (int) extra);
               }
@@ -277,7 +285,7 @@ final class PeerDownloader {
     }
   }
 
-  /** Leaves the peer alone for a while, and then asks for everything again. */
+  /** Backs off from the peer, and then queries all files again. */
   private void failed(Throwable cause) {
     if (pausedUntil <= loop.now()) {
       LOG.debug("cannot fetch files from {}: {}", peer, cause.toString());

@@ -9,9 +9,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * When a peer may be asked for pieces. A new connection changes neither its penalty nor its debt.
- */
+/** The penalties and bandwidth limits for downloading from peers. Both survive a reconnect. */
 final class PeerRules {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerRules.class);
@@ -34,7 +32,7 @@ final class PeerRules {
     return wrongPieces;
   }
 
-  /** Nodes check a piece before they send it, so a wrong one is no accident. */
+  /** Penalizes a peer for a corrupt piece. Honest nodes verify each piece before sending it. */
   void penalize(PeerId peer, LiveFile file) {
     wrongPieces++;
     if (penaltyMillis(peer) == 0) {
@@ -55,7 +53,7 @@ final class PeerRules {
     limit.accountOf(peer.toString()).accept(bytes);
   }
 
-  /** How long the peer is above its limit of bytes. */
+  /** How long the peer is above its bandwidth limit. */
   long debtMillis(PeerId peer) {
     return limit.debtMillis(peer.toString());
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingFileQueries {
 
-  /** More due files are left to a sweep. */
+  /** The maximum number of queued due files; the overflow is left to a sweep. */
   private static final int MAX_DUE = 1_024;
 
   private final FileInventory inventory;

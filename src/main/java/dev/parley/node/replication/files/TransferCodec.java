@@ -13,12 +13,12 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of the file protocol. The answer to a {@code Get} is just the bytes, or empty. */
+/** The messages of the file protocol. The response to a {@code Get} is just the bytes, or empty. */
 final class TransferCodec {
 
   static final String PROTOCOL = "/parley/files/1.0.0";
 
-  /** The most files in one {@code Have}. */
+  /** The maximum number of files in one {@code Have}. */
   static final int MAX_FILES = 64;
 
   private static final int REF_BYTES = Address.LENGTH + Hash.LENGTH;
@@ -90,7 +90,7 @@ final class TransferCodec {
   }
 
   /**
-   * The answer to a {@code Have}.
+   * The response to a {@code Have}.
    *
    * @param held for each file the indexes of the stored pieces; null without its list
    */

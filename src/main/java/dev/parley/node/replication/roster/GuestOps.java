@@ -29,8 +29,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ops that one guest has shown. It stores only those of the roster's present admins, with their
- * past, so a stranger can add nothing of its own. The others wait in memory for such an op.
+ * The roster ops received from one peer that is not admitted yet. Only ops of current admins and
+ * their ancestors are stored, so a stranger cannot inject ops. The others are buffered in memory
+ * until an admin's op references them.
  */
 final class GuestOps {
 
@@ -42,7 +43,7 @@ final class GuestOps {
   private final RosterStore store;
   private final RecordVerifier verifier;
 
-  /** In the order in which they were shown. */
+  /** The buffered ops, in the order received. */
   private final Map<Hash, MemberOp> waiting = new LinkedHashMap<>();
 
   /**
@@ -111,8 +112,8 @@ final class GuestOps {
   }
 
   /**
-   * The op by which the guest itself has joined as a node, if its link is live here. No admin's op
-   * is after it until the link is revoked.
+   * Returns the op by which the unadmitted peer has joined as a node, if its invitation is valid
+   * here. No admin's op descends from it until the invitation is revoked.
    */
   private Future<List<MemberOp>> ownJoin() {
     MemberOp join = waiting.values().stream().filter(this::addsGuest).findFirst().orElse(null);
@@ -155,7 +156,7 @@ final class GuestOps {
         .map(outcomes -> outcomes.stream().anyMatch(one -> one.status() == Outcome.Status.STORED));
   }
 
-  /** The given ops come first. */
+  /** Returns the given ops, followed by their buffered ancestors. */
   private Map<Hash, MemberOp> withAncestors(List<MemberOp> ops) {
     Map<Hash, MemberOp> found = new LinkedHashMap<>();
     Deque<MemberOp> next = new ArrayDeque<>(ops);

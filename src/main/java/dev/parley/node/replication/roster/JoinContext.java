@@ -11,7 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * What all connections of a private node share.
+ * The state shared by all connections of a private node.
  *
  * @param network the network id
  */
@@ -20,7 +20,7 @@ record JoinContext(
 
   static final String PROTOCOL = "/parley/join/1.0.0";
 
-  /** The answer to a {@link JoinRequest.Show} comes after all ops. Guests have less time. */
+  /** The response to a {@link JoinRequest.Show} comes after all ops. Guests have less time. */
   static final RequestOptions REQUESTS =
       RequestOptions.DEFAULT
           .withMaxLength(JoinRequest.MAX_BYTES)

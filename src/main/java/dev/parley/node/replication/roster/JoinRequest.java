@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** A request of the join protocol: {@code u8 type} and a body. */
 sealed interface JoinRequest {
 
-  /** The most ids or ops in a request or an answer. */
+  /** The maximum number of ids or ops in a request or a response. */
   int MAX_ITEMS = 256;
 
   /** The ops of one request, without their lengths. */
@@ -23,7 +23,7 @@ sealed interface JoinRequest {
   Buffer encode();
 
   /**
-   * Asks to be admitted. Answered by one byte, a {@link Verdict}.
+   * Asks to be admitted. The reply is one byte, a {@link Verdict}.
    *
    * @param proof shows the network id to who knows it, and to nobody else
    * @param accepts whether the sender would admit the receiver
@@ -42,7 +42,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** The answer to {@link Hello}. */
+  /** The response to {@link Hello}. */
   enum Verdict {
     OTHER_NETWORK,
     NOT_A_NODE,
@@ -60,7 +60,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** Asks which of these ops the receiver has. Answered by their ids. */
+  /** Asks which of these ops the receiver has. The reply is their ids. */
   record Has(List<Hash> ids) implements JoinRequest {
     @Override
     public Buffer encode() {
@@ -68,7 +68,7 @@ sealed interface JoinRequest {
     }
   }
 
-  /** Encoded ops, each after its past. The answer is empty. */
+  /** Carries encoded ops in topological order. The response is empty. */
   record Ops(List<byte[]> ops) implements JoinRequest {
     @Override
     public Buffer encode() {
@@ -79,8 +79,8 @@ sealed interface JoinRequest {
   }
 
   /**
-   * Asks the receiver to show the ops that the sender lacks and may see. Answered afterwards, by
-   * the receiver's tips. Only admitted peers tell each other their tips.
+   * Asks the receiver to show the ops that the sender is missing and may see. Answered afterwards,
+   * by the receiver's tips. Only admitted peers tell each other their tips.
    */
   record Show(List<Hash> tips) implements JoinRequest {
     @Override

@@ -16,26 +16,26 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The join protocol with one guest. The side that dialled says hello. If either side refuses, both
- * show what they may of their rosters, and it says hello once more.
+ * The admission handshake with one peer. The dialer sends Hello. If either side rejects the other,
+ * both send the roster ops that they may disclose, and the dialer retries once.
  */
 final class JoinSession {
 
   /** Requests of a guest since it last brought a new op. */
   private static final int MAX_REQUESTS = 24;
 
-  /** What all visits share. */
+  /** The state shared by all join sessions. */
   interface Shared {
 
     /**
-     * Runs the tasks of all guests one after the other, so that a link's last use is taken once.
+     * Serializes the tasks of all sessions, so that an invitation's last use cannot be spent twice.
      */
     <T> Future<T> inTurn(Supplier<Future<T>> task);
 
     /** Whether the removal of this peer may be looked up now, which reads the whole roster. */
     boolean mayLookUpRemoval(PeerId peer);
 
-    /** Tells the operator of a peer that has dialled this node in vain. */
+    /** Logs a rejected inbound peer for the operator. */
     void refused(PeerId peer, String reason);
   }
 
@@ -123,7 +123,7 @@ final class JoinSession {
         : String.valueOf(failure.getMessage());
   }
 
-  /** Answers a request of the guest. Any failure ends the visit. */
+  /** Handles a request of the unadmitted peer. Any failure ends the session. */
   Future<Buffer> answer(Buffer request) {
     return Future.succeededFuture(request)
         .map(JoinRequest::decode)
@@ -187,7 +187,7 @@ final class JoinSession {
             });
   }
 
-  /** Shows the roster to a node that refuses this one, and a removed node only its removal. */
+  /** Shows the roster to a node that rejects this one, and a removed node only its removal. */
   private Future<Void> show() {
     if (hasShown) {
       return Future.succeededFuture();

@@ -13,14 +13,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The guests of a private node. For the loop only. */
+/**
+ * The admission handshakes of a private node with its unadmitted peers (guests). Confined to the
+ * libp2p event loop.
+ */
 final class JoinSessions implements JoinSession.Shared {
 
   private static final Logger LOG = LoggerFactory.getLogger(JoinSessions.class);
 
   private static final long REMOVAL_MILLIS = 10_000;
 
-  /** Strangers cause the lines of the log, so there is at most one a minute. */
+  /** The minimum interval between log lines, which strangers can trigger. */
   private static final long LINE_MILLIS = 60_000;
 
   private static final long SAME_PEER_LINE_MILLIS = 3_600_000;

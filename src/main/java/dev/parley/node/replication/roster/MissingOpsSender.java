@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Shows a peer the ops of the roster that it lacks, oldest first. */
+/** Sends a peer the roster ops that it is missing, oldest first. */
 final class MissingOpsSender {
 
-  /** Each round narrows a chain of ops 256-fold; what is still unclear then is sent. */
+  /**
+   * The search rounds for the peer's position in the op history. Each narrows it 256-fold; the
+   * remainder is sent.
+   */
   private static final int ROUNDS = 3;
 
   private final RosterStore store;
@@ -29,7 +32,8 @@ final class MissingOpsSender {
   }
 
   /**
-   * Shows some ops and their past. After an interruption, the next call goes on where the peer is.
+   * Sends ops with their ancestors. After an interruption, the next call resumes from what the peer
+   * has.
    *
    * @param peer sends a request to the peer
    * @param had ops that the peer is known to have

@@ -18,7 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Dials the other nodes of the roster, with exponential backoff. For the loop only. */
+/**
+ * Dials the other nodes of the roster, with exponential backoff. Confined to the libp2p event loop.
+ */
 final class NodeDialer implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeDialer.class);
@@ -94,7 +96,7 @@ final class NodeDialer implements PeerListener {
     return targets.values().stream().anyMatch(target -> target.dialer.failures() > 0);
   }
 
-  /** Makes all nodes due. */
+  /** Resets the dial backoff of all nodes. */
   void reset() {
     targets.values().forEach(Target::reset);
   }

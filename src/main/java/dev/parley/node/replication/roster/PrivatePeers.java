@@ -25,20 +25,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes a libp2p host a node of a private network. For the loop of the host only. */
+/** Makes a libp2p host a node of a private network. Confined to the libp2p event loop. */
 public final class PrivatePeers implements AdmissionPolicy {
 
   private static final Logger LOG = LoggerFactory.getLogger(PrivatePeers.class);
 
   private static final long TICK_MILLIS = 1_000;
 
-  /** A node that is alone has only to notice a change of its own addresses. */
+  /** The tick interval of a single node, which only has to notice changes of its own addresses. */
   private static final long IDLE_TICK_MILLIS = 10_000;
 
-  /** A removed node dials this often, since its removal may turn void. */
+  /** The dial interval of a removed node, whose removal may still become unauthorized. */
   private static final long REMOVED_DIAL_MILLIS = 3_600_000;
 
-  /** How long it may dial each time: enough for a few rounds of dials. */
+  /** The length of a removed node's dial window: enough for a few rounds of dials. */
   private static final long REMOVED_WINDOW_MILLIS = 5_000;
 
   private static final StreamLimits STREAMS = new StreamLimits(4, 4);
@@ -205,7 +205,10 @@ public final class PrivatePeers implements AdmissionPolicy {
     visits.add(guest);
   }
 
-  /** The limits of streams and of their length bound the memory, so there is no budget. */
+  /**
+   * Serves a join-protocol stream. The limits on stream count and message length bound its memory,
+   * so it needs no budget.
+   */
   private void serve(Stream stream) {
     Connection connection = stream.connection();
     Requests.answer(

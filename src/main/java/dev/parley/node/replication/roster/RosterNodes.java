@@ -22,10 +22,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which peers are nodes of the network, by the roster that this node has. For the loop only. */
+/**
+ * Which peers are nodes of the network, by the roster that this node has. Confined to the libp2p
+ * event loop.
+ */
 final class RosterNodes {
 
-  /** Addresses of peers that are kept, since each takes a square root on the curve. */
+  /** The size of the cache from peer ids to addresses; deriving one decompresses a curve point. */
   private static final int MAX_ADDRESSES = 1_024;
 
   private final RosterStore store;
@@ -46,7 +49,7 @@ final class RosterNodes {
   private boolean hasCompared;
 
   /**
-   * @param onChange is called when the answers of this class may have changed
+   * @param onChange is called when the responses of this class may have changed
    */
   RosterNodes(RosterStore store, PeerId self, List<PeerId> introducers, Runnable onChange) {
     this.store = store;
@@ -71,7 +74,7 @@ final class RosterNodes {
     }
   }
 
-  /** Asks the store, whose published roster may still be on its way. */
+  /** Asks the store, whose published roster may still be in transit. */
   Future<Void> refresh() {
     return store.<RosterSummary>query(new Query.CurrentRoster()).compose(this::update);
   }
@@ -126,12 +129,12 @@ final class RosterNodes {
         : standing != RosterStatus.STRANGER;
   }
 
-  /** Notes that this node has got the roster of another node. */
+  /** Notes that this node has received the roster of another node. */
   void compared() {
     hasCompared = true;
   }
 
-  /** Whether a peer gets gossip, sync and all the rest. */
+  /** Whether a peer is authorized for gossip, sync and the other protocols. */
   boolean accepts(PeerId peer) {
     Address address = addressOf(peer);
     return adds.containsKey(address) || isNew != null && introducers.contains(address);
@@ -161,8 +164,8 @@ final class RosterNodes {
   }
 
   /**
-   * The ops whose past a peer must have: the adds of both nodes, which are no heads if they came by
-   * a link, and the heads.
+   * Returns the ops that a peer must have with all their ancestors: the roster's heads, and the
+   * adds of both nodes, which are not heads if an invitation signed them.
    */
   Future<List<Hash>> tipsFor(PeerId peer) {
     return store

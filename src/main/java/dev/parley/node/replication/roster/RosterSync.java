@@ -11,7 +11,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the roster with an admitted peer, in both directions. For the loop only. */
+/**
+ * Compares the roster with an admitted peer, in both directions. Confined to the libp2p event loop.
+ */
 final class RosterSync {
 
   private static final Logger LOG = LoggerFactory.getLogger(RosterSync.class);
@@ -25,8 +27,8 @@ final class RosterSync {
   }
 
   /**
-   * Gives both nodes the admins' ops of both. Fails only if the peer is gone afterwards: other
-   * records must not wait for a roster that cannot be compared.
+   * Exchanges the admins' roster ops with a peer. Fails only if the peer disconnects, since a
+   * roster failure must not block other records.
    */
   Future<Void> compare(PeerId peer) {
     Connection connection = context.host().connection(peer);

@@ -8,15 +8,18 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how fast a peer may bring new records. A peer gets into debt by what was stored, and its
- * next records wait until that is paid. For one thread only.
+ * A token-bucket limit on the bytes of new records per peer. Bytes are charged after storing, so a
+ * peer can go into debt, which delays its next records. Not thread-safe.
  */
 public final class PeerByteLimit {
 
-  /** A peer that was quiet may bring the bytes of this time at once. */
+  /** The burst size, in seconds at the allowed rate. */
   private static final int BURST_SECONDS = 600;
 
-  /** With more senders, the one that was quiet for longest starts again without debt. */
+  /**
+   * The maximum number of tracked senders. The least recently active is evicted, which clears its
+   * debt.
+   */
   private static final int MAX_SENDERS = 4_096;
 
   private static final int KIB = 1_024;
@@ -29,7 +32,7 @@ public final class PeerByteLimit {
   private static final class Account {
     private final TokenBucket kib;
 
-    /** Less than a KiB, which is not charged yet. */
+    /** The remainder below one KiB, which is not charged yet. */
     private long bytes;
 
     private Account(TokenBucket kib) {
@@ -52,7 +55,7 @@ public final class PeerByteLimit {
     return new PeerByteLimit(0, () -> 0, peer -> peer);
   }
 
-  /** Returns what takes the bytes that were stored; it also works after the peer has left. */
+  /** Returns a callback that charges stored bytes to a peer, even after it has disconnected. */
   public LongConsumer accountOf(String peer) {
     if (kibPerSecond == 0) {
       return bytes -> {};

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the bytes of the new records that each peer has brought in the last day, so that an admin
- * sees which node floods. For one thread only.
+ * sees which node floods. Not thread-safe.
  */
 public final class PeerBytes {
 
-  /** With more peers, the one that was quiet for longest is forgotten. */
+  /** The maximum number of tracked peers; the least recently active is evicted. */
   private static final int MAX_PEERS = 1_024;
 
   /** Authors that wait for their lookup; the bytes of further ones count as no stranger's. */

@@ -28,6 +28,5 @@ public interface RecordStore {
   /** Records of the domain from before this time are deleted; 0 if they never are. */
   long cutoffMs(Domain domain);
 
-  /** The node's clock. */
   long nowMs();
 }

@@ -1,7 +1,5 @@
 package dev.parley.node.replication.verification;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
@@ -24,10 +22,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Verifies the records of other nodes and submits the valid ones to the store. Gossip and sync
- * share it, so that a record which arrives both ways is verified once.
+ * Authenticates records from peers: checks their timestamps and signatures on a worker pool, and
+ * submits the valid ones to the writer. Gossip and sync share one instance and its signature cache,
+ * so a record that arrives both ways is verified once.
  */
 public final class RecordVerifier implements Replica {
 
@@ -62,7 +62,10 @@ public final class RecordVerifier implements Replica {
     VALID,
     /** Ahead of this node's clock or past its retention: not stored now, and not penalized. */
     UNTIMELY,
-    /** Not signed by its author, or its stamp is too far from the time that the author signed. */
+    /**
+     * Not signed by its author, or its HLC timestamp is too far from the time that the author
+     * signed.
+     */
     FORGED
   }
 
@@ -70,7 +73,8 @@ public final class RecordVerifier implements Replica {
    * A record with its verdict.
    *
    * @param record null if it could not be decoded
-   * @param isNew whether it is valid and its signature was not verified before, under any stamp
+   * @param isNew whether it is valid and its signature was not verified before, under any HLC
+   *     timestamp
    */
   public record Verified(@Nullable SignedRecord record, Verdict verdict, boolean isNew) {
 
@@ -160,7 +164,10 @@ public final class RecordVerifier implements Replica {
     return store(records, peer, bytes, store::submit);
   }
 
-  /** The same, through another way to the writer. */
+  /**
+   * Stores a peer's valid records with a custom submit function, and accounts the new ones to that
+   * peer.
+   */
   public Future<List<Outcome>> store(
       List<Verified> records,
       String peer,
@@ -194,8 +201,8 @@ public final class RecordVerifier implements Replica {
     for (Verified one : records) {
       if (one.verdict() == Verdict.VALID && outcome.next().status() == Outcome.Status.STORED) {
         long size = requireNonNull(one.record()).contentBytes() + rest / records.size();
-        // Admins see the file too. The limit leaves it out, or it would hold up the peer's
-        // messages.
+        // A file's size appears in the peer's statistics, but not in its rate limit, where it would
+        // delay messages.
         long named = one.record() instanceof FileRecord file ? file.size() : 0;
         peerBytes.add(peer, one.record(), size + named);
         sum += size;
@@ -265,7 +272,7 @@ public final class RecordVerifier implements Replica {
       switch (outcome.status()) {
         case STORED -> stored++;
         case KNOWN -> known++;
-        // It is purged, or became too old between the verification and the write.
+        // The record is purged, or expired between verification and the write.
         case REFUSED -> untimely++;
       }
     }

@@ -15,9 +15,9 @@ public interface Replica {
   Future<Stored> store(Domain domain, List<byte[]> records);
 
   /**
-   * The same, and counts the new records for the peer.
+   * Verifies and stores records, and accounts the new ones to the peer.
    *
-   * @param limited whether they also add to its {@linkplain #debtMillis debt}
+   * @param limited whether they also add to its {@linkplain #debtMillis rate-limit debt}
    */
   default Future<Stored> store(Domain domain, List<byte[]> records, String peer, boolean limited) {
     return store(domain, records);
@@ -31,7 +31,6 @@ public interface Replica {
   /** Records of the domain from before this time are deleted; 0 if they never are. */
   long cutoffMs(Domain domain);
 
-  /** The node's clock. */
   long nowMs();
 
   /** Whether the node belongs to a private network. */

@@ -15,7 +15,7 @@ final class SignatureCache {
   /** Entries of a generation, a few hundred bytes each. */
   private static final int GENERATION = 16_384;
 
-  /** The signature and all that it covers; the stamp is not covered. */
+  /** The signature and all that it covers; the HLC timestamp is not covered. */
   private record Entry(Domain domain, Hash digest, Signed signed) {
 
     static Entry of(SignedRecord record) {
@@ -26,7 +26,7 @@ final class SignatureCache {
   /** The result of a check. */
   enum Result {
     VALID,
-    /** Valid, and seen before: perhaps of a copy with another stamp. */
+    /** Valid, and seen before: perhaps of a copy with another HLC timestamp. */
     CACHED,
     INVALID
   }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The known damage of a database: missing records and damaged tables. It is stored in a file next
+ * The known damage of a database: missing records and corrupt tables. It is stored in a file next
  * to the tables, so that it survives restarts. Thread-safe.
  */
 public final class Damage {
@@ -93,7 +93,7 @@ public final class Damage {
     save();
   }
 
-  /** Records a damaged table; true if it was unknown. */
+  /** Records a corrupt table; true if it was unknown. */
   synchronized boolean addTable(String column, String name) {
     boolean news = tables.putIfAbsent(name, column) == null;
     if (news) {
@@ -121,7 +121,7 @@ public final class Damage {
         check.running(), check.startedMs(), check.tables(), check.read(), damaged);
   }
 
-  /** Column families that have damaged tables. */
+  /** Column families that have corrupt tables. */
   public synchronized Set<String> columns() {
     return Set.copyOf(tables.values());
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.db;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.db.HighWaterMark.Mark;
 import java.io.IOException;
@@ -33,6 +31,7 @@ import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /** An open RocksDB database. Any thread may read; only the writer's thread writes. */
 public final class Database implements AutoCloseable {
@@ -113,7 +112,7 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Opens or creates a database, and upgrades one of an older format. A damaged one is refused,
+   * Opens or creates a database, and upgrades one of an older format. A damaged one is rejected,
    * before RocksDB deletes files.
    */
   public static Database open(StoreOptions options, DatabaseLayout layout) {
@@ -243,7 +242,6 @@ public final class Database implements AutoCloseable {
     return handles.get(family.ordinal() + 1);
   }
 
-  /** The known damage. */
   public Damage damage() {
     return damage;
   }
@@ -296,7 +294,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Checks whether a failure is caused by a damaged table. */
+  /** Checks whether a failure is caused by a corrupt table. */
   public void damaged(RocksDBException e) {
     tableDamage.check(e);
   }
@@ -312,14 +310,14 @@ public final class Database implements AutoCloseable {
     List<byte[]> values = new ArrayList<>(getReadable(family, keys));
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i) == null) {
-        // Only the read of a single key tells a damaged row from a missing one.
+        // Only the read of a single key tells a corrupt row from a missing one.
         values.set(i, get(family, keys.get(i)));
       }
     }
     return values;
   }
 
-  /** The same, with null also for values that cannot be read. */
+  /** Reads the values of several keys, with null for both missing and unreadable ones. */
   public List<byte @Nullable []> getReadable(Family family, List<byte[]> keys) {
     if (keys.isEmpty()) {
       return List.of();
@@ -341,7 +339,7 @@ public final class Database implements AutoCloseable {
     return checked(rocks.newIterator(handle(family), ordered));
   }
 
-  /** The same for a full scan, without filling the cache. */
+  /** Returns an iterator for a full scan, which does not fill the block cache. */
   public RocksIterator scanOnce(Family family) {
     return checked(rocks.newIterator(handle(family), once));
   }
@@ -373,7 +371,7 @@ public final class Database implements AutoCloseable {
 
   /**
    * Waits for room in the write buffers, but not forever. RocksDB itself would block indefinitely
-   * when the disk is full, and clients would never get an answer.
+   * when the disk is full, and clients would never get a response.
    */
   private static void withRetries(Write attempt) throws RocksDBException {
     long start = System.nanoTime();
@@ -430,7 +428,7 @@ public final class Database implements AutoCloseable {
   }
 
   /**
-   * Replaces a column family with an empty one, which also deletes its damaged tables. No other
+   * Replaces a column family with an empty one, which also deletes its corrupt tables. No other
    * thread may use the database meanwhile.
    */
   public void recreate(Family family) throws RocksDBException {
@@ -505,7 +503,7 @@ public final class Database implements AutoCloseable {
     return settings.cache().getUsage();
   }
 
-  /** Flushes and closes it, so the next start needs no log. */
+  /** Flushes and closes the database, so that the next start needs no WAL replay. */
   @Override
   public void close() {
     if (mark != null) {
@@ -520,7 +518,7 @@ public final class Database implements AutoCloseable {
     kill();
   }
 
-  /** Closes it without flushing, as if the process had been killed. */
+  /** Closes the database without flushing, to simulate a crash. */
   public void kill() {
     if (mark != null) {
       mark.close();

@@ -37,7 +37,7 @@ final class DatabaseCheck {
     this.directory = options.directory();
   }
 
-  /** Refuses a database of another program, since opening would add column families to it. */
+  /** Rejects a database of another program, since opening would add column families to it. */
   void refuseForeign() {
     if (!Files.exists(directory.resolve("CURRENT"))) {
       return;
@@ -59,7 +59,7 @@ final class DatabaseCheck {
   }
 
   /**
-   * Refuses a database with a missing table, or with a truncated manifest, which names too few
+   * Rejects a database with a missing table, or with a truncated manifest, which names too few
    * tables.
    *
    * @param acknowledged the sequence number of the newest write that must exist

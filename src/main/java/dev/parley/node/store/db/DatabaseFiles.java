@@ -37,7 +37,7 @@ final class DatabaseFiles {
     return Files.exists(directory.resolve(CURRENT)) || hasRemains(directory);
   }
 
-  /** Refuses files of another user, which remain after a command was run as root. */
+  /** Rejects files of another user, which remain after a command was run as root. */
   static void requireAccess(Path directory) {
     for (String name : names(directory)) {
       Path file = directory.resolve(name);
@@ -57,7 +57,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** Refuses a directory whose tables RocksDB would not find. */
+  /** Rejects a directory whose tables RocksDB would not find. */
   static void requireWhole(Path directory) {
     if (Files.exists(Replacement.byRepair(directory).finished())) {
       throw new StoreException(
@@ -70,7 +70,7 @@ final class DatabaseFiles {
     }
   }
 
-  /** The error for a damaged database, with advice. */
+  /** The error for a corrupt database, with advice. */
   static StoreException refusal(Path directory, String defect) {
     return new StoreException(
         "the database in %s is damaged: %s. Nothing was changed. Run %s, or restore a backup"

@@ -26,7 +26,10 @@ final class DatabaseSettings implements AutoCloseable {
    */
   private static final long LARGEST_MEMTABLE = 16 << 20;
 
-  /** Half of a compressed page of messages. Larger blocks would fill the cache with unused rows. */
+  /**
+   * The SST block size: half of a compressed page of messages. Larger blocks would fill the cache
+   * with unused rows.
+   */
   private static final int BLOCK_BYTES = 8 << 10;
 
   private static final int BLOOM_BITS = 10;
@@ -95,7 +98,7 @@ final class DatabaseSettings implements AutoCloseable {
   /**
    * The column families.
    *
-   * @param uncompacted column families with damaged tables: compacting one would stop all writes
+   * @param uncompacted column families with corrupt tables: compacting one would stop all writes
    */
   List<ColumnFamilyDescriptor> columns(DatabaseLayout layout, Set<String> uncompacted) {
     List<ColumnFamilyDescriptor> columns = new ArrayList<>();
@@ -143,7 +146,7 @@ final class DatabaseSettings implements AutoCloseable {
       column
           .useFixedLengthPrefixExtractor(prefixLength)
           .setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_RATIO)
-          // A full memtable has nearly all prefixes of two bytes.
+          // Filter by whole keys, since a full memtable contains nearly all two-byte prefixes.
           .setMemtableWholeKeyFiltering(true);
     }
     return own(column);

@@ -17,12 +17,15 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whether a writer may write and when its log is synced. For the writer's thread. */
+/**
+ * Monitors disk health to decide whether writes are allowed, and schedules the fsyncs of the WAL.
+ * Confined to the writer's thread.
+ */
 public final class DiskGuard {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskGuard.class);
 
-  /** Between two checks while something is written, or cannot be. */
+  /** The interval of disk checks while the store is writing or unwritable. */
   private static final long CHECK_MS = 1_000;
 
   private static final long IDLE_CHECK_MS = 5_000;
@@ -93,14 +96,14 @@ public final class DiskGuard {
     return !health.hasDiskSpace();
   }
 
-  /** Whether nothing but a lack of free space stands against a write. */
+  /** Whether low disk space is the only obstacle to a write. */
   boolean mayUseReserve() {
     return health.hasFiles() && (!health.hasFailed() || System.nanoTime() - failedAt > RETRY_NANOS);
   }
 
   /**
-   * The free space below which large messages are refused: a tenth of the disk, but between two and
-   * eight times the reserve. A tenth of a large disk is still plenty.
+   * The free space below which large messages are rejected: a tenth of the disk, but between two
+   * and eight times the reserve. A tenth of a large disk is still plenty.
    */
   public static long lowFreeBytes(long diskBytes, long minFreeBytes) {
     long reserve = Math.min(minFreeBytes, Long.MAX_VALUE / 8);
@@ -170,7 +173,8 @@ public final class DiskGuard {
         free.getAsLong(), lowFreeBytes(DiskSpace.total(options.directory()), min), min);
     try {
       if (!health.isWritable() && mayWrite()) {
-        // Clients send no writes while the node isn't ready, so it must try itself.
+        // Probe the disk, since clients send no writes that would reveal its recovery while the
+        // node is not ready.
         database.probe();
         health.recovered();
       }

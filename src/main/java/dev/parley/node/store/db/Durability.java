@@ -2,10 +2,10 @@ package dev.parley.node.store.db;
 
 /** When the write-ahead log is synced to disk. A killed process loses nothing in any mode. */
 public enum Durability {
-  /** Before each durable write is answered; concurrent writes share a sync. */
+  /** Fsync before acknowledging each durable write; concurrent writes share one fsync. */
   ALWAYS,
-  /** At a fixed interval: a power failure loses at most the writes since the last sync. */
+  /** Fsync at a fixed interval. A power failure loses at most the writes since the last one. */
   INTERVAL,
-  /** Whenever the operating system does it. */
+  /** Leave flushing to the operating system. */
   NEVER
 }

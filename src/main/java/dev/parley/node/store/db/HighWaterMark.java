@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * write-ahead log is missing, which RocksDB can't detect.
  *
  * <p>The file is never synced. Its content survives a crash of the process, but not of the machine;
- * after a restart of the machine only synced writes are expected. For the writer's thread.
+ * after a restart of the machine only synced writes are expected. Confined to the writer's thread.
  */
 public final class HighWaterMark implements AutoCloseable {
 

@@ -124,7 +124,7 @@ public final class LogRecovery {
   }
 
   /**
-   * Passes all readable batches of damaged logs to the listener, also those that the database has.
+   * Passes all readable batches of corrupt logs to the listener, also those that the database has.
    * They must be written before {@link #finish}, so that a crash in between loses nothing.
    *
    * @return whether there are any logs
@@ -141,7 +141,7 @@ public final class LogRecovery {
     return !logs.isEmpty();
   }
 
-  /** Renames the folder of damaged logs, which are kept for analysis. */
+  /** Renames the folder of corrupt logs, which are kept for analysis. */
   public void finish() {
     try {
       int number = 1;

@@ -39,7 +39,7 @@ public final class NativeDirectory implements AutoCloseable {
     if (!Files.isWritable(parent)) {
       throw new IOException(parent + " cannot be written to");
     }
-    // That user could swap the library, and root would run it.
+    // Prevents privilege escalation: the directory's owner could swap the library that root loads.
     if (ROOT.equals(System.getProperty("user.name"))
         && !ROOT.equals(Files.getOwner(parent).getName())) {
       throw new IOException(parent + " belongs to another user, as whom this would work");

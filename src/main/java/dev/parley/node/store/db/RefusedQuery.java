@@ -2,7 +2,6 @@ package dev.parley.node.store.db;
 
 import dev.parley.node.bus.Refusal;
 
-/** A query was refused. */
 public final class RefusedQuery extends RuntimeException {
 
   private static final long serialVersionUID = 1;

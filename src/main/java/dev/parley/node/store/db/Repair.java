@@ -166,7 +166,7 @@ public final class Repair {
               });
         }
       } catch (RocksDBException unreadable) {
-        // It is reported when the tables are rescued.
+        // An unreadable table is reported later, during salvage.
       }
     }
     if (!formats.isEmpty() && formats.last() != layout.format()) {

@@ -91,7 +91,8 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
   void clear() {
     delete(unfinished);
     if (Files.exists(finished)) {
-      // The rename comes first, so that a part of it is never taken for the whole.
+      // Rename before deleting, so that a partly deleted database is never mistaken for a complete
+      // one.
       rename(finished, unfinished);
       delete(unfinished);
     }
@@ -168,7 +169,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
       number++;
     }
     if (Files.exists(database)) {
-      // From this time on, the old database is kept.
+      // The modification time starts the old database's retention period.
       database.toFile().setLastModified(System.currentTimeMillis());
       rename(database, kept(number));
     } else {

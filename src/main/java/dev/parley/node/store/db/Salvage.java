@@ -4,7 +4,7 @@ import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Fills a new database with rows from the files of a damaged one. For one thread. */
+/** Fills a new database with rows from the files of a damaged one. Not thread-safe. */
 public interface Salvage extends AutoCloseable {
 
   /** Whether the column family has to be copied, since it can't be computed from others. */

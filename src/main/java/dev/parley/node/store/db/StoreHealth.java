@@ -38,7 +38,7 @@ public final class StoreHealth {
     return warnings;
   }
 
-  /** Whether so little is free that large messages are refused. */
+  /** Whether so little is free that large messages are rejected. */
   public boolean isDiskLow() {
     return freeBytes < lowFreeBytes;
   }
@@ -48,12 +48,12 @@ public final class StoreHealth {
     return freeBytes >= minFreeBytes / 2;
   }
 
-  /** Sets where the condition gets the days that messages are kept. */
+  /** Sets the supplier of the current retention and file size limits. */
   public void setLimits(Supplier<StoreCondition.Limits> inForce) {
     limits = inForce;
   }
 
-  /** Sets what tells of backups and saved keys. It may block on the disk. */
+  /** Sets the supplier of the backup and saved-key status. It may block on disk I/O. */
   public void setSaved(Supplier<RecoveryState.Saved> inDataDirectory) {
     saved = inDataDirectory;
   }
@@ -76,12 +76,12 @@ public final class StoreHealth {
     return fullDisk == null;
   }
 
-  /** Whether a full disk is the only reason why writes are refused. */
+  /** Whether a full disk is the only reason why writes are rejected. */
   boolean lacksOnlySpace() {
     return fullDisk != null && failure == null && missingFiles == null;
   }
 
-  /** Why writes are refused, without the paths that the operator sees. */
+  /** Why writes are rejected, without the paths that the operator sees. */
   String reasonForClients() {
     if (missingFiles != null) {
       return "the database's files were moved, deleted or replaced";
@@ -91,7 +91,7 @@ public final class StoreHealth {
         : "the store cannot write; the node's log says why";
   }
 
-  /** Why writes are refused, for operators. */
+  /** Why writes are rejected, for operators. */
   public String reason() {
     String missing = missingFiles;
     if (missing != null) {

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param directory of the database
  * @param durability when the log is synced
  * @param flushInterval between two syncs with {@link Durability#INTERVAL}
- * @param queueLimit how many records may wait for the writer before it refuses more
+ * @param queueLimit how many records may wait for the writer before it rejects more
  * @param readers how many queries run at once
  * @param cacheBytes the size of the block cache, which includes the write buffers
  * @param writeBufferBytes the size of the write buffers of all column families
- * @param minFreeDiskBytes the free disk space below which writes are refused
+ * @param minFreeDiskBytes the free disk space below which writes are rejected
  * @param retention how long messages are kept
  * @param files the limits of files, unless the node is private
  * @param maxReplayBytes the memory that the replay of one group may take
@@ -78,7 +78,7 @@ public record StoreOptions(
     return files.retention().isZero() ? retention : files.retention();
   }
 
-  /** The same for a database in another directory. */
+  /** Returns a copy of these options with another database directory. */
   public StoreOptions in(Path value) {
     return with(copy -> copy.directory = value);
   }
@@ -105,7 +105,7 @@ public record StoreOptions(
     return copy.toOptions();
   }
 
-  /** The components, as fields that can be changed. */
+  /** A mutable copy of the options, for the {@code with} methods. */
   private final class Copy {
     Path directory = directory();
     Durability durability = durability();

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds damaged tables from failed reads, and turns off compaction for their column families: a
+ * Finds corrupt tables from failed reads, and turns off compaction for their column families: a
  * compaction that fails at the damage would stop all writes. Thread-safe.
  */
 final class TableDamage {
@@ -25,7 +25,7 @@ final class TableDamage {
     this.database = database;
   }
 
-  /** Checks whether a failure is caused by a damaged table. */
+  /** Checks whether a failure is caused by a corrupt table. */
   void check(RocksDBException failure) {
     if (database.isReadOnly()) {
       return;

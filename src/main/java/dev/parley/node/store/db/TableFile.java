@@ -79,7 +79,7 @@ public final class TableFile implements AutoCloseable {
   /**
    * Reads every readable row, also after damage.
    *
-   * @return the number of skipped damaged blocks
+   * @return the number of skipped corrupt blocks
    */
   int each(Listener listener) {
     int damages = 0;
@@ -112,7 +112,7 @@ public final class TableFile implements AutoCloseable {
   }
 
   /**
-   * Moves to the end of the damaged block after the key {@code last}. It finds the end by seeking:
+   * Moves to the end of the corrupt block after the key {@code last}. It finds the end by seeking:
    * first with growing steps, then by binary search.
    *
    * @return the first possible key after it, null if the damage reaches to the end

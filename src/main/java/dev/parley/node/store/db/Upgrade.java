@@ -135,7 +135,7 @@ public final class Upgrade {
     Path checkpoint = replacement.unfinished();
     try (MigratingDatabase database =
         new MigratingDatabase(options.in(checkpoint), stored, layout)) {
-      // The writes of the migrations would hide that the log has lost some.
+      // Detect lost WAL writes now, since the migration's own writes would mask them.
       if (database.newestWrite() < acknowledged) {
         Damage.load(checkpoint, false).setMissing(0);
       }

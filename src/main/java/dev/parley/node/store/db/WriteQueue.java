@@ -16,11 +16,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Collects the requests that reach a writer while it is busy, so that all of them share its next
- * commit. It is bounded, and refuses requests while nothing can be written. For the writer's
- * thread.
+ * The bounded queue behind group commit: requests that arrive while the writer is busy share its
+ * next commit. Rejects requests while the store is not writable. Confined to the writer's thread.
  *
- * @param <T> a request, of one or several changes
+ * @param <T> a request, with one or more changes
  */
 public final class WriteQueue<T> {
 
@@ -119,7 +118,7 @@ public final class WriteQueue<T> {
     return requireNonNull(byUrgency.get(true));
   }
 
-  /** Writes the waiting requests, and refuses later ones. */
+  /** Writes the waiting requests, and rejects later ones. */
   public void stop() {
     drain();
     disk.syncIfNeeded();
@@ -131,7 +130,7 @@ public final class WriteQueue<T> {
   }
 
   /**
-   * Refuses all requests, since nothing can be written. This has no effect on requests that were
+   * Rejects all requests, since nothing can be written. This has no effect on requests that were
    * answered.
    */
   public void refuseAll(List<Message<T>> requests) {

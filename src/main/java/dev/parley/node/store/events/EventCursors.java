@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventCursors {
 
-  /** The limit of the protocol. */
+  /** The protocol's limit on a cursor's length. */
   private static final int MAX_LENGTH = 256;
 
-  /** So many parts fit in a cursor beside this node's. */
+  /** The number of sibling positions that fit in a cursor beside this node's. */
   static final int MAX_SIBLINGS = 8;
 
-  /** A part ends with so many characters from the end of its node's peer id. */
+  /** The length of the peer id suffix that identifies a node in a cursor. */
   private static final int TAG_LENGTH = 6;
 
   private static final Pattern POSITION = Pattern.compile("(\\d+-)([0-9a-f]{8})");
@@ -47,7 +47,10 @@ final class EventCursors {
     this.epoch = epoch;
   }
 
-  /** Turns an {@link Arrival#cursor} into the position that others get, and that back. */
+  /**
+   * Converts between an {@link Arrival#cursor} and its external form, which is mixed with the
+   * database epoch. The function is its own inverse.
+   */
   String mixed(String position) {
     Matcher parts = POSITION.matcher(position);
     return parts.matches()
@@ -81,8 +84,8 @@ final class EventCursors {
   }
 
   /**
-   * The cursor of a stream that is still behind. What was confirmed since does not hold for it, so
-   * it keeps the siblings' parts that it came with.
+   * Returns the cursor of a stream that is still catching up. It keeps the client's sibling
+   * positions, since newer ones would skip events.
    */
   String behind(String position, String cameWith) {
     return shortened(

@@ -43,23 +43,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends new events to live streams, and missed events to streams that reconnect. It reads the
- * arrival log, so it loses nothing even if it lags far behind the writer. For one thread.
+ * Turns committed records into per-user events: it pushes new events to live streams, and replays
+ * missed ones to streams that reconnect with a cursor.
+ *
+ * <p>The feed tails the arrival log, so it can lag behind the writer without losing events.
+ * Confined to the worker thread of {@link EventVerticle}.
  */
 final class EventFeed {
 
   private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
 
-  /** The most arrivals to read at a time, so that requests do not wait long. */
+  /** The maximum number of arrivals to read at a time, so that requests do not wait long. */
   private static final int CHUNK = 1_000;
 
   /**
-   * The rate limit for rows that are read to find the dialog partners and fellow members of users
-   * who change their identity.
+   * The rate limit for rows that are read to find the dialog partners and co-members of users who
+   * change their identity.
    */
   private static final int PARTNERS_PER_SECOND = 100_000;
 
-  /** What it takes to check whether a subscriber has accepted a group. */
+  /** The rows read to check whether a subscriber has accepted a group. */
   private static final int ROWS_PER_CO_MEMBER = 3;
 
   /**
@@ -301,7 +304,7 @@ final class EventFeed {
     return all;
   }
 
-  /** The subscribers who have a user as a fellow member by a group. */
+  /** The subscribers who have a user as a co-member by a group. */
   private Set<Subscriber> coMembers(Address user) {
     Set<Subscriber> found = new HashSet<>();
     Set<Hash> groups = partners.tryTake(1, clock.getAsLong()) ? chats.groups(user) : Set.of();

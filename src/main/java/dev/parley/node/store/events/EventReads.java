@@ -86,7 +86,7 @@ final class EventReads {
   /**
    * The event for one user, null if that user gets none.
    *
-   * @param coMembers the user's fellow members by groups
+   * @param coMembers the user's co-members by groups
    */
   @Nullable Event event(Arrival arrival, Subscriber subscriber, Set<Address> coMembers) {
     Event event = event(arrival);

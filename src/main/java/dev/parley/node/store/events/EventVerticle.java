@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers {@link EventQuery} and sends live events, on one worker thread. The feed exists only
+ * Handles {@link EventQuery} and sends live events, on one worker thread. The feed exists only
  * while there are listeners, so that a node without streams needs no memory for it.
  */
 public final class EventVerticle extends VerticleBase {

@@ -31,7 +31,7 @@ final class Listener {
   /** Sends live events. */
   interface Wire {
 
-    /** Completes when the listener has answered, or the request has failed. */
+    /** Completes when the listener has responded, or the request has failed. */
     Future<?> send(String listener, LiveEvents events);
   }
 

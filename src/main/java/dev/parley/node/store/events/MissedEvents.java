@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads the events that a stream has missed since its cursor, page by page. */
 final class MissedEvents {
 
-  /** The most arrivals that may concern a stream; with more the client reads its lists again. */
+  /**
+   * The maximum number of arrivals that may concern a stream; with more the client reads its lists
+   * again.
+   */
   static final int MAX_MISSED = 1 << 17;
 
-  /** The most arrivals to read for a page, since some no longer produce an event. */
+  /** The maximum number of arrivals to read for a page, since some no longer produce an event. */
   private static final int MAX_ARRIVALS_PER_PAGE = 1_000;
 
   /**
@@ -47,7 +50,7 @@ final class MissedEvents {
   /**
    * The first events after an arrival, null if there are too many.
    *
-   * @param coMembers the fellow members whose identities the subscriber may have missed
+   * @param coMembers the co-members whose identities the subscriber may have missed
    */
   @Nullable Page after(
       long number, Subscriber subscriber, Set<Address> coMembers, int maxMissed, int maxBytes) {

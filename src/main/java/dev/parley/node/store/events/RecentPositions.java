@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The ends of the arrival log in the last minute. Sync leaves out the newest stamps, so it can
- * confirm only a position that is some seconds old.
+ * Samples of the arrival log's tail over the last minute. Sync excludes the newest records, so it
+ * can confirm only a position that is some seconds old.
  */
 final class RecentPositions {
 
@@ -24,7 +24,7 @@ final class RecentPositions {
   private final EventCursors cursors;
   private final HybridClock clock;
 
-  /** The newest first. */
+  /** The samples, newest first. */
   private final Deque<EventQuery.Position> samples = new ArrayDeque<>();
 
   RecentPositions(Database database, EventCursors cursors, HybridClock clock) {
@@ -35,7 +35,7 @@ final class RecentPositions {
 
   void sample() {
     Arrival last = ArrivalLog.last(database);
-    // Read second: the clock has seen the stamp of every record that has arrived.
+    // Read the clock after the log, so that it has observed the timestamp of every arrival so far.
     long stampMs = Hlc.physicalMs(clock.last());
     String cursor = last == null ? null : cursors.mixed(last.cursor());
     if (cursor == null
@@ -48,7 +48,7 @@ final class RecentPositions {
     }
   }
 
-  /** The newest position up to which all stamps are older than this. */
+  /** The newest position up to which all HLC timestamps are older than this. */
   EventQuery.Position olderThan(long ageMs) {
     long limitMs = clock.nowMs() - ageMs;
     return samples.stream()

@@ -13,7 +13,10 @@ import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.signal.Signal;
 import dev.parley.protocol.signal.SignalGate;
 
-/** Decides whose signals reach live streams: only those of who may write there. For one thread. */
+/**
+ * Authorizes and throttles typing signals: only users who may write to a chat can signal there. Not
+ * thread-safe.
+ */
 final class SignalRules {
 
   private final GroupRows groups;

@@ -178,7 +178,7 @@ final class SubscriberRegistry {
 
   /** Sends the collected events to their listeners. */
   void send() {
-    // Subscribers may have joined groups.
+    // Enforce the membership limit, since subscribers may have joined groups.
     makeRoom(0);
     for (Listener listener : listeners.values()) {
       listener.send();

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRow;
@@ -23,14 +21,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Decides whether the node accepts an op of a member or admin from its own client. It accepts only
- * ops that have the effect which the client expects. Ops from other nodes are always stored.
+ * Authorizes a membership op that a member or admin submits to this node. The op is accepted only
+ * if it has the effect that the client expects. Ops from peers are always stored.
  */
 final class GroupPermissions {
 
-  /** The most ops to name in a refusal. A chain of ops in one request can be after that many. */
+  /**
+   * The maximum number of missing ancestors that a rejection lists. A chain of ops in one request
+   * can reference that many.
+   */
   private static final int MAX_UNSEEN = 1_400;
 
   private final GroupRows rows;
@@ -39,12 +41,12 @@ final class GroupPermissions {
   private final boolean undo;
   private final boolean isReplaying;
 
-  /** The loose ops that the op must be after, and is not. */
+  /** Limited ops, not yet referenced by any admin, that the op must descend from but does not. */
   private final Set<Hash> lacking = new LinkedHashSet<>();
 
   private boolean lacksCovered;
 
-  /** The ancestors of the op. If they are unknown, the op is taken to have seen everything. */
+  /** The op's ancestors. Null if unknown; the op is then assumed to descend from all others. */
   private @Nullable OpAncestors past;
 
   /**
@@ -59,7 +61,7 @@ final class GroupPermissions {
     this.isReplaying = isReplaying;
   }
 
-  /** The outcome if the op is refused. */
+  /** The outcome if the op is rejected, otherwise null. */
   @Nullable Outcome check() {
     Refusal refusal = refusal();
     if (refusal == Refusal.STALE_PREV) {
@@ -90,14 +92,18 @@ final class GroupPermissions {
       return Refusal.INVALID;
     }
 
-    // The present title could win against a new one.
+    // A title change must descend from the current title's op, which could otherwise win the
+    // conflict.
     if (!findAncestors(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
       return Refusal.STALE_PREV;
     }
     return refusal(author, rows.member(chat, op.target()));
   }
 
-  /** Returns false if the node lacks a part of the op's past, or if the op is too far behind. */
+  /**
+   * Loads the op's ancestors. Returns false if some are missing, or if the op is too far behind the
+   * heads.
+   */
   private boolean findAncestors(GroupRow group) {
     OpAncestors found = new OpAncestors(rows, chat, group.heads(), op.prev());
     if (found.missing() != null) {
@@ -122,7 +128,8 @@ final class GroupPermissions {
         && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
       return Refusal.NOT_FOUND;
     }
-    // Such an op could outrank, or make void, what the client has not seen.
+    // An op that needs all heads could otherwise outrank or invalidate ops that the client has not
+    // seen.
     boolean needsAllHeads =
         op.makesAdmin()
             || op.isRevoking() && target.isAdmin()
@@ -146,7 +153,7 @@ final class GroupPermissions {
       requireJoins(requireNonNull(target.by()));
     }
     for (Grant grant : open(target.membership())) {
-      // An undo makes the op void by which the admin has stepped down.
+      // An undo invalidates the op by which the admin has stepped down.
       if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
         if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
           return Refusal.NOT_ADMIN;
@@ -163,9 +170,9 @@ final class GroupPermissions {
   }
 
   /**
-   * Whether an undo need not name a grant, because it comes from a link or an admin whose own Add
-   * the op has not seen. The target may have made these, and naming them would keep all that it did
-   * before.
+   * Whether an undo need not reference a grant, because it comes from a link or an admin whose own
+   * Add is not an ancestor of the op. The target may have created these, and referencing them would
+   * keep all its earlier ops authorized.
    */
   private boolean hasUnseenGiver(Grant grant) {
     Membership giver = rows.member(chat, grant.by()).membership();
@@ -178,9 +185,12 @@ final class GroupPermissions {
     return rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended());
   }
 
-  /** Whether the op can end an Add of its target as admin, even if the target has given that up. */
+  /**
+   * Whether the op can terminate an admin grant of its target, even if the target has stepped down.
+   */
   private boolean outranks(Seniority power, MemberRow target) {
-    // With too many grants for a row that is assumed, or an admin could escape by many Adds.
+    // Assume so if the target's grants overflow its row, or an admin could evade removal with many
+    // Adds.
     return target.membership() == null
         || target.membership().grants().stream()
             .anyMatch(
@@ -191,7 +201,8 @@ final class GroupPermissions {
   }
 
   /**
-   * A target with too many grants for a row may have come by this link; the row does not say how.
+   * Requires the op to descend from the target's joins by a link. Needed if the target's grants
+   * overflow its row, which then does not record how it joined.
    */
   private void requireJoins(Address link) {
     for (LimitedAdd add : rows.limited(chat, link).limit(MAX_UNSEEN).toList()) {
@@ -203,7 +214,8 @@ final class GroupPermissions {
   }
 
   /**
-   * The op must be after the invitations and nodes that it ends, and after what they have added.
+   * Requires the op to descend from the invitations and nodes that it terminates, and from their
+   * adds.
    */
   private void requireWhatItEnds() {
     if (undo) {
@@ -220,7 +232,7 @@ final class GroupPermissions {
       rows.addedBy(chat, add.id())
           .takeWhile(any -> lacking.size() < MAX_UNSEEN)
           .forEach(added -> require(added.getKey()));
-      // An op that is after a limited op is after its Add too.
+      // An op that descends from a limited op also descends from the Add that authorizes it.
       if (lacking.size() == before) {
         require(add.id());
       }

@@ -98,7 +98,7 @@ public final class GroupReplay {
    * The rows to change. If not all deletions fit in memory, the last change is a row of {@link
    * Column#REPLAYS}: the group needs another replay.
    *
-   * @throws GroupTooLarge if the ops that count do not fit. Only an admin, or the holder of a link
+   * @throws GroupTooLarge if the authorized ops do not fit. Only an admin, or the holder of a link
    *     that is not revoked, can create that many
    */
   public static List<Change> of(Database database, Hash chat) {
@@ -155,7 +155,7 @@ public final class GroupReplay {
     unlisted.add(op);
   }
 
-  /** Lets each op that may count, and whose past is not complete, wait for a missing ancestor. */
+  /** Marks each potentially authorized op with a missing ancestor as waiting for that ancestor. */
   private void deriveWaiting() {
     Map<Hash, GroupOp> waiting = new HashMap<>();
     graph.waiting().forEach(op -> waiting.put(op.id(), op));
@@ -194,7 +194,7 @@ public final class GroupReplay {
     }
     long number = rows.lastListed(chat);
     if (!unlisted.isEmpty()) {
-      // Before the rows that get the numbers, in case the node stops in between.
+      // Write the counter before the rows that use its numbers, in case of a crash in between.
       changes.add(
           new Change(
               Column.MEMBERS,
@@ -222,7 +222,10 @@ public final class GroupReplay {
     }
   }
 
-  /** Whether a stored row must go. If it is right as it is, it is no longer wanted. */
+  /**
+   * Whether a stored row must be deleted. A row that is already correct is dropped from the pending
+   * writes.
+   */
   private boolean isObsolete(byte[] key, byte[] value) {
     if (key[GroupKeys.FORM] == GroupKeys.LISTED) {
       return !unlisted.remove(Hash.of(value));
@@ -247,7 +250,10 @@ public final class GroupReplay {
         hasMoreHeads || hasAdminLeftOutsideTrunk());
   }
 
-  /** Such an admin keeps power, since no head is after the leave. */
+  /**
+   * Whether an admin has left by an op outside the trunk. That admin keeps authority, since no head
+   * descends from the leave.
+   */
   private boolean hasAdminLeftOutsideTrunk() {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())

@@ -33,7 +33,10 @@ public final class GroupReplayQueue {
   private static final long SLOW_MS = 100;
   private static final int REST = 10;
 
-  /** The most rows to write in one turn of the writer, so that other records are not delayed. */
+  /**
+   * The maximum number of rows to write in one turn of the writer, so that other records are not
+   * delayed.
+   */
   private static final int ROWS_PER_BATCH = 1_000;
 
   private static final long RETRY_MS = 60_000;
@@ -50,7 +53,10 @@ public final class GroupReplayQueue {
   private final Lane quick;
   private final Lane slow;
 
-  /** For the roster alone, so that no group can delay a removal from the network. */
+  /**
+   * A dedicated replay thread for the roster, so that no group can delay a removal from the
+   * network.
+   */
   private final Lane roster;
 
   /** The slow groups that were replayed lately. */

@@ -2,7 +2,7 @@ package dev.parley.node.store.group;
 
 import dev.parley.protocol.Address;
 
-/** The ops that count in a group do not fit into the memory of a replay. */
+/** The authorized ops in a group do not fit into the memory of a replay. */
 public final class GroupTooLarge extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,13 +1,11 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.OpPosition.Part;
+import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -26,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Updates the rows of a group incrementally for one new op, reading only the few rows that it
@@ -39,10 +38,16 @@ import org.rocksdb.RocksDBException;
  */
 final class IncrementalUpdate {
 
-  /** The most former admins whose power one op may end, and the most leaves to look at. */
+  /**
+   * Bounds an incremental update: the maximum number of former admins that one op may terminate,
+   * and of leaves to inspect.
+   */
   private static final int MAX_CHANGED = 64;
 
-  /** The most invitations that one op may end, and the most limited ops that it may keep. */
+  /**
+   * Bounds an incremental update: the maximum number of invitations that one op may terminate, and
+   * of limited ops that it may keep authorized.
+   */
   private static final int MAX_LIMITED = 10_000;
 
   private final GroupRows rows;
@@ -91,14 +96,14 @@ final class IncrementalUpdate {
     return permit != null ? limitedOp(permit) : known != null || leave();
   }
 
-  /** Whether the op has given its target a role in which stored ops of that key may count. */
+  /** Whether the op has granted its target a role that may authorize stored ops of that key. */
   boolean empowersTarget() {
     return empowers;
   }
 
   private boolean create() throws RocksDBException {
     if (group != null) {
-      // If there are several Creates, the one with the lowest id counts.
+      // Of several Creates, the one with the lowest id wins.
       return op.id().compareTo(group.created()) >= 0;
     }
     place = OpPosition.after(List.of(), op, Part.COVERED);
@@ -111,7 +116,7 @@ final class IncrementalUpdate {
     return place.seniority(op.id());
   }
 
-  /** Adds an op that counts to the trunk, gives its target the role, and writes all changes. */
+  /** Adds an authorized op to the trunk, gives its target the role, and writes all changes. */
   private boolean count(GroupRow next, boolean isLimitedOp) throws RocksDBException {
     ChatKind kind = existingGroup().group().kind();
     LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), place.time());
@@ -149,11 +154,11 @@ final class IncrementalUpdate {
 
   // Ops of invitations and nodes.
 
-  /** The Add by which an op counts as a limited op. */
+  /** Returns the Add of an invitation or node that authorizes the op. */
   private @Nullable LimitedAdd permitOf(GroupOp it) {
     LimitedAdd add =
         it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
-    // An end is after all ops that it keeps, so they are in the trunk already.
+    // A terminator descends from all ops that stay authorized, so those are in the trunk already.
     return add != null && !add.ended() && add.permits(it) ? add : null;
   }
 
@@ -163,7 +168,7 @@ final class IncrementalUpdate {
     return count(existingGroup(), true);
   }
 
-  // Ops that do not count.
+  // Unauthorized ops.
 
   /** Applies an op outside the trunk. It has an effect only if its author gives up a role. */
   private boolean leave() throws RocksDBException {
@@ -219,7 +224,7 @@ final class IncrementalUpdate {
 
   // Ops of admins.
 
-  /** Whether the rows cannot tell if the op counts, or if its ancestors do. */
+  /** Whether the derived rows cannot decide if the op and its ancestors are authorized. */
   private boolean isInDoubt(@Nullable Membership author) {
     if (author == null
         || existingGroup().needsReplay()
@@ -227,7 +232,7 @@ final class IncrementalUpdate {
         || past.unseen() == null) {
       return true;
     }
-    // An author who has left may not have seen that.
+    // The author may have left by an op that is not an ancestor of this one.
     boolean hasLeft = author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
     return hasLeft && !past.unseen().isEmpty() || past.outside().stream().anyMatch(this::mayCount);
   }
@@ -237,7 +242,7 @@ final class IncrementalUpdate {
         && (rows.member(chat, it.author()).mayHavePower() || permitOf(it) != null);
   }
 
-  /** The oldest Add by which the op counts. */
+  /** Returns the oldest grant that authorizes the op; null if the op is unauthorized. */
   private @Nullable Grant powerOf(Membership author) {
     return author.grants().stream()
         .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))
@@ -267,8 +272,8 @@ final class IncrementalUpdate {
   }
 
   /**
-   * Whether the op may invalidate an unseen op. The author of that op may lose admin power because
-   * this op revokes it, or because that author gave it up and this op has seen that.
+   * Whether the op may invalidate an unseen op. The author of that op may lose admin authority
+   * because this op revokes it, or because that author gave it up and this op has seen that.
    */
   private boolean mayInvalidateUnseen() {
     return requireNonNull(past.unseen()).stream()
@@ -285,7 +290,8 @@ final class IncrementalUpdate {
   }
 
   /**
-   * Ends the power of junior admins who left: their ops can count until a more senior admin acts.
+   * Terminates the authority of junior admins who have left, which lasts until a more senior admin
+   * acts.
    */
   private boolean endPowerOfThoseWhoLeft(Grant power) {
     List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads invitations, and decides whether they are live. That depends on this node's clock. */
 public final class Invitations {
 
-  /** The most rows to skip for a page, which limits the work of a read. */
+  /** The maximum number of rows to skip for a page, which limits the work of a read. */
   private static final int MAX_SKIPPED = 10_000;
 
   /**
@@ -53,7 +53,10 @@ public final class Invitations {
     this.nowMs = nowMs;
   }
 
-  /** The Adds that an admin's op ends if it is after them. One may come twice. */
+  /**
+   * Returns the Adds that an admin's op terminates if it descends from them, possibly with
+   * duplicates.
+   */
   static Iterator<LimitedAdd> endedBy(GroupRows rows, Hash chat, GroupOp op) {
     if (op.type() != OpType.REMOVE && !op.isRevoking()) {
       return Collections.emptyIterator();
@@ -94,7 +97,7 @@ public final class Invitations {
           Hlc.physicalMs(Math.max(add.from(), rows.member(chat, author).removedAt())));
     }
     if (rows.role(chat, author) != Role.ADMIN) {
-      // A node has signed it. Only the successor for whom it did so may join.
+      // A node has signed this invitation for one successor key, so nobody else may use it.
       return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
     }
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);

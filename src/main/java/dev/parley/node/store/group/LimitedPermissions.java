@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -18,6 +16,7 @@ import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
@@ -40,7 +39,7 @@ final class LimitedPermissions {
     this.op = op;
   }
 
-  /** The Add of the op's author in a limited role that the op names. */
+  /** The Add of the op's author in a limited role that the op references, null if there is none. */
   static @Nullable LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
     return op.prev().stream()
         .map(id -> rows.limited(chat, op.author(), id))
@@ -49,7 +48,7 @@ final class LimitedPermissions {
         .orElse(null);
   }
 
-  /** Whether so many newcomers may still join by links. */
+  /** Whether the group's member limit allows this many more joins by invite links. */
   static boolean hasRoom(GroupRow group, long newcomers) {
     return !group.group().maySend(Role.MEMBER)
         || group.people() + newcomers <= Limits.GROUP_MEMBERS;
@@ -116,7 +115,7 @@ final class LimitedPermissions {
         && roster.waiting().size() >= RosterRows.MAX_WAITING) {
       return Refusal.TOO_MANY_WAITING;
     }
-    // Who cannot get into the link's group does not get into the network by it either.
+    // A user who cannot join the link's group must not join the network by that link either.
     Hash next = link.group();
     return next == null || rows.role(next, op.target()) != null
         ? null
@@ -146,8 +145,8 @@ final class LimitedPermissions {
   }
 
   /**
-   * Whether the link is known not to be after a ban. If the two are concurrent, that may show only
-   * once a join is resolved. With too many grants for a row, a ban is assumed.
+   * Whether the invitation is known not to descend from a ban. If the two are concurrent, that may
+   * show only once a join is resolved. If the user's grants overflow the row, a ban is assumed.
    */
   private boolean isBanned(Hash where, LimitedAdd link) {
     Membership membership = rows.member(where, op.target()).membership();

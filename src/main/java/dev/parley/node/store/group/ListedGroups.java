@@ -28,15 +28,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the queries about listed groups. A node is a member of the groups that it has created, so
- * its inbox is their index. Blocks on the disk.
+ * Handles the queries about listed groups. A node is a member of the groups that it has created, so
+ * its inbox is their index. Blocks on disk I/O.
  */
 public final class ListedGroups {
 
-  /** The most tasks in one answer. */
+  /** The maximum number of tasks in one response. */
   private static final int MAX_TASKS = 200;
 
-  /** Of one group. A flood of them must not crowd out the other tasks. */
+  /**
+   * The maximum number of strangers to remove from one group per pass, so that a flood cannot
+   * starve other tasks.
+   */
   private static final int STRANGERS_AT_ONCE = 20;
 
   /** What the roster says of a key. */

@@ -1,11 +1,9 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Action;
 import dev.parley.node.bus.ListedGroup.State;
 import dev.parley.node.bus.ListedGroup.Task;
+import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupKeys;
@@ -30,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Who may be in one listed group, and in which role. The rules are in the documentation of the
@@ -105,7 +104,7 @@ final class ListedRules {
   }
 
   /**
-   * @param keys the reader's present key, and then the earlier ones
+   * @param keys the reader's current key, and then the earlier ones
    */
   ListedGroup describe(List<Address> keys, boolean forEveryone) {
     int admins =
@@ -143,7 +142,7 @@ final class ListedRules {
     return hasLeft ? State.OPEN : State.DUE;
   }
 
-  /** That of the first of these keys that was ever in the group. */
+  /** Returns the membership of the first of these keys that was ever in the group. */
   private @Nullable Membership lastMembership(List<Address> keys) {
     return keys.stream()
         .map(key -> rows.member(chat, key).membership())
@@ -162,7 +161,7 @@ final class ListedRules {
     }
     for (Address key : keys) {
       MemberRow row = rows.member(chat, key);
-      // With too many grants for a row, the daily limit of joins cannot be checked.
+      // If the grants overflow their row, the daily limit of joins cannot be checked.
       if (row.membership() == null || rows.hasBan(chat, key)) {
         return !row.isMember();
       }
@@ -192,7 +191,7 @@ final class ListedRules {
     return rows.bannedUsers(chat).filter(this::awaitsUnban).map(key -> task(Action.UNBAN, key));
   }
 
-  /** Why the node refuses a join of its own client; null if it does not. */
+  /** Why the node rejects a join of its own client; null if it does not. */
   @Nullable Refusal joinRefusal(LimitedAdd link, GroupOp join) {
     Address newcomer = join.target();
     if (!link.author().equals(node) || !roster.standing(newcomer).isPerson()) {
@@ -225,7 +224,7 @@ final class ListedRules {
     return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
   }
 
-  /** What the node must do about the group as a whole. */
+  /** Returns the pending maintenance task for the group as a whole. */
   @Nullable Task groupTask() {
     if (link() == null) {
       return task(Action.ADD_LINK, null);
@@ -235,16 +234,18 @@ final class ListedRules {
     return hasFormerAdmin && !hasSignedLast() ? task(Action.CONFIRM, null) : null;
   }
 
-  /** Then another op of the node would be after nothing more. */
+  /**
+   * Whether the node has signed the group's only head, so that another op would add no ancestors.
+   */
   private boolean hasSignedLast() {
     MemberOp head = group.heads().size() == 1 ? rows.op(chat, group.heads().get(0)) : null;
     return head != null && head.author().equals(node);
   }
 
   /**
-   * What the node must do about a member.
+   * What the node must do about a member; null for nothing.
    *
-   * @param keys the member's present key, and then the earlier ones
+   * @param keys the member's current key, and then the earlier ones
    */
   @Nullable Task taskFor(MemberRow member, RosterStatus standing, List<Address> keys) {
     Address key = keys.get(0);
@@ -269,7 +270,7 @@ final class ListedRules {
     if (asAdmin.isEmpty()) {
       return wasAppointed(earlier) ? task(Action.APPOINT, key) : null;
     }
-    // An undo may have made the appointment of the old key void.
+    // An undo may have invalidated the appointment of the old key.
     boolean hasInherited =
         member.isAdmin() && asAdmin.stream().filter(Grant::isOpen).allMatch(this::isInherited);
     return hasInherited && !wasAppointed(earlier) ? task(Action.DEMOTE, key) : null;
@@ -288,8 +289,8 @@ final class ListedRules {
   }
 
   /**
-   * Whether the last of a person's keys in the group was an admin by the will of people, until the
-   * node removed it.
+   * Whether a user's last key in the group was an admin appointed by a person, until the node
+   * removed it.
    */
   private boolean wasAppointed(List<Address> keys) {
     for (Address key : keys) {

@@ -55,13 +55,16 @@ import org.rocksdb.RocksIterator;
  */
 public final class MemberWrites {
 
-  /** The most waiting ops that one arriving op may release; with more, the group is replayed. */
+  /**
+   * The maximum number of waiting ops that one arriving op may release; with more, the group is
+   * replayed.
+   */
   private static final int MAX_RELEASED = 256;
 
   /** The memory for ops that arrive during a replay; with more, the group is replayed again. */
   private static final int MAX_POSTPONED_BYTES = 1 << 20;
 
-  /** While so many groups wait for a replay, only the ops of the roster are taken. */
+  /** Load shedding: while this many groups await a replay, only roster ops are accepted. */
   private static final int MAX_WAITING_GROUPS = 10_000;
 
   private static final byte[] NOTHING = {};
@@ -96,12 +99,12 @@ public final class MemberWrites {
   /** The groups whose derived rows are out of date. */
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
 
-  /** Those of them whose replay has written only a part of its changes. */
+  /** The groups whose replay has written only a part of its changes. */
   private final Set<Hash> halfWritten = new HashSet<>();
 
   /**
-   * Those of them that are too large for a replay, each with the author of most ops. They are tried
-   * again at the next start, and when an admin removes somebody.
+   * The groups that are too large to replay, each with the author of most of its ops. They are
+   * retried at the next start, and when an admin removes somebody.
    */
   private final Map<Hash, Address> frozen = new LinkedHashMap<>();
 
@@ -197,7 +200,7 @@ public final class MemberWrites {
         : outcome;
   }
 
-  /** Whether an op may make the ops void that have frozen a group. */
+  /** Whether an op may invalidate the ops that have made a group too large to replay. */
   private boolean mayThaw(Hash chat, GroupOp op) {
     return op.type() == OpType.REMOVE
         && !op.isGivingUp()
@@ -219,7 +222,7 @@ public final class MemberWrites {
     if (postponed.containsKey(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_BUSY);
     }
-    // With current rows, an op that is not listed is void, or a part of its past is missing.
+    // The derived rows are current, so an unlisted op is unauthorized or has missing ancestors.
     LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, GroupOp.of(op));
     return Outcome.refused(
         op.key(), add != null && add.ended() ? Refusal.INVITATION_REVOKED : Refusal.STALE_PREV);
@@ -331,8 +334,8 @@ public final class MemberWrites {
   }
 
   /**
-   * Applies an op, and the stored ops that could not count without it: those that wait for it, and
-   * those of the keys that get power. Returns false if the group must be replayed.
+   * Applies an op, and then the stored ops that it unblocks: its waiting descendants, and the ops
+   * of keys that gain authority. Returns false if the group must be replayed.
    */
   private boolean updateWithDescendants(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
@@ -365,7 +368,10 @@ public final class MemberWrites {
     return true;
   }
 
-  /** These ops can lock a key out though it loses no role, so the entrances must look again. */
+  /**
+   * Invalidates the access-control caches after an op that can lock a key out without revoking a
+   * role.
+   */
   private void noteLockOut(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     if (it.successor() != null || it.replaces() != null || op.type() == OpType.REMOVE) {
@@ -373,7 +379,9 @@ public final class MemberWrites {
     }
   }
 
-  /** Applies one op. If it gives a key power, adds that key's stored ops to {@code released}. */
+  /**
+   * Applies one op. If it gives a key authority, adds that key's stored ops to {@code released}.
+   */
   private boolean updateRows(MemberOp op, Set<MemberOp> released) throws RocksDBException {
     Hash chat = op.chat();
     noteLockOut(op);
@@ -388,7 +396,7 @@ public final class MemberWrites {
             : List.of();
     for (Hash id : earlier) {
       OpPosition place = groups.place(chat, id);
-      // An op that was stored before the Add can be after it only if the order of arrival differed.
+      // An op that was stored before the Add can descend from it only if they arrived out of order.
       if ((place == null || !place.isInTrunk()) && !id.equals(op.key())) {
         released.add(groups.op(chat, id));
       }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Hash;
@@ -15,14 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * The past of a new op, as far as it differs from the past of the heads. It may have more: loose
- * ops, and ops outside the trunk. It may have less: see {@link UnseenOps}.
+ * The ancestors of a new op, stored as a difference from the ancestors of the group's heads. The op
+ * may have additional ones: limited ops that no admin has referenced, and ops outside the trunk.
+ * For those that it lacks, see {@link UnseenOps}.
  */
 final class OpAncestors {
 
-  /** The most ancestors to read that are not in the past of the heads. */
+  /** The maximum number of ancestors to read that are not reachable from the heads. */
   private static final int MAX_UNCOVERED = 64;
 
   private final GroupRows rows;
@@ -30,10 +30,10 @@ final class OpAncestors {
   private final List<Hash> heads;
   private final List<Hash> named;
 
-  /** The ancestors that are not in the past of the heads, each after its own ancestors. */
+  /** The ancestors that are not reachable from the heads, in topological order. */
   private final Map<Hash, OpPosition> uncovered = new LinkedHashMap<>();
 
-  /** The covered ops at which the walk has stopped. */
+  /** The ops at which the traversal stopped, because they are reachable from the heads. */
   private final Map<Hash, OpPosition> covered = new HashMap<>();
 
   private final List<GroupOp> outside = new ArrayList<>();
@@ -85,12 +85,12 @@ final class OpAncestors {
     return ids.stream().map(this::place).toList();
   }
 
-  /** An ancestor that the node lacks. */
+  /** An ancestor that the node is missing, null if none was found. */
   @Nullable Hash missing() {
     return missing;
   }
 
-  /** Whether the walk has given up. Then nothing else is known. */
+  /** Whether the traversal exceeded its limit, which leaves all other results undefined. */
   boolean isTooLarge() {
     return visited > MAX_UNCOVERED;
   }
@@ -108,7 +108,10 @@ final class OpAncestors {
     return outside;
   }
 
-  /** The covered ops that are not in this past; null if there are too many to find them. */
+  /**
+   * Returns the ops that are reachable from the heads but not from the new op; null if the search
+   * exceeds its limit.
+   */
   @Nullable Set<Hash> unseen() {
     if (unseen == null) {
       unseen = Optional.ofNullable(UnseenOps.of(rows, chat, heads, covered.keySet()));
@@ -117,14 +120,14 @@ final class OpAncestors {
   }
 
   /**
-   * Whether an op of the trunk is known to be in this past. False proves nothing if {@link #unseen}
-   * is null.
+   * Whether a trunk op is known to be an ancestor. False is inconclusive if {@link #unseen} is
+   * null.
    */
   boolean contains(Hash id) {
     return place(id) != null || isCovered(id) && unseen() != null && !unseen().contains(id);
   }
 
-  /** Whether an op is in the past of the heads. */
+  /** Whether an op is a head or an ancestor of one. */
   boolean isCovered(Hash id) {
     OpPosition place = rows.place(chat, id);
     return place != null && place.part() == OpPosition.Part.COVERED;

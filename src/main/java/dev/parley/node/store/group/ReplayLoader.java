@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
@@ -30,11 +28,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Loads the ops of a group that can matter, and resolves them. Anybody can store any number of void
- * ops in a group, so it reads only those of keys that still have power, with their ancestors, and
- * then the leaves. Who has power depends on the ops of more senior admins, so it works in rounds.
+ * Loads and resolves the ops that can affect a group's state. Anybody can store any number of
+ * unauthorized ops, so it reads only the ops of keys with authority, their ancestors, and then the
+ * leaves. Authority depends on the ops of more senior admins, so loading proceeds in rounds.
  */
 final class ReplayLoader {
 
@@ -44,7 +43,7 @@ final class ReplayLoader {
    */
   private static final int OP_BYTES = 1_700;
 
-  /** The same for each op that it names. */
+  /** The estimated memory for each parent reference of an op. */
   private static final int PREV_BYTES = 150;
 
   private final GroupRows rows;
@@ -57,7 +56,7 @@ final class ReplayLoader {
 
   private long usedBytes;
 
-  /** The memory that is left for the ops of admins who may turn out to have no power. */
+  /** The memory that is left for the ops of admins who may turn out to have no authority. */
   private long speculativeBytes;
 
   private @Nullable GroupGraph graph;
@@ -117,7 +116,8 @@ final class ReplayLoader {
   }
 
   /**
-   * Only the first admin surely has power. The others are loaded if it is cheap, to save rounds.
+   * Only the first admin surely has authority. The others are loaded if it is cheap, to save
+   * rounds.
    */
   private void loadAdmins(List<Address> admins) {
     loadAll(rows.signedBy(chat, admins.get(0)));
@@ -227,6 +227,7 @@ final class ReplayLoader {
         + op.terms().bytes().length();
   }
 
+  /** Null if the node is missing the op. */
   private @Nullable GroupOp stored(Hash id) {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException("interrupted while loading a group");

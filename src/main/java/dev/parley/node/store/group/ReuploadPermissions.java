@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -25,12 +23,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Decides which ops the node takes back from a device, for one request. Whoever has kept an op can
- * send it, and its author can give it any date. So each op must have an effect by the authority
- * that its author has now, and a join needs an admin who vouches for it. The rows of the op's group
- * must be current.
+ * Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and its
+ * author can backdate it. So each op must be effective under its author's current authority, and a
+ * join needs an admin who vouches for it. The derived rows of the op's group must be current.
  */
 public final class ReuploadPermissions {
 
@@ -38,10 +36,10 @@ public final class ReuploadPermissions {
   private final RosterRows roster;
   private final Address caller;
 
-  /** The limited ops of the request that are not stored, but that an admin's op may name. */
+  /** The limited ops of the request that are not stored, but that an admin's op may reference. */
   private final Map<Hash, MemberOp> held = new HashMap<>();
 
-  /** What the Adds among them would give. */
+  /** The invitations and nodes that the request's buffered, unstored Adds would create. */
   private final Map<Hash, LimitedAdd> heldAdds = new HashMap<>();
 
   public ReuploadPermissions(Database database, Address caller) {
@@ -65,9 +63,9 @@ public final class ReuploadPermissions {
   }
 
   /**
-   * An admin or the successor may bring the ops of a key that has since left the network. Without
-   * them, no later op of the group would have its past. A node is the author of ops in its listed
-   * groups.
+   * Whether an op's author is acceptable for a re-upload. An admin or the successor may upload the
+   * ops of a key that has left the network, since later ops need them as ancestors. A node is the
+   * author of ops in its listed groups.
    */
   private boolean isAuthorAdmitted(MemberOp op) {
     return isInNetwork(op.author())
@@ -88,7 +86,7 @@ public final class ReuploadPermissions {
     return roster.retired().leavesOf(key).size() == 1 && !roster.retired().isReplaced(key);
   }
 
-  /** Why a create is refused; null if it is not. A second one could displace the first. */
+  /** Why a create is rejected; null if it is not. A second one could displace the first. */
   public @Nullable Refusal ofCreate(MemberOp create) {
     if (rows.row(create.chat()) != null) {
       return Refusal.EXISTS;
@@ -102,14 +100,17 @@ public final class ReuploadPermissions {
   // Limited ops.
 
   /**
-   * Whether the link or node that an op names permits it, even if that has expired, is used up or
-   * has ended.
+   * Whether the link or node that an op references permits it, even if that has expired, is used up
+   * or has ended.
    */
   public boolean isLimited(MemberOp op) {
     return addOf(op) != null;
   }
 
-  /** Whether a limited op would be void, since an admin who had not seen it has ended its link. */
+  /**
+   * Whether a limited op would be unauthorized, because an admin who had not seen it has terminated
+   * its invitation.
+   */
   public boolean isVoid(MemberOp op) {
     return requireNonNull(addOf(op)).ended();
   }
@@ -126,17 +127,17 @@ public final class ReuploadPermissions {
     return add != null && add.permits(GroupOp.of(op)) ? add : null;
   }
 
-  /** Keeps a limited op in mind for the later ops of the request. */
+  /** Buffers a limited op, which later ops of the request may reference. */
   public void hold(MemberOp op) {
     held.put(op.key(), op);
-    // Its place and time do not matter for what it permits.
+    // An Add's seniority and time do not affect what it permits.
     Seniority anywhere = new Seniority(0, op.key());
     heldAdds.put(
         op.key(),
         LimitedAdd.of(GroupOp.of(op), requireNonNull(rows.group(op.chat())).kind(), anywhere, 0));
   }
 
-  /** Call it when an op is stored. */
+  /** Removes an op from the buffer once it is stored. */
   public void release(MemberOp op) {
     held.remove(op.key());
   }
@@ -145,7 +146,7 @@ public final class ReuploadPermissions {
     return held.containsKey(id) && held.get(id).chat().equals(chat);
   }
 
-  /** The held ops in the past of an op, each after its own past. */
+  /** Returns the buffered ancestors of an op, in topological order. */
   public List<MemberOp> heldBefore(MemberOp op) {
     Set<MemberOp> found = new LinkedHashSet<>();
     for (Hash id : op.prev()) {
@@ -158,8 +159,8 @@ public final class ReuploadPermissions {
   }
 
   /**
-   * Why these limited ops of a group are refused together; null if they are not. A void one lets
-   * nobody in, and is taken because the op that names it needs its past.
+   * Returns why these limited ops of a group are rejected together. An unauthorized one admits
+   * nobody, and is accepted because another op needs it as an ancestor.
    */
   public @Nullable Refusal ofLimited(Hash chat, List<MemberOp> ops) {
     if (!ops.stream().allMatch(this::isLimited)) {
@@ -177,7 +178,10 @@ public final class ReuploadPermissions {
 
   // Ops of admins, and leaves.
 
-  /** The refusals for an op that is neither a create nor limited, as far as a few rows tell. */
+  /**
+   * Runs the cheap checks, which read only a few rows, on an op that is neither a create nor
+   * limited.
+   */
   public @Nullable Refusal atFirstSight(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
@@ -202,7 +206,7 @@ public final class ReuploadPermissions {
         .allMatch(id -> rows.op(chat, id) != null && rows.awaitedBy(chat, id) == null);
   }
 
-  /** Whether an op would count as that of a present admin, if the held ops were stored. */
+  /** Whether an op would be authorized as a current admin's, if the buffered ops were stored. */
   public boolean isAuthorizedByAdmin(MemberOp op) {
     Membership author = rows.member(op.chat(), op.author()).membership();
     if (!isByAdmin(op) || author == null) {
@@ -218,7 +222,7 @@ public final class ReuploadPermissions {
             .anyMatch(add -> add.equals(group.created()) || past.contains(add));
   }
 
-  /** Whether an op would take back an Add of its own author. */
+  /** Whether an op would revoke an Add of its own author. */
   public boolean takesAddBack(MemberOp op) {
     Hash chat = op.chat();
     List<Hash> named = op.prev().stream().filter(id -> isInTrunk(chat, id)).toList();
@@ -237,7 +241,7 @@ public final class ReuploadPermissions {
         : null;
   }
 
-  /** The open Adds of its author that an op takes back if it is after them. */
+  /** Returns the author's unrevoked Adds that an op revokes if it descends from them. */
   private Stream<Hash> revocableBy(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     if (op.role().isLimited()) {
@@ -255,7 +259,7 @@ public final class ReuploadPermissions {
         .map(grant -> grant.place().op());
   }
 
-  /** What an op names, with the Add of each held op in place of that op. */
+  /** Returns an op's parents, with each buffered op replaced by the Add that authorizes it. */
   private List<Hash> storedPrev(MemberOp op) {
     return Stream.concat(heldBefore(op).stream(), Stream.of(op))
         .flatMap(one -> one.prev().stream())

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Column;
@@ -37,8 +35,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
-/** Answers {@link RosterQuery}s. Blocks on the disk. */
+/** Handles {@link RosterQuery}s. Blocks on disk I/O. */
 public final class RosterHistory {
 
   private final Database database;
@@ -119,7 +118,9 @@ public final class RosterHistory {
         .toList();
   }
 
-  /** A resignation keeps the power of its author until a senior admin acts; a removal does not. */
+  /**
+   * A resignation keeps the authority of its author until a senior admin acts; a removal does not.
+   */
   private boolean hasEndedByResignation(LimitedAdd link) {
     Membership author = groups.member(rosterId(), link.author()).membership();
     return author != null
@@ -127,7 +128,9 @@ public final class RosterHistory {
             .anyMatch(grant -> grant.power() && grant.until() == link.until());
   }
 
-  /** A link with a second join, even a void one, appoints nobody: its holder can sign more. */
+  /**
+   * A link with a second join, even an unauthorized one, appoints nobody: its holder can sign more.
+   */
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
         .madeBy(rosterId(), requireNonNull(groups.op(rosterId(), roster.created())).author())
@@ -150,13 +153,16 @@ public final class RosterHistory {
     return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
   }
 
-  /** Returns null outside the trunk. */
+  /** Returns an op's position in the graph; null outside the trunk. */
   private @Nullable OpPosition place(Hash op) {
     OpPosition place = groups.place(rosterId(), op);
     return place == null || !place.isInTrunk() ? null : place;
   }
 
-  /** Walks back from both sets, deepest first, until only the past of the second one is left. */
+  /**
+   * Traverses the ancestors of both sets, deepest first, until only ancestors of the second set
+   * remain.
+   */
   private Map<Hash, OpPosition> between(List<Hash> of, List<Hash> without) {
     Walk walk = new Walk();
     without.forEach(op -> walk.reach(op, false));
@@ -178,7 +184,7 @@ public final class RosterHistory {
     private final Map<Hash, OpPosition> places = new HashMap<>();
     private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(places));
 
-    /** The ops in the queue that no excluded op is after, so far. */
+    /** The queued ops that are not yet known to be ancestors of an excluded op. */
     private final Set<Hash> wanted = new HashSet<>();
 
     private void reach(Hash op, boolean isWanted) {
@@ -215,7 +221,7 @@ public final class RosterHistory {
     return List.copyOf(ordered);
   }
 
-  /** An add knows only when it was taken back, so the op is found by its time. */
+  /** An add knows only when it was revoked, so the op is found by its time. */
   private List<Hash> removalsOf(Address node) {
     Set<Long> times = new HashSet<>();
     groups

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
@@ -16,13 +14,14 @@ import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether the node accepts the ops of a change of key from its own clients, and whether it
  * lets a successor in. The HTTP API has verified the successor's consent.
  */
 final class SuccessorPermissions {
-  /** How long after the leave a successor is let in. */
+  /** How long after the leave a successor is admitted. */
   private static final long MAX_AGE_MS = 7 * Hlc.DAY_MS;
 
   /** How many invitations nodes sign for one successor. Only a failed attempt needs another. */
@@ -40,7 +39,7 @@ final class SuccessorPermissions {
     this.chat = requireNonNull(roster.id());
   }
 
-  /** Why an op of a member or an admin in the roster is refused; null if it is not. */
+  /** Why an op of a member or an admin in the roster is rejected; null if it is not. */
   @Nullable Refusal check(GroupOp op) {
     if (op.successor() != null) {
       return leaveRefusal(op);
@@ -79,7 +78,7 @@ final class SuccessorPermissions {
     return !rows.member(chat, key).equals(MemberRow.STRANGER);
   }
 
-  /** Why the node's invitation for the successor of {@code old} is refused; null if it is not. */
+  /** Why the node's invitation for the successor of {@code old} is rejected; null if it is not. */
   @Nullable Refusal invitationRefusal(Address old, GroupOp invitation) {
     MemberOp leave = leaveToHonour(old, invitation);
     if (leave == null) {
@@ -89,7 +88,7 @@ final class SuccessorPermissions {
     return attempts < MAX_ATTEMPTS ? null : Refusal.TOO_MANY_INVITATIONS;
   }
 
-  /** The same for the join by that invitation. */
+  /** Returns why a successor's join by the node's invitation is rejected. */
   @Nullable Refusal joinRefusal(Address old, GroupOp join) {
     MemberOp leave = leaveToHonour(old, join);
     return leave != null && join.target().equals(GroupOp.of(leave).successor())
@@ -100,7 +99,7 @@ final class SuccessorPermissions {
   /** The leave of a key whose successor may come in now. */
   private @Nullable MemberOp leaveToHonour(Address old, GroupOp now) {
     List<Hash> leaves = retired.leavesOf(old);
-    // A leave that is not listed came after a removal, or its author's join is void.
+    // A leave that is not listed came after a removal, or its author's join is unauthorized.
     if (leaves.size() != 1 || rows.place(chat, leaves.get(0)) == null || retired.isReplaced(old)) {
       return null;
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ops of a group that the author of a new op had not seen. It walks the graph backwards,
- * deepest op first, from the heads and from the ops that the new op names, until only common
+ * deepest op first, from the heads and from the ops that the new op references, until only common
  * ancestors are left. So the cost depends on how far the two sides have diverged, not on the length
  * of the history.
  */
@@ -46,7 +46,7 @@ final class UnseenOps {
    * The heads and their ancestors that are not ancestors of the new op.
    *
    * @param heads all heads of the group
-   * @param named the ops that the new op names; each must have a place
+   * @param named the ops that the new op references; each must have a place
    * @return null if the search would visit too many ops
    */
   static @Nullable Set<Hash> of(
@@ -79,7 +79,7 @@ final class UnseenOps {
       OpPosition place = requireNonNull(rows.place(chat, op));
       places.put(op, place);
       queue.add(place.seniority(op));
-      // Everybody has seen the Create.
+      // The Create is an ancestor of every op.
       int now = place.depth() == 0 ? by | BY_AUTHOR : by;
       reached.put(op, now);
       open += now == BY_HEADS ? 1 : 0;

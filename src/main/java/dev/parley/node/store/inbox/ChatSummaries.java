@@ -26,18 +26,23 @@ import org.rocksdb.RocksIterator;
 /** Reads the summary of a chat for an inbox: its newest message and the number of unread ones. */
 final class ChatSummaries {
 
-  /** The most messages of non-members to skip when looking for a group's latest visible message. */
+  /**
+   * The maximum number of messages of non-members to skip when looking for a group's latest visible
+   * message.
+   */
   private static final int MAX_INVISIBLE = 100;
 
-  /** The most bytes of messages to read for the recent messages of a chat. */
+  /** The maximum number of bytes of messages to read for the recent messages of a chat. */
   private static final int MAX_RECENT_BYTES = 256 << 10;
 
-  /** The same for the responses after the latest message of a channel's admin. */
+  /** The maximum bytes of responses to scan when looking for a channel's latest admin post. */
   private static final int MAX_RESPONSES_BYTES = 4 << 20;
 
   private static final int UNREAD_CAP = 1_000;
 
-  /** The most rows to read when counting, since own and control messages don't count. */
+  /**
+   * The maximum number of rows to read when counting, since own and control messages don't count.
+   */
   private static final int MAX_COUNTED = 4_000;
 
   private static final int MAX_KEPT_COUNTS = 10_000;

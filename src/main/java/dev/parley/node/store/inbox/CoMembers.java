@@ -19,16 +19,16 @@ import java.util.TreeSet;
 import org.rocksdb.RocksIterator;
 
 /**
- * Finds a user's fellow members: the current members of the groups that the user has accepted and
- * is in, and the people of the user's private network. Channels don't count. Strangers can't make
- * it read more groups, since only the user can accept one.
+ * Finds a user's co-members: the current members of the groups that the user has accepted and is
+ * in, and the people of the user's private network. Channels don't count. Strangers can't make it
+ * read more groups, since only the user can accept one.
  */
 public final class CoMembers {
 
-  /** The most accepted groups and channels to search, the latest joined first. */
+  /** The maximum number of accepted groups and channels to search, the latest joined first. */
   static final int MAX_GROUPS = 256;
 
-  /** The most members that are listed for one user. */
+  /** The maximum number of members that are listed for one user. */
   private static final int MAX_LISTED = 10_000;
 
   private final Database database;
@@ -43,7 +43,7 @@ public final class CoMembers {
     this.rejoining = new Rejoining(database, groups);
   }
 
-  /** Those of the candidates who are fellow members of {@code user}. */
+  /** Those of the candidates who are co-members of {@code user}. */
   Set<Address> among(Collection<Address> candidates, Address user) {
     Set<Address> found = new HashSet<>();
     if (candidates.isEmpty()) {
@@ -54,7 +54,8 @@ public final class CoMembers {
       Hash network = database.options().network();
       if (network != null && groups.member(network, user).isMember()) {
         addMembers(rows, network, sorted, found);
-        // What a colleague began does not turn into a request when that colleague changes keys.
+        // A chat that a co-member started must not become a message request when that user changes
+        // keys.
         RetiredKeys retired = new RetiredKeys(database);
         sorted.stream()
             .filter(
@@ -73,7 +74,7 @@ public final class CoMembers {
     return found;
   }
 
-  /** The user's fellow members by groups; of very many, those of the latest joined groups. */
+  /** The user's co-members by groups; of very many, those of the latest joined groups. */
   public Set<Address> inGroups(Address user) {
     Set<Address> found = new HashSet<>();
     int left = MAX_LISTED;
@@ -95,7 +96,7 @@ public final class CoMembers {
     return found;
   }
 
-  /** Whether the members of a chat that the user is in are fellow members of the user. */
+  /** Whether the members of a chat that the user is in are co-members of the user. */
   public boolean areIn(Hash chat, Address user) {
     return chats.isAccepted(user, chat) && counts(chat, user);
   }

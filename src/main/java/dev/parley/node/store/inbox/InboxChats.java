@@ -18,7 +18,10 @@ public final class InboxChats {
 
   public static final int MAX_GROUPS = 10_000;
 
-  /** The most dialogs or requests to read, since strangers can create any number of them. */
+  /**
+   * The maximum number of dialogs or requests to read, since strangers can create any number of
+   * them.
+   */
   public static final int MAX_DIALOGS = 1_000;
 
   private interface Row {

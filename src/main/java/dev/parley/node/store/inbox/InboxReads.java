@@ -42,15 +42,15 @@ import org.rocksdb.RocksIterator;
 public final class InboxReads {
 
   /**
-   * The most accepted dialogs of one span that are sorted by their latest messages. If there are
-   * more, all of them are placed at the start of the span.
+   * The maximum number of accepted dialogs of one span that are sorted by their latest messages. If
+   * there are more, all of them are placed at the start of the span.
    */
   static final int MAX_SORTED_DIALOGS = 2_000;
 
-  /** The most accepted groups that are sorted by their latest messages. */
+  /** The maximum number of accepted groups that are sorted by their latest messages. */
   static final int MAX_SORTED_GROUPS = 4_096;
 
-  /** The most messages to read when counting unread ones on a page. */
+  /** The maximum number of messages to read when counting unread ones on a page. */
   private static final int MAX_COUNTED_IN_REQUESTS = 10_000;
 
   private static final int MAX_COUNTED = 40_000;

@@ -22,13 +22,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether news deserves a notification: it must be an invitation or still unread, in a chat
- * that the user has accepted or that one of the {@link CoMembers} has begun. The messages of
+ * Decides whether an event deserves a notification: it must be an invitation or still unread, in a
+ * chat that the user has accepted or that one of the {@link CoMembers} has begun. The messages of
  * strangers are never read.
  */
 public final class NotificationReads {
 
-  /** The most messages to read for one decision. */
+  /** The maximum number of messages to read for one decision. */
   private static final int MAX_COUNTED = 40_000;
 
   /**
@@ -79,7 +79,7 @@ public final class NotificationReads {
     return chat.news().hlc() <= chat.since();
   }
 
-  /** The chats of the news, without groups that the user is no longer in. */
+  /** The chats of the notifications, without groups that the user is no longer in. */
   private List<Chat> chats(Address user, List<Notification> news) {
     List<Chat> chats = new ArrayList<>();
     for (Notification one : news) {

@@ -10,7 +10,7 @@ import dev.parley.protocol.ReadPosition;
 
 /**
  * A user accepts a group for one membership. Otherwise, whoever the user has left behind could add
- * the user again, and with them any number of fellow members. The inbox only notes that a chat was
+ * the user again, and with them any number of co-members. The inbox only notes that a chat was
  * accepted once, so a later membership needs a read position that is not before its beginning.
  */
 final class Rejoining {

@@ -140,7 +140,7 @@ final class GroupVerifier {
             "is not what the group's ops lead to");
       }
     } catch (GroupTooLarge e) {
-      // Its rows cannot be checked with this heap.
+      // The group is too large to verify with this heap.
     } catch (RuntimeException e) {
       verifier.report(Column.MEMBERS, chat.view(), "cannot be replayed: " + e.getMessage());
     }

@@ -70,7 +70,6 @@ public final class IntegrityVerticle extends VerticleBase {
     this.firstRoundMs = firstRoundMs;
   }
 
-  /** The number of finished rounds. */
   int rounds() {
     return rounds;
   }
@@ -96,7 +95,7 @@ public final class IntegrityVerticle extends VerticleBase {
     if (tables.isEmpty()) {
       database.damage().checking(true, System.currentTimeMillis(), 0, 0);
       vertx.cancelTimer(nextRound);
-      // The answer must not wait for the first table.
+      // The response must not wait for the first table.
       nextRound = vertx.setTimer(1, timer -> begin());
     }
     request.reply(null);

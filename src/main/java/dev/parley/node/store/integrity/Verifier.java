@@ -65,7 +65,10 @@ public final class Verifier {
   private long records;
   private long derivedRows;
 
-  /** A checksum of the ids that messages erase, less those that rows count. It needs no memory. */
+  /**
+   * A running checksum of erased ids in messages, minus those in the index. It verifies the index
+   * in constant memory.
+   */
   private long erasersLeft;
 
   private long disagreements;
@@ -300,7 +303,9 @@ public final class Verifier {
     expect(value.length == 0, Column.DIRECTIVES, key, "has a value");
   }
 
-  /** It is odd, so that every change of a count changes the sum. */
+  /**
+   * Returns a row's checksum weight, which is odd so that every change of a count changes the sum.
+   */
   private static long weight(byte[] row) {
     return 2L * Arrays.hashCode(row) + 1;
   }

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.rocksdb.RocksDBException;
 
 /**
- * The purges of which nothing is left in the database. All others that count are swept after a
- * start, so a sweep that a crash interrupted is repeated.
+ * The purges whose records are all deleted. All other authorized purges are swept at startup, which
+ * repeats a sweep that a crash interrupted.
  *
- * @param voidings how often adds of the roster had become void until then
+ * @param voidings how often roster adds had become unauthorized until then
  */
 public record CompletedPurges(Set<Hash> purges, long voidings) {
 

@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Deletes the rows of a {@link Sweep} that its purges take, with all that derives from them. */
+/** Deletes the purged records that a {@link Sweep} finds, with their derived rows. */
 final class Eraser {
 
   private record Taken(Row row, SignedRecord record) {}
@@ -94,7 +94,8 @@ final class Eraser {
     }
     Collection<Taken> taken = byKey.values();
     before.accept(taken.stream().map(Taken::record).toList());
-    // First, so that no crash can leave deleted records in the files for good.
+    // Count the records before deleting them, so that a crash cannot skip the compaction that
+    // removes them from disk.
     PurgedRows.add(database, taken.size());
     Set<Hash> chats = new HashSet<>();
     for (Taken one : taken) {

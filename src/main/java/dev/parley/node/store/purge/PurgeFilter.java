@@ -13,8 +13,8 @@ import dev.parley.protocol.records.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which records the purges of one store take now. Any thread may ask; the {@link Purger} keeps
- * it up to date.
+ * Decides which records the store's purges currently cover. Any thread may read; the {@link Purger}
+ * keeps it up to date.
  */
 public final class PurgeFilter implements Purges.Context {
 
@@ -67,7 +67,7 @@ public final class PurgeFilter implements Purges.Context {
 
   @Override
   public @Nullable MemberOp create(Hash chat) {
-    // Not by the group's row, which may wait for a replay.
+    // Read the index of creates, because the group's row may be stale until a replay.
     Hash id = groups.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).findFirst().orElse(null);
     return id == null ? null : groups.op(chat, id);
   }

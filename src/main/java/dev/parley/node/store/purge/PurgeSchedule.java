@@ -24,7 +24,7 @@ public final class PurgeSchedule {
   /** How often the undo files are looked at, and a failed step is tried again. */
   private static final long CHECK_MS = 10_000;
 
-  /** A pause is as long as the step before it, but not longer than this. */
+  /** The maximum delay between purge steps; otherwise the delay equals the last step's duration. */
   private static final long MAX_BACKOFF_MS = 50;
 
   /** What the writer does after a step. */
@@ -32,7 +32,7 @@ public final class PurgeSchedule {
 
     void stepped() throws RocksDBException;
 
-    /** No step is left. */
+    /** Called when all purge work is done. */
     void finished();
 
     void failed();

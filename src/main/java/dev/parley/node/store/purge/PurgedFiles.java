@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says which files have a record in the {@link UndoFiles}. It reads each part of those once, and
- * keeps a Bloom filter of each, so the answer may be a wrong yes. Any thread may ask.
+ * Tests whether an attachment has a record in the {@link UndoFiles}. It reads them incrementally
+ * into one Bloom filter each, so false positives are possible. Thread-safe.
  */
 public final class PurgedFiles {
 
@@ -33,7 +33,7 @@ public final class PurgedFiles {
     this.undo = undo;
   }
 
-  /** Blocks on the disk. */
+  /** Blocks on disk I/O. */
   public synchronized boolean contains(FileRef ref) throws IOException {
     List<Path> files = undo.list();
     indexes.keySet().retainAll(files);
@@ -50,7 +50,10 @@ public final class PurgedFiles {
   /** The files of one undo file. */
   private static final class Index {
 
-    /** With 100 000 files, one answer in fifty is a wrong yes. Such a file is only freed later. */
+    /**
+     * The Bloom filter's size: 2% false positives at 100 000 files. A false positive only delays a
+     * deletion.
+     */
     private static final int BITS = 1 << 20;
 
     private final BitSet bits = new BitSet();
@@ -85,7 +88,7 @@ public final class PurgedFiles {
           position += 1 + Integer.BYTES + length;
         }
       } catch (EOFException | NoSuchFileException ended) {
-        // All that is there has been read.
+        // End of the undo file.
       }
     }
 

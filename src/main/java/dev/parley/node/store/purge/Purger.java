@@ -26,14 +26,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the store obey the purges that count: it deletes what they take, and restores what they no
- * longer take. It works in short steps, which its owner schedules. For the writer's thread.
+ * Applies the authorized purges to the store: deletes the records that they cover, and restores
+ * those that they no longer cover. It works in short steps, which its owner schedules. Confined to
+ * the writer's thread.
  */
 public final class Purger {
 
   private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
 
-  /** After a restore, a join causes another one only when this many times its duration is over. */
+  /**
+   * The cooldown before a join triggers another restore pass, as a multiple of the last pass's
+   * duration.
+   */
   private static final int RESTORE_REST = 10;
 
   /** Applies a record as one of another node. */
@@ -95,7 +99,7 @@ public final class Purger {
     rosterChanged();
   }
 
-  /** Takes over the purges that count now. */
+  /** Reloads the authorized purges from the roster. */
   public void rosterChanged() {
     List<MemberOp> ops = roster.purges();
     if (ops.isEmpty() && counting.isEmpty() && swept.purges().isEmpty()) {
@@ -106,7 +110,7 @@ public final class Purger {
       sweep = null;
       restoreAtMs = 0;
     } else if (counting.takesStrangers()) {
-      // A stranger may have joined.
+      // A stranger may have joined, whose purged records must then be restored.
       restoreAtMs = Math.min(restoreAtMs, restedAtMs);
     }
     counting = ids.equals(idsOf(counting.ops())) ? counting : new Purges(ops);

@@ -17,15 +17,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What some purges take. The answer depends on signed records alone: not on stamps, the time or the
- * order of arrival. So nodes with the same records delete and refuse the same ones. Immutable.
+ * A set of purges, and the records that they cover. Coverage depends only on signed data, not on
+ * HLC timestamps, the clock or arrival order, so nodes with the same records delete and reject the
+ * same ones. Immutable.
  */
 public final class Purges {
 
   /** What a purge of strangers needs to know of other records. */
   public interface Context {
 
-    /** Whether the key has no add that counts in the roster. */
+    /** Whether the key has no authorized add in the roster. */
     boolean isStranger(Address key);
 
     @Nullable MemberOp create(Hash chat);
@@ -33,7 +34,7 @@ public final class Purges {
 
   public static final Purges NONE = new Purges(List.of());
 
-  /** Before every signed time. */
+  /** A sentinel before every signed time. */
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
@@ -55,7 +56,7 @@ public final class Purges {
   private final long strangersUntil;
 
   /**
-   * @param ops purges that count in the roster
+   * @param ops authorized purges in the roster
    */
   public Purges(List<MemberOp> ops) {
     this.ops = List.copyOf(ops);
@@ -112,7 +113,10 @@ public final class Purges {
     return create == null || isOfStranger(create, context);
   }
 
-  /** What was signed later stays, so a later newcomer's join may arrive at any time. */
+  /**
+   * Whether a purge of strangers covers a record. Records signed later are exempt, so a later join
+   * may arrive in any order.
+   */
   private boolean isOfStranger(SignedRecord record, Context context) {
     return record.signed().originTs() <= strangersUntil && context.isStranger(record.author());
   }
@@ -133,12 +137,12 @@ public final class Purges {
     return strangersUntil != NEVER;
   }
 
-  /** Whether they take records of this key, in any chat. */
+  /** Whether the purges cover records of this author, in any chat. */
   boolean takesFrom(Address key, Context context) {
     return authors.containsKey(key) || takesStrangers() && context.isStranger(key);
   }
 
-  /** Whether they take records by their author, which can be in any chat. */
+  /** Whether any purge selects records by author, and so can affect any chat. */
   boolean takesByAuthor() {
     return takesStrangers() || !authors.isEmpty();
   }

@@ -16,18 +16,17 @@ import org.rocksdb.RocksIterator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One pass, in slices, over all rows in which some purges may take something. It only reads. */
+/** An incremental, read-only scan of all rows that a set of purges may cover. */
 final class Sweep {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
 
-  /** Deleting a slice takes a few milliseconds. */
+  /** The rows per purge step, which take a few milliseconds to delete. */
   static final int SLICE_ROWS = 256;
 
   private static final int SLICE_BYTES = 1 << 20;
   private static final byte[] ALL = {};
 
-  /** A row of the database. */
   record Row(Column column, byte[] key, byte[] value) {}
 
   private record Part(Column column, byte[] prefix) {}
@@ -55,7 +54,7 @@ final class Sweep {
     parts.add(new Part(Column.FILES, ALL));
     if (purges.takesByAuthor() || !purges.chats().isEmpty()) {
       parts.add(new Part(Column.READS, ALL));
-      // Last, as it deletes only what no record needs.
+      // Sweep the inboxes last, because only rows that no remaining record needs are deleted there.
       parts.add(new Part(Column.USER_INBOX, ALL));
     }
   }
@@ -116,7 +115,7 @@ final class Sweep {
         bytes += row.value().length;
       }
     } catch (StoreException damaged) {
-      // The node warns of the table, and its repair sweeps again.
+      // Skip the corrupt table. It has raised a warning, and a repair repeats the sweep.
       LOG.warn("a purge skips a part of {}: {}", part.column().columnName(), damaged.getMessage());
     }
     return true;

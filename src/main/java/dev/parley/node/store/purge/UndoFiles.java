@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files with the records that purges took: one for each sweep, named by its time. A file is a
- * row of {@code domain[1] length[4] record}. For the writer's thread.
+ * The files with the records that purges deleted: one for each sweep, named by its time. A file is
+ * a sequence of {@code domain[1] length[4] record}. Confined to the writer's thread.
  */
 public final class UndoFiles {
 
@@ -37,7 +37,10 @@ public final class UndoFiles {
 
   static final Duration KEPT = Duration.ofDays(7);
 
-  /** Writing stops this far above the reserve, so that the next few messages cost no file. */
+  /**
+   * The free space above the disk reserve at which undo data is no longer saved, so that the next
+   * few messages evict no undo file.
+   */
   static final long MARGIN_BYTES = 256 << 20;
 
   private static final String SUFFIX = ".undo";

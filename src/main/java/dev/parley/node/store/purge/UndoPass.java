@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass over the undo files, in slices. It stores the records that no purge takes any more, and
+ * One pass over the undo files, in slices. It stores the records that no purge covers any more, and
  * deletes each file whose records are all back.
  */
 final class UndoPass {

@@ -21,8 +21,8 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Finds the groups that a key has created and in which no other person of the network has written,
- * read or signed an op, so that an admin can name them in a purge. The answer depends on what this
- * node has received, which is why no purge takes such groups by itself. For one query.
+ * read or signed an op, so that an admin can name them in a purge. The response depends on what
+ * this node has received, which is why no purge covers such groups by itself. For one query.
  */
 public final class UnusedGroups {
 

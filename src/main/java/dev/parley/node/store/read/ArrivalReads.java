@@ -62,7 +62,8 @@ final class ArrivalReads {
   /** The record that is now stored under the key of an arrival; null if it was deleted. */
   private @Nullable SignedRecord record(Arrival arrival) {
     RecordTable table = RecordTable.of(arrival.domain());
-    // Between the two reads, a copy with an earlier stamp may move a message to another row.
+    // Between the two reads, a copy with an earlier HLC timestamp may move a message to another
+    // row.
     for (int attempt = 0; attempt < 2; attempt++) {
       byte[] seen = database.get(Column.seen(arrival.domain()), arrival.key().view());
       if (seen == null) {

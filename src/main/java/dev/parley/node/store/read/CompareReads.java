@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Answers one {@link Compare}. It walks as {@link MessageReads} does, and decodes no message. */
+/** Handles one {@link Compare}. It walks as {@link MessageReads} does, and decodes no message. */
 final class CompareReads {
 
   /** What a chat costs besides its messages: a seek, and the rows of its group. */
@@ -53,7 +53,7 @@ final class CompareReads {
       try {
         results.add(compare(asked.chats().get(i)));
       } catch (StoreException damaged) {
-        // The node warns of the table. The other chats may lie in sound ones.
+        // The corrupt table has raised a warning. The other chats may still be readable.
         results.add(refused(Refusal.UNAVAILABLE));
       }
     }
@@ -128,7 +128,7 @@ final class CompareReads {
       free--;
       if (!purged.isHiding() || !purged.hides(MessageValue.read(key, rows.value()))) {
         count++;
-        // The stamp, and the first eight bytes of the id.
+        // The HLC timestamp, and the first eight bytes of the id.
         hash.update(key, MessageKeys.LENGTH - Hash.LENGTH - Long.BYTES, 2 * Long.BYTES);
       }
     }

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether the sender of a message knows what this node knows. */
+/**
+ * Checks the preconditions of a send (optimistic concurrency): whether the sender's view of the
+ * chat is current.
+ */
 final class ConditionReads {
 
   private final Database database;
@@ -46,7 +49,8 @@ final class ConditionReads {
 
   Conditions.Changed check(Conditions.Check asked) {
     Hash chat = asked.chat();
-    // The writer answers a repeat. After moved_on, the client would send an erased text anew.
+    // Leave a retry to the writer. After the error moved_on, the client would resend an erased
+    // message.
     if (has(chat, asked.message())
         || DirectiveRows.isErased(database, asked.message(), asked.author(), chat)) {
       return new Conditions.Changed(List.of());

@@ -19,7 +19,7 @@ import org.rocksdb.RocksIterator;
 
 /** Finds the live files. As for messages, each read computes whether the author could write. */
 public final class FileReads {
-  /** The most files to look at for a page, live or not. */
+  /** The maximum number of files to look at for a page, live or not. */
   public static final int MAX_SCANNED = 1_000;
 
   private final Database database;

@@ -31,7 +31,7 @@ import org.rocksdb.RocksIterator;
 /** Reads pages of a chat's visible messages: those whose authors were allowed to write. */
 final class MessageReads {
 
-  /** The most rows to read for a page, since messages of non-members are skipped. */
+  /** The maximum number of rows to read for a page, since messages of non-members are skipped. */
   static final int MAX_SCANNED = 5_000;
 
   /** A page ends at this size, so that hundreds of large messages don't fill the memory. */
@@ -44,7 +44,6 @@ final class MessageReads {
 
   /** Gets the rows of one page. */
   interface Page {
-    /** Whether it takes no more. */
     boolean isFull();
 
     /** Takes the row at the iterator, unless the list leaves it out. */
@@ -85,7 +84,10 @@ final class MessageReads {
     }
   }
 
-  /** The author need not be a member: a join that turns out to be void takes no keys with it. */
+  /**
+   * Reads an addressed message. Its author need not be a member, so key grants stay readable if the
+   * author's join becomes unauthorized.
+   */
   private @Nullable Message addressed(byte[] row, @Nullable Group group) {
     IndexedMessage held = IndexedMessage.find(database, DirectiveRows.idOf(row));
     return held == null || group != null && held.message().kind() != group.kind()
@@ -94,7 +96,7 @@ final class MessageReads {
   }
 
   /**
-   * @param place what all keys begin with; a stamp and an id follow
+   * @param place what all keys begin with; an HLC timestamp and an id follow
    */
   private MessagesPage page(
       RocksIterator rows,

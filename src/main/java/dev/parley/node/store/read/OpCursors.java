@@ -27,8 +27,8 @@ import org.rocksdb.RocksIterator;
  * client misses nothing.
  *
  * <p>A cursor keeps the positions at other nodes too. Otherwise a client behind a load balancer
- * would get the first page again and again. After the last page it also has a hash of all ops, by
- * which any node with the same ops knows that the client lacks none.
+ * would get the first page repeatedly. After the last page it also has a hash of all ops, by which
+ * any node with the same ops knows that the client lacks none.
  */
 final class OpCursors {
 

@@ -1,7 +1,5 @@
 package dev.parley.node.store.read;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.purge.PurgeFilter;
@@ -12,6 +10,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import java.util.ArrayList;
 import java.util.List;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Reads encoded records by key, in the given order, up to a number of bytes but at least one. It
@@ -82,8 +81,8 @@ final class RecordReader {
         continue;
       }
       if (purged.isHiding() && purged.hides(requireNonNull(table.decode(rowKeys.get(i), value)))) {
-        // These count too, else one answer might read a whole flood. What is behind it, the peer
-        // gets when it is deleted.
+        // Purged records count towards the byte limit, or one response could scan a whole flood.
+        // The peer gets the later records once these are deleted.
         hiddenBytes += value.length;
         cut = hiddenBytes > maxBytes;
       } else {

@@ -77,7 +77,7 @@ public final class RecordSnapshot implements AutoCloseable {
     }
   }
 
-  /** In the order of time, in which few ops wait for their ancestors. */
+  /** Visits ops in timestamp order, in which few ops precede their ancestors. */
   private void ops(Predicate<Hash> chats, Consumer<SignedRecord> action) {
     RecordTable table = RecordTable.of(Domain.MEMBERS);
     try (RocksIterator rows = database.scanOnce(Column.TIMELINE)) {

@@ -33,7 +33,7 @@ final class StorageReads {
     roster = new RosterRows(database);
   }
 
-  /** As the quota counts it: with the user's earlier keys. */
+  /** Returns a user's quota usage, including that of the user's earlier keys. */
   long storedBy(Address user) {
     return authors.of(user)
         + roster.retired().predecessors(user).stream().mapToLong(authors::of).sum();
@@ -42,7 +42,7 @@ final class StorageReads {
   Storage largest(Query.LargestAuthors asked) {
     RosterStatus only = asked.only();
     boolean fromRoster = only != null && only != RosterStatus.STRANGER;
-    // The total comes first: what members write meanwhile must not count as the strangers'.
+    // Read the total first, so that concurrent writes of members are not attributed to strangers.
     long total = authors.total();
     Set<Address> openLinks = openLinks();
     long known = openLinks.stream().mapToLong(authors::of).sum();

@@ -63,13 +63,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
-/** Answers queries to the store. Blocks on the disk. */
+/** Handles queries to the store. Blocks on disk I/O. */
 public final class StoreReads {
 
   /** A page of ops ends early if they have many pictures. */
   private static final int MAX_TERMS_BYTES_A_PAGE = 512 * 1024;
 
-  /** The most former members to skip for a page, which limits the work of a read. */
+  /** The maximum number of former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
 
   /** The last rank. Later admins have none, since counting them all would make a page expensive. */
@@ -255,7 +255,6 @@ public final class StoreReads {
     return purged.hides(identity) ? null : identity;
   }
 
-  /** Statistics of the store. */
   public StoreStats stats() {
     List<Long> records =
         Stream.of(Domain.values()).map(domain -> trees.of(domain).count()).toList();

@@ -28,10 +28,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.rocksdb.RocksIterator;
 
-/** Answers the queries of sync: trees, digests of ranges, and records. */
+/** Handles the queries of sync: trees, digests of ranges, and records. */
 public final class SyncReads {
 
-  /** Items of one answer. */
+  /** Items of one response. */
   static final int MAX_ITEMS = 65_536;
 
   private final Database database;
@@ -111,7 +111,7 @@ public final class SyncReads {
             break;
           }
           IndexEntry seen = IndexEntry.of(rows.value());
-          // Other nodes refuse a record from the future until its time has come.
+          // Other nodes reject a record from the future until its time has come.
           if (seen.hlc() >= cutoff && (withFuture || !clock.isAhead(seen.hlc()))) {
             if (items.size() == MAX_ITEMS) {
               return new SyncResponse.Items(items, true);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
 /**
- * Finds the oldest rows of an index whose keys are {@code first[1] time[8] id[32]}. For the
+ * Finds the oldest rows of an index whose keys are {@code first[1] time[8] id[32]}. Confined to the
  * writer's thread.
  */
 final class ExpiredRows {

@@ -167,7 +167,7 @@ public final class ExpiryClock {
     }
   }
 
-  /** Stores the time. Only for the writer's thread. */
+  /** Stores the time. Confined to the writer's thread. */
   public void store() throws RocksDBException {
     // Not under the lock, since event loops may wait for it.
     database.metadata(NOTE, note());

@@ -37,7 +37,7 @@ public record IndexedMessage(Message message, IndexEntry seen) {
     try {
       inbox.leaves(message, key);
     } catch (StoreException damaged) {
-      // The node warns of the table, and its repair rebuilds the inboxes.
+      // The corrupt table has raised a warning, and a repair rebuilds the inboxes.
     }
     batch.touch(message.key());
     batch.delete(Column.MESSAGES, key);

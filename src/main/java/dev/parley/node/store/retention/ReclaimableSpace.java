@@ -57,7 +57,7 @@ public final class ReclaimableSpace {
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Changes the amount. Only for the writer's thread. */
+  /** Changes the amount. Confined to the writer's thread. */
   public static void add(Database database, long bytes) throws RocksDBException {
     if (bytes != 0) {
       long sum = bytes(database) + bytes;
@@ -87,10 +87,10 @@ public final class ReclaimableSpace {
   }
 
   /**
-   * The same for all tables, also those of the last level.
+   * Compacts all tables, including the last level.
    *
-   * @param percent gets the progress before each column
-   * @throws StoreException if a damaged column was left out
+   * @param percent receives the progress before each column family
+   * @throws StoreException if a corrupt column family was skipped
    */
   public static void freeAll(Database database, BooleanSupplier stopped, IntConsumer percent)
       throws RocksDBException {

@@ -60,7 +60,10 @@ public final class Retention {
   private final @Nullable Function<Domain, Duration> window;
   private final @Nullable ExpiryClock time;
 
-  /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
+  /**
+   * Randomizes when range tombstones are written. A counter would always miss the same one of two
+   * alternating chats.
+   */
   private final SplittableRandom random = new SplittableRandom(0);
 
   private final Duration addressedExtension;
@@ -157,7 +160,7 @@ public final class Retention {
     return Math.max(1, Math.min(left, Hlc.HOUR_MS));
   }
 
-  /** How many days messages or files are kept now; 0 for ever. */
+  /** How many days messages or files are kept now; 0 forever. */
   public long days(Domain domain) {
     long days = requireNonNull(window).apply(domain).toDays();
     return days == RetentionDays.FOREVER ? 0 : days;
@@ -242,11 +245,11 @@ public final class Retention {
         try {
           inbox.expired(key);
         } catch (StoreException damaged) {
-          // The node warns of the table, and its repair rebuilds the inboxes.
+          // The corrupt table has raised a warning, and a repair rebuilds the inboxes.
         }
       }
     }
-    // Before the batch is written: after a crash the waste is rather too high than too low.
+    // Count the reclaimable space before writing the batch, so that a crash causes an overestimate.
     ReclaimableSpace.add(database, bytes);
     return rows.size();
   }

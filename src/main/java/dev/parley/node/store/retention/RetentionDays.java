@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long a private node keeps messages, or files: the longest time that the roster's setting had
- * at this node in the last week. So admins can take back a time that is too short before anything
- * is lost. Any thread may ask; only the writer's thread reports changes.
+ * A private node's effective retention for messages or files: the longest that the roster has set
+ * at this node in the last week. This grace period lets admins revert a mistake before data is
+ * lost. Any thread may read; only the writer's thread reports changes.
  */
 final class RetentionDays {
 
-  /** Longer than any clock can count. */
+  /** The number of days that represents unlimited retention. */
   static final long FOREVER = 1L << 30;
 
-  /** How long a time stays in force after it was made shorter. */
+  /** How long the previous retention stays in force after it is shortened. */
   static final long GRACE_MS = 7 * Hlc.DAY_MS;
 
   private static final Logger LOG = LoggerFactory.getLogger(RetentionDays.class);
@@ -35,7 +35,7 @@ final class RetentionDays {
   /** The end of a grace period is rounded up to this, which bounds their number. */
   private static final long STEP_MS = 3_600_000;
 
-  /** A time, and until when it is in force. */
+  /** A retention in days, and until when it is in force. */
   private record Period(long days, long untilMs) {}
 
   private final Database database;
@@ -43,7 +43,7 @@ final class RetentionDays {
   private final byte[] key;
   private final LongSupplier nowMs;
 
-  /** The earlier settings, the longest first, and then the present one. Empty if none is known. */
+  /** The earlier settings, the longest first, and then the current one. Empty if none is known. */
   private volatile List<Period> periods;
 
   private volatile boolean hasRoster;
@@ -89,7 +89,8 @@ final class RetentionDays {
       return;
     }
     if (before.isEmpty() && hasRecords()) {
-      // The directory has just become private, or was repaired: no admin has chosen for these yet.
+      // The directory has just become private or was repaired, so no admin has chosen a retention
+      // for its existing records.
       before = List.of(new Period(FOREVER, Long.MAX_VALUE));
     }
     long now = nowMs.getAsLong();

@@ -20,7 +20,7 @@ import java.util.HexFormat;
  */
 public record Arrival(long number, Domain domain, Hash key, long version, long tag, long other) {
 
-  /** The version of a message or op whose copy has replaced one with a higher stamp. */
+  /** The version of a message or op whose copy has replaced one with a higher HLC timestamp. */
   static final long RESTAMPED = 1;
 
   private static final int LENGTH = 1 + Hash.LENGTH + 3 * Long.BYTES;
@@ -62,7 +62,7 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
     return version == version(record);
   }
 
-  /** Whether a known message or op has only got a lower stamp. */
+  /** Whether a known message or op has only got a lower HLC timestamp. */
   public boolean isRestamping() {
     return version == RESTAMPED && (domain == Domain.MESSAGES || domain == Domain.MEMBERS);
   }

@@ -16,11 +16,11 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Reads how many bytes each author stores, in files and in records of all kinds, from all nodes.
- * {@link Batch} keeps the sums up to date. Any thread may use it.
+ * {@link Batch} keeps the sums up to date. Thread-safe.
  */
 public final class AuthorBytes {
 
-  /** What each record counts besides its content: ids, signature, and rows in the indexes. */
+  /** The fixed quota overhead of a record: ids, signature and index rows. */
   public static final int RECORD_BYTES = 512;
 
   /** How many more authors than asked for are read, to find the largest of the last size class. */
@@ -39,7 +39,7 @@ public final class AuthorBytes {
     this.database = database;
   }
 
-  /** The bytes that a record counts. They are the same at all nodes. */
+  /** Returns a record's size for quota accounting, which is the same at all nodes. */
   public static int sizeOf(SignedRecord record) {
     if (record instanceof MemberOp op) {
       int title = op.title().getBytes(StandardCharsets.UTF_8).length;

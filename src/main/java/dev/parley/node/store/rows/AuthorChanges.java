@@ -47,7 +47,8 @@ final class AuthorChanges {
         }
       }
     } catch (StoreException damaged) {
-      // A damaged sum must not stop writes. The node warns of the table, and a repair counts again.
+      // A corrupt usage counter must not stop writes. It has raised a warning, and a repair
+      // recomputes it.
     }
   }
 

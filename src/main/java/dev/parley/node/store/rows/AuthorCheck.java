@@ -29,20 +29,20 @@ public final class AuthorCheck {
     this.disagreement = disagreement;
   }
 
-  /** Call it for each record. */
+  /** Adds a record to the expected usage. Call it for each record. */
   public void record(IndexEntry entry) {
     add(entry.author(), entry.bytes());
     total += entry.bytes();
   }
 
-  /** Call it for the first record of each file. */
+  /** Adds a file's size to the expected usage. Call it for the first record of each file. */
   public void file(FileRecord first) {
     long bytes = Pieces.charged(first.size());
     add(first.author(), bytes);
     total += bytes;
   }
 
-  /** Call it for each row of the column. */
+  /** Accounts for a stored usage row. Call it for each row of the column family. */
   public void row(byte[] key, byte[] value) {
     if (value.length != (key[0] == AuthorKeys.RANK ? 0 : Long.BYTES)) {
       disagreement.accept(key, "has a value of a wrong length");

@@ -100,17 +100,19 @@ public final class Batch implements AutoCloseable {
     arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
   }
 
-  /** The same for a record of which no client is told now. An export still has to follow it. */
+  /**
+   * Adds a record to the arrival log without tags: no client is notified, but exports still see it.
+   */
   public void arrived(SignedRecord record) throws RocksDBException {
     arrived(record, Tag.NONE, Tag.NONE);
   }
 
-  /** The same for a known message or op that has got a lower stamp. */
+  /** Adds an arrival for a known message or op whose HLC timestamp was lowered. */
   public void restamped(SignedRecord record, long tag, long other) throws RocksDBException {
     arrivals.add(rows, record.domain(), record.key(), Arrival.RESTAMPED, tag, other);
   }
 
-  /** The same for a message or an op that is in the store. */
+  /** Adds an arrival for a message or op that is already stored. */
   public void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
     arrivals.add(rows, domain, key, 0, tag, other);
   }
@@ -136,7 +138,7 @@ public final class Batch implements AutoCloseable {
     erasers.add(row, change);
   }
 
-  /** Sets who is told of the changed files after each write. */
+  /** Sets the listener that is called with the changed files after each write. */
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     filesListener = listener;
   }

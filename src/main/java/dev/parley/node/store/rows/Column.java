@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The column families, with the length of the key prefix that their bloom filters use. */
 public enum Column implements Family {
-  /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
+  /** {@code prefix[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
   MESSAGES(MessageKeys.PLACE),
   /** {@code msg_id[32]} to an {@link IndexEntry} with {@link MessageKeys#indexed}. */
   SEEN_MSG(2),

@@ -4,7 +4,10 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.Comparator;
 
-/** Decides which of two copies of a record is kept, the same on all nodes. */
+/**
+ * Deterministic conflict resolution between two copies of a record, so that all replicas keep the
+ * same one.
+ */
 public final class ConflictOrder {
 
   /** For equal content: the lower copy by {@code (hlc, origin, sig)}. */

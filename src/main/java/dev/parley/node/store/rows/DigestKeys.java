@@ -15,8 +15,8 @@ final class DigestKeys {
   private static final byte JOURNAL = (byte) 0xff;
 
   /**
-   * To {@code number[8]} of the first journal entry that the saved trees lack, and {@code count[8]}
-   * of each tree. Without this row, the other rows are incomplete.
+   * The key of the checkpoint header: {@code number[8]} of the first journal entry that is not in
+   * the saved trees, and {@code count[8]} of each tree. Without it, the other rows are incomplete.
    */
   static final byte[] HEADER = {(byte) 0xfe};
 
@@ -31,12 +31,12 @@ final class DigestKeys {
         .array();
   }
 
-  /** To the 256 leaves under an inner node of a Merkle tree. */
+  /** Returns the key of the 256 leaves under an inner node of a Merkle tree. */
   static byte[] leaves(Domain domain, int parent) {
     return new byte[] {LEAVES, (byte) domain.ordinal(), (byte) parent};
   }
 
-  /** To the {@link RecordChange}s of one write. */
+  /** Returns the key of a journal entry, which holds the {@link RecordChange}s of one write. */
   static byte[] journal(long number) {
     return ByteBuffer.allocate(1 + Long.BYTES).put(JOURNAL).putLong(number).array();
   }

@@ -22,7 +22,7 @@ import org.rocksdb.RocksDBException;
  */
 public final class DirectiveRows {
 
-  /** The length of the prefix in the bloom filter. It covers a place. */
+  /** The length of the prefix in the bloom filter. It covers a chat's key prefix. */
   static final int PREFIX = 1 + MessageKeys.PLACE;
 
   private static final byte TO = 0;
@@ -66,7 +66,7 @@ public final class DirectiveRows {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }
 
-  /** The prefix of the rows of the messages in a place that are addressed to a user. */
+  /** The prefix of the rows of the messages in a prefix that are addressed to a user. */
   public static byte[] addressedTo(byte[] place, Address user) {
     return Keys.join(new byte[] {TO}, place, user.view());
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 
-/** How a batch changes the numbers in the rows of erased messages: see {@link DirectiveRows}. */
+/** A batch's changes to the reference counts of tombstones; see {@link DirectiveRows}. */
 final class EraserCounts {
 
   private final Database database;
@@ -26,7 +26,7 @@ final class EraserCounts {
   void addTo(Batch batch) throws RocksDBException {
     for (Map.Entry<Bytes, Long> change : changes.entrySet()) {
       byte[] key = change.getKey().view();
-      // A damaged table must not fail the whole batch. Its repair counts again.
+      // A corrupt table must not fail the whole batch. Its repair counts again.
       byte[] stored = database.getReadable(Column.DIRECTIVES, List.of(key)).get(0);
       long count = (stored == null ? 0 : Keys.longAt(stored, 0)) + change.getValue();
       if (count > 0) {

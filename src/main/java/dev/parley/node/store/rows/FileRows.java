@@ -63,12 +63,12 @@ public final class FileRows {
     return (FileRecord) RecordCodec.decode(Domain.FILES, value);
   }
 
-  /** The record that decides about a file. */
+  /** Returns a file's authoritative record: its withdrawal, or else its earliest record. */
   public @Nullable FileRecord first(FileRef ref) {
     return firstBut(ref, null);
   }
 
-  /** The same with the changes of a batch, which it may write. */
+  /** Returns a file's authoritative record, flushing the batch first if it changes that file. */
   public @Nullable FileRecord first(FileRef ref, Batch batch) throws RocksDBException {
     batch.flushIfTouched(Bytes.of(prefix(ref)));
     return first(ref);
@@ -142,7 +142,7 @@ public final class FileRows {
         rows.next();
       }
     } catch (StoreException damaged) {
-      // The node warns of the table. It must not stop the changes of groups.
+      // A corrupt table must not block membership changes. It has raised a warning.
       batch.anyFileChanged();
     }
   }

@@ -23,7 +23,7 @@ public final class GroupKeys {
   /** {@code op_id[32]} to the {@link OpPosition} of an op that is listed for clients. */
   public static final byte PLACE = 1;
 
-  /** {@code missing[32] op_id[32]}: an op that may count waits for a missing ancestor. */
+  /** {@code missing[32] op_id[32]}: an op that may be authorized waits for a missing ancestor. */
   public static final byte WAITING = 2;
 
   /** {@code user[20]} to the {@link MemberRow} of everybody who was ever a member. */
@@ -35,7 +35,10 @@ public final class GroupKeys {
   /** {@code depth[4] op_id[32]} to an admin, by seniority. */
   public static final byte ADMIN = 5;
 
-  /** The same for former admins who left and whose ops may still count. */
+  /**
+   * {@code depth[4] op_id[32]} to a former admin who has left, but whose authority has no
+   * terminator yet.
+   */
   public static final byte LEFT = 6;
 
   /** {@code number[8]} to the id of an op that matters to clients, in the order of arrival. */
@@ -44,7 +47,7 @@ public final class GroupKeys {
   /** {@code key[20] op_id[32]} to the {@link LimitedRow} of an invitation or a node. */
   public static final byte LIMITED = 8;
 
-  /** {@code add_id[32] op_id[32]} of a limited op that counts by this Add, to its target. */
+  /** {@code add_id[32] op_id[32]} of a limited op that this Add authorizes, to its target. */
   static final byte ADDED = 9;
 
   /** {@code maker[20] key[20] op_id[32]}: an invitation by its author, and by its inviter. */
@@ -53,10 +56,10 @@ public final class GroupKeys {
   /** {@code key[20] op_id[32]}: an Add as node that is not revoked. */
   static final byte NODE = 11;
 
-  /** {@code depth[4] op_id[32]} to the terms of a configure that counts in a roster. */
+  /** {@code depth[4] op_id[32]} to the terms of an authorized configure in a roster. */
   static final byte CONFIGURE = 12;
 
-  /** {@code depth[4] op_id[32]}: a purge that counts in a roster. */
+  /** {@code depth[4] op_id[32]}: an authorized purge in a roster. */
   static final byte PURGE = 13;
 
   /** {@code op_id[32]} to the ancestor that the op waits for: the reverse of {@link #WAITING}. */
@@ -74,7 +77,8 @@ public final class GroupKeys {
   static final byte AUTHOR = 17;
 
   /**
-   * {@code named[32] author[20] op_id[32]}: an op that gives up a role, by each op that it names.
+   * {@code named[32] author[20] op_id[32]}: an op that gives up a role, by each op that it
+   * references.
    */
   static final byte NAMED = 18;
 
@@ -82,12 +86,14 @@ public final class GroupKeys {
   static final byte SUCCESSOR = 19;
 
   /**
-   * {@code replaced[20] op_id[32]}: an admin's invitation that counts in a roster, and replaces a
+   * {@code replaced[20] op_id[32]}: an admin's authorized invitation in a roster that replaces a
    * key. Unlike the four forms before it, a replay changes these rows.
    */
   public static final byte REPLACED = 20;
 
-  /** {@code op_id[32]}: the same for an admin's invitation with approval. */
+  /**
+   * {@code op_id[32]}: an admin's authorized invitation in a roster whose invitees need approval.
+   */
   public static final byte APPROVAL = 21;
 
   /** {@code target[20] op_id[32]}: a removal in force that also revokes unseen joins. */

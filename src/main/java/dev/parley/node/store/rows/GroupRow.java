@@ -14,12 +14,12 @@ import java.util.List;
 /**
  * The stored current state of a group.
  *
- * @param created the Create that counts
- * @param titled the place of the op that set the title
+ * @param created the authorized Create
+ * @param titled the seniority of the op that set the title
  * @param heads the heads that the node offers, in ascending order
  * @param members how many members there are, admins included
  * @param needsReplay whether each op of an admin needs a replay: if there are more heads than an op
- *     may name, or if an admin has left by an op outside the trunk
+ *     may reference, or if an admin has left by an op outside the trunk
  */
 public record GroupRow(
     Group group,

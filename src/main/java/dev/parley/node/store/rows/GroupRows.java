@@ -112,7 +112,7 @@ public final class GroupRows {
     return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
   }
 
-  /** The same with their rows. */
+  /** Returns all current and former members with their rows. */
   public Stream<Map.Entry<Address, MemberRow>> userRows(Hash chat) {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.MEMBER),
@@ -173,13 +173,13 @@ public final class GroupRows {
     return value == null ? null : Hash.of(value);
   }
 
-  /** The last number that a listed op has got. */
+  /** The last number that a listed op has received. */
   public long lastListed(Hash chat) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.prefix(chat, GroupKeys.LAST_LISTED));
     return value == null ? 0 : Keys.longAt(value, 0);
   }
 
-  /** An Add of a key as invitation or node. */
+  /** Returns the authorized Add with this id that made a key an invitation or a node. */
   public @Nullable LimitedAdd limited(Hash chat, Address key, Hash add) {
     byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
     byte[] value = database.get(Column.MEMBERS, row);
@@ -214,7 +214,7 @@ public final class GroupRows {
     return database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.APPROVAL, link)) != null;
   }
 
-  /** The limited ops that count by an Add, each with its target. */
+  /** Returns the limited ops that an Add authorizes, each with its target. */
   public Stream<Map.Entry<Hash, Address>> addedBy(Hash chat, Hash add) {
     return scan(
         GroupKeys.of(chat, GroupKeys.ADDED, add),
@@ -252,7 +252,7 @@ public final class GroupRows {
     return ids(GroupKeys.of(roster, GroupKeys.ROSTER_ADD, person));
   }
 
-  /** The invitation by which a grant counts. */
+  /** Returns the invitation that authorizes a grant; null if an admin signed the grant. */
   public @Nullable LimitedAdd linkOf(Hash chat, Grant grant) {
     OpPosition place = grant.isAdmin() ? null : place(chat, grant.place().op());
     return place == null || place.prev().size() != 1
@@ -260,7 +260,10 @@ public final class GroupRows {
         : limited(chat, grant.by(), place.prev().get(0));
   }
 
-  /** The former admins, junior to this place, whose ops may still count. */
+  /**
+   * Returns the former admins, junior to the given seniority, whose authority has no terminator
+   * yet.
+   */
   public Stream<Address> leftAfter(Hash chat, Seniority place) {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.LEFT),
@@ -273,7 +276,7 @@ public final class GroupRows {
     return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, none) -> GroupKeys.addressOf(key));
   }
 
-  /** Whether a key has an Add that counts, in any role, revoked or not. */
+  /** Whether a key has an authorized Add, in any role, revoked or not. */
   public boolean hasAdd(Hash chat, Address key) {
     return database.get(Column.MEMBERS, GroupKeys.member(chat, key)) != null
         || limited(chat, key).findAny().isPresent();
@@ -338,7 +341,7 @@ public final class GroupRows {
     return rows;
   }
 
-  /** The rows that an op has because it counts, apart from those of its target. */
+  /** Returns the rows derived from an authorized op, apart from those of its target. */
   public static Map<Bytes, byte[]> rowsOf(
       Hash chat, ChatKind kind, GroupOp op, Seniority place, boolean isLimitedOp) {
     if (isLimitedOp) {

@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -13,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The stored state of a current or former member.
@@ -20,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param role the current role, null for a non-member
  * @param since when the unbroken membership began, 0 for a non-member
  * @param by the author of the op that gave the user the current role, null for a non-member
- * @param rank the place of the oldest op that still makes the user admin
+ * @param rank the seniority of the oldest op that still makes the user admin, null if none does
  * @param hasLostRole whether one of the user's grants has ended
  * @param membership all grants of the user; null if there are too many for a row, which happens
- *     only if an admin or a hostile node adds the same user again and again
+ *     only if an admin or a hostile node adds the same user repeatedly
  */
 public record MemberRow(
     @Nullable Role role,
@@ -41,7 +40,7 @@ public record MemberRow(
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;
   private static final int GRANT = 4 + Hash.LENGTH + 1 + Address.LENGTH + 8 + 8 + 2;
 
-  // In place of the number of grants.
+  // Sentinels that replace the number of grants when they overflow the row.
   private static final int TOO_MANY_OPEN = 254;
   private static final int TOO_MANY = 255;
 
@@ -75,7 +74,7 @@ public record MemberRow(
     return membership == null ? since : membership.removedAt();
   }
 
-  /** Whether an op that the user signs may count. */
+  /** Whether an op that the user signs may be authorized. */
   public boolean mayHavePower() {
     return membership == null || membership.grants().stream().anyMatch(Grant::power);
   }

@@ -10,14 +10,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because computing it
- * by hashing would take much of the CPU time of a page of messages. Dialogs and groups have
- * separate places, because anyone can sign a message to a "group" with the id of somebody else's
- * dialog. Addressed messages have places of their own, which lists and inboxes never read.
+ * The key layout of messages: {@code prefix[33] hlc[8] msg_id[32]}, where the prefix is a kind and
+ * the chat id. The message id is in the key, because rehashing would take much of the CPU time of a
+ * page. Dialogs and groups have separate prefixes, because anyone can sign a message to a "group"
+ * with the id of somebody else's dialog. Addressed messages have their own prefixes, which lists
+ * and inboxes never read.
  */
 public final class MessageKeys {
 
-  /** The length of a place: kind and chat id. */
+  /** The length of a prefix: kind and chat id. */
   public static final int PLACE = 1 + Hash.LENGTH;
 
   private static final int ID = PLACE + Keys.HLC;
@@ -35,17 +36,17 @@ public final class MessageKeys {
     return place(DIALOG, chat);
   }
 
-  /** The place of a group's or channel's messages. */
+  /** The prefix of a group's or channel's messages. */
   public static byte[] group(Hash chat) {
     return place(GROUP, chat);
   }
 
-  /** The place of a chat's messages that have {@code to}. */
+  /** The prefix of a chat's messages that have {@code to}. */
   public static byte[] addressed(Hash chat, boolean inDialog) {
     return place(inDialog ? ADDRESSED_IN_DIALOG : ADDRESSED_IN_GROUP, chat);
   }
 
-  /** All places in which messages with this chat id can be. */
+  /** All prefixes in which messages with this chat id can be. */
   public static List<byte[]> places(Hash chat) {
     return List.of(dialog(chat), group(chat), addressed(chat, true), addressed(chat, false));
   }
@@ -59,7 +60,7 @@ public final class MessageKeys {
   }
 
   /**
-   * What the index by id has of a message: its place, and one more byte if it has a directive. So
+   * What the index by id has of a message: its prefix, and one more byte if it has a directive. So
    * most messages can be deleted without reading them.
    */
   public static byte[] indexed(Message message) {
@@ -70,7 +71,7 @@ public final class MessageKeys {
     return seen.place().length > PLACE;
   }
 
-  /** Whether this is the place of the messages that a dialog lists. */
+  /** Whether this is the prefix of the messages that a dialog lists. */
   public static boolean isDialog(byte[] keyOrPlace) {
     return keyOrPlace[0] == DIALOG;
   }
@@ -117,7 +118,7 @@ public final class MessageKeys {
     return Keys.hash(key, ID);
   }
 
-  /** The part of a key that clients get as a cursor: the stamp and the start of the id. */
+  /** The part of a key that clients get as a cursor: the HLC timestamp and the start of the id. */
   public static Bytes cursorOf(byte[] key) {
     return Bytes.of(
         Keys.slice(key, key.length - Keys.HLC - Hash.LENGTH, MessageRange.CURSOR_LENGTH));

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored message: a CBOR array without chat, stamp and id, which are in its key. The origin's
- * peer id is kept as its public key, and the signed time as its distance from the stamp, which is
- * at most a few seconds. A directive is an item of its own at the end.
+ * A stored message: a CBOR array without chat, HLC timestamp and id, which are in its key. The
+ * origin's peer id is kept as its public key, and the signed time as its distance from the HLC
+ * timestamp, which is at most a few seconds. A directive is an item of its own at the end.
  */
 public final class MessageValue {
 
@@ -72,7 +72,7 @@ public final class MessageValue {
     return read(key, value, NodeId::ofPublicKey);
   }
 
-  /** The same for many messages: {@code origins} looks up peer ids by public key. */
+  /** Rebuilds a message in a bulk read: {@code origins} looks up peer ids by public key. */
   public static Message read(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
     long hlc = MessageKeys.hlcOf(key);
     CborReader in = new CborReader(value);

@@ -13,15 +13,15 @@ import java.util.List;
  * The stored position of an op that is listed for clients. Other ops have none.
  *
  * @param time when it takes effect
- * @param prev the ops that it names; empty for a {@link Part#LEAVE}
+ * @param prev the ops that it references; empty for a {@link Part#LEAVE}
  */
 public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
 
   /** Why an op is listed. */
   public enum Part {
-    /** It is a head or an ancestor of one. */
+    /** The op is a head or an ancestor of one. */
     COVERED,
-    /** It is a limited op that counts, and no admin's op is after it yet. */
+    /** The op is an authorized limited op from which no admin's op descends yet. */
     LOOSE,
     /** It is outside the trunk, but its author gives up a role by it. */
     LEAVE
@@ -29,7 +29,7 @@ public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
 
   private static final int HEAD = 4 + 8 + 1;
 
-  /** The place of an op that names ops with these places. */
+  /** Computes an op's position from those of its parents. */
   public static OpPosition after(Collection<OpPosition> named, GroupOp op, Part part) {
     int depth = 0;
     for (OpPosition place : named) {

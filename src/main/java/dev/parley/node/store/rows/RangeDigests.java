@@ -35,7 +35,10 @@ public final class RangeDigests {
   private final Database database;
   private final Domain domain;
 
-  /** Replaced, not cleared: a reader that has read an old row still sees its changes. */
+  /**
+   * The dirty positions. The set is replaced instead of cleared, so that a reader of an old row
+   * still sees its changes.
+   */
   private volatile NavigableSet<BigInteger> changed = new ConcurrentSkipListSet<>();
 
   RangeDigests(Database database, Domain domain) {

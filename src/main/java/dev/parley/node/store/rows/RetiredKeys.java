@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -19,6 +17,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Reads which keys of the roster are retired, and which have followed them. The rules are in the
@@ -37,7 +36,10 @@ public final class RetiredKeys {
     return retiredBy(key) != null;
   }
 
-  /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
+  /**
+   * Whether a key is excluded from the network regardless of its joins: it is retired, has left, or
+   * was removed.
+   */
   public boolean isLockedOut(Address key) {
     return roster != null && hasLeftOrWasRemoved(key) && !isHeldByAdmin(key) || contains(key);
   }
@@ -118,7 +120,7 @@ public final class RetiredKeys {
         : its.grants().stream().min(Comparator.comparingLong(Grant::from)).orElse(null);
   }
 
-  /** The key as whose successor a key came in. */
+  /** Returns the key that this key has succeeded. */
   public @Nullable Address predecessor(Address key) {
     Grant first = firstGrant(key);
     if (first == null) {
@@ -134,7 +136,7 @@ public final class RetiredKeys {
     return chain(key, this::predecessor);
   }
 
-  /** The same with the keys that an admin has replaced. */
+  /** Returns a user's earlier keys, including those that an admin has replaced. */
   public List<Address> earlierKeys(Address key) {
     return chain(
         key, one -> Optional.ofNullable(replacedKey(one)).orElseGet(() -> predecessor(one)));

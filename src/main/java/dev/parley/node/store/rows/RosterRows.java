@@ -36,22 +36,22 @@ public final class RosterRows {
 
   private static final byte[] VOIDINGS = "voidings".getBytes(StandardCharsets.US_ASCII);
 
-  /** Whoever has a link for nodes can sign any number of adds with its key. */
+  /**
+   * The maximum number of nodes per author, since the holder of a node link can sign any number of
+   * adds.
+   */
   private static final int MAX_NODES_OF_AUTHOR = 256;
 
-  /** Only a flood of links for nodes reaches this. */
+  /** The maximum number of nodes, which only a flood of node links reaches. */
   public static final int MAX_NODES = 2_048;
 
-  /** About 4 500 usual purges. */
+  /** The memory limit for loaded purges: about 4 500 typical ones. */
   private static final int MAX_PURGE_BYTES = 3_000_000;
 
   /** How many people may wait for approval. Joins at two nodes at once can make it more. */
   public static final int MAX_WAITING = 20;
 
-  /**
-   * The most joins by one link that are searched for those who wait. With an answer to each, so
-   * many fill a roster.
-   */
+  /** The maximum number of joins per link that are scanned for pending approvals. */
   private static final int MAX_JOINS_SEARCHED = 10_000;
 
   private final Database database;
@@ -120,7 +120,7 @@ public final class RosterRows {
         .toList();
   }
 
-  /** The purges that count, oldest first. The oldest are left out if not all fit in memory. */
+  /** The authorized purges, oldest first. The oldest are left out if not all fit in memory. */
   public List<MemberOp> purges() {
     Deque<MemberOp> newest = new ArrayDeque<>();
     Iterator<Hash> ids = all(GroupKeys.PURGE, (key, none) -> GroupKeys.opOf(key)).iterator();
@@ -134,13 +134,16 @@ public final class RosterRows {
     return List.copyOf(newest);
   }
 
-  /** A number that grows whenever a key may have lost its last add that counts. */
+  /** A number that grows whenever a key may have lost its last authorized add. */
   public long voidings() {
     byte[] stored = database.metadata(VOIDINGS);
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Call it on the writer's thread, before such a change is written. */
+  /**
+   * Increments the counter of invalidated adds. Call it on the writer's thread, before the change
+   * is written.
+   */
   public void countVoiding() throws RocksDBException {
     database.metadata(VOIDINGS, ByteBuffer.allocate(Long.BYTES).putLong(voidings() + 1).array());
   }
@@ -224,7 +227,7 @@ public final class RosterRows {
     return !hadRole && groups.hasAdd(rosterId(), key);
   }
 
-  /** Whether a key has the standing of a former member, but has never been a person. */
+  /** Whether a key has the roster status of a former member, but has never been a person. */
   public boolean isFormerLinkOrNode(Address key) {
     return standing(key) == RosterStatus.FORMER
         && groups.member(rosterId(), key).equals(MemberRow.STRANGER);

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What nodes compare: the Merkle trees and the range digests of all domains. Both are saved now and
- * then. Each write of records adds an entry to a journal, in the same batch, and a start replays
- * the entries that the saved copy lacks. So a start takes the same time for any store, also after a
- * crash. Any thread may read; only the writer's thread changes it.
+ * The index for anti-entropy sync: the Merkle trees and range digests of all domains. Both are
+ * checkpointed periodically. Each write appends to a journal in the same batch, and startup replays
+ * the entries after the checkpoint, so its time does not depend on the store's size, even after a
+ * crash. Any thread may read; only the writer's thread writes.
  */
 public final class SyncIndex {
 

@@ -31,9 +31,7 @@ public final class Tag {
     return of(GROUP, chat);
   }
 
-  /**
-   * The identity of a user, for dialog partners and fellow members at a node that is not private.
-   */
+  /** The identity of a user, for dialog partners and co-members at a node that is not private. */
   public static long identity(Address user) {
     return of(IDENTITY, user);
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -16,12 +14,13 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must
- * be a member now, or have been one when the message was stamped. In a channel, the author must be
- * or have been an admin in the same way, unless it takes responses. This is computed on each read,
- * so that late ops cannot make replicas differ.
+ * be a member now, or have been one when the message was timestamped. In a channel, the author must
+ * be or have been an admin in the same way, unless it takes responses. This is computed on each
+ * read, so that late ops cannot make replicas differ.
  */
 public final class Visibility implements AutoCloseable {
 
@@ -55,7 +54,10 @@ public final class Visibility implements AutoCloseable {
     return new Visibility(database, group, chat, Group::maySend);
   }
 
-  /** The same without the responses in a channel, which are not unread and do not move it. */
+  /**
+   * Returns a filter that also hides the responses in a channel, which affect neither unread counts
+   * nor the inbox order.
+   */
   public static Visibility withoutResponses(Database database, @Nullable Group group, Hash chat) {
     return new Visibility(database, group, chat, Group::mayWrite);
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
@@ -31,12 +29,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
- * What a node refuses its own clients to save space and traffic: files and large messages above the
- * quota or on a low disk, too many small records above the quota, and too many messages, ops,
- * identities or read positions in a day. Records from peers are never checked, since all nodes must
- * store the same. For the writer's thread.
+ * Enforces quotas and daily allowances on this node's clients. It rejects files and large messages
+ * above the quota or on a low disk, too many small records above the quota, and too many messages,
+ * ops, identities or read positions per day. Records from peers are exempt, since replicas must
+ * converge. Confined to the writer's thread.
  */
 public final class ClientQuotas {
 
@@ -48,7 +47,9 @@ public final class ClientQuotas {
   /** What a user above the quota may still store at once, and then again each day. */
   static final int MAX_BYTES_A_DAY = 1_000_000;
 
-  /** The same for anybody's ops in the groups of a private node: about 9 000, or 900 pictures. */
+  /**
+   * The daily allowance per user for group ops at a private node: about 9 000 ops, or 900 pictures.
+   */
   private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
 
   /** The daily allowance for identities at a private node: 58 of the largest. */
@@ -65,7 +66,7 @@ public final class ClientQuotas {
   /** How many listed groups a member who is no admin may ask for in a day. */
   private static final int MAX_LISTED_GROUPS_A_DAY = 3;
 
-  /** An op also pays for each row that the writer scans for it, even if it is refused. */
+  /** An op also pays for each row that the writer scans for it, even if it is rejected. */
   private static final int BYTES_A_ROW = 10;
 
   /** How many users each of these limits remembers. */
@@ -85,7 +86,10 @@ public final class ClientQuotas {
   private final TokenBuckets<Address> allowances = daily(MAX_BYTES_A_DAY);
   private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_A_DAY);
 
-  /** Replaced and erased records cost no quota, but other devices have downloaded them. */
+  /**
+   * Daily traffic limits. Replaced and erased records use no quota, but other devices have
+   * downloaded them.
+   */
   private final Map<Domain, TokenBuckets<Address>> trafficAllowances =
       Map.of(
           Domain.MESSAGES,
@@ -95,7 +99,7 @@ public final class ClientQuotas {
           Domain.READS,
           daily(MAX_READ_BYTES_A_DAY));
 
-  /** A token is a second, so a full bucket is a day. */
+  /** The rate limit on creating listed groups. A token is a second, so a full bucket is a day. */
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
 
   private boolean isDiskLow;
@@ -127,15 +131,15 @@ public final class ClientQuotas {
     return network.id() == null ? options.files().largest() : network.settings().largestFile();
   }
 
-  /** Why a client's record is refused; null if it is not. */
+  /** Why a client's record is rejected; null if it is not. */
   @Nullable Refusal check(SignedRecord record) throws RocksDBException {
     return check(record, null);
   }
 
   /**
-   * The same for a record that may be another user's.
+   * Checks the quotas for a record whose sender may not be its author.
    *
-   * @param sender whose daily allowances pay for it; null for those of its author
+   * @param sender whose daily allowances are charged; null for the author's
    */
   @Nullable Refusal check(SignedRecord record, @Nullable Address sender) throws RocksDBException {
     RosterSummary network = roster.current();
@@ -210,7 +214,10 @@ public final class ClientQuotas {
     return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
   }
 
-  /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */
+  /**
+   * Returns the user to charge: the author, or for a join the invitee. Invite links are free to
+   * create, so they must not have quotas of their own.
+   */
   private Address payer(SignedRecord record) {
     return record instanceof MemberOp op
             && op.type() == OpType.ADD
@@ -220,7 +227,10 @@ public final class ClientQuotas {
         : record.author();
   }
 
-  /** With the user's earlier keys: otherwise each new key would bring a new quota. */
+  /**
+   * Returns a user's stored bytes, including those of earlier keys, so that a key change does not
+   * reset the quota.
+   */
   private long bytesOf(Address user) {
     if (rosterVersion != roster.current().version()) {
       rosterVersion = roster.current().version();
@@ -234,7 +244,7 @@ public final class ClientQuotas {
       }
       return bytes;
     } catch (StoreException damaged) {
-      // The node warns of the table. Until its repair, the user may write.
+      // Fail open: the corrupt table has raised a warning, and the user may write until the repair.
       return 0;
     }
   }

@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * Decides which records may use the free space that {@code min_free_disk_mb} keeps. After a flood
  * has filled the disks, an admin's removal and purge must still be stored at every node, or the
- * network could not recover. For the writer's thread.
+ * network could not recover. Confined to the writer's thread.
  *
  * <p>Any op of the roster may use the first half, and so may the withdrawal of a file, which frees
  * space. A hostile node can make any number of those, so the rest is for the ops of admins, and for
@@ -47,7 +47,7 @@ final class DiskReserve {
       return false;
     }
     if (needed.contains(op.key()) || roster.standing(op.author()) == RosterStatus.ADMIN) {
-      // Those that are missing here come with the next session of sync.
+      // Missing parents arrive with the next sync session, and may then use the reserve too.
       needed.addAll(op.prev());
       return true;
     }

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Schedules the deletion of expired records: short slices on the writer's thread, with pauses in
- * which it is free for sends. Afterwards another thread frees the disk space. For the writer's
- * thread.
+ * which it is free for sends. Afterwards another thread frees the disk space. Confined to the
+ * writer's thread.
  */
 final class Expiry {
 
@@ -27,7 +27,7 @@ final class Expiry {
   /** The delay of the first run, since a start has enough work. */
   static final long FIRST_RUN_MS = 60_000;
 
-  /** So many deletions take about as long as one send takes anyway. */
+  /** The deletions per step, which take about as long as one send. */
   static final int SLICE = 32;
 
   /** A pause is this many times as long as a slice, so most sends find the writer free. */

@@ -63,7 +63,7 @@ final class IdentityWrites {
     if (version != 0) {
       return version > 0;
     }
-    // A client's copy has no stamp yet, and would get a higher one.
+    // A client's copy has no HLC timestamp yet, and would get a higher one.
     return source == Source.REPLICA && ConflictOrder.ORDER.compare(identity, held) < 0;
   }
 

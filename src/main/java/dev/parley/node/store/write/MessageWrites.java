@@ -31,8 +31,14 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Applies messages. Of two copies the one with the lowest (hlc, origin, sig) is kept. A message
- * that another one erases is deleted or refused, whichever arrives first.
+ * Deduplicates, authorizes and stores messages, on the writer's thread.
+ *
+ * <p>A client's message gets its HLC timestamp here, and is rejected unless its author may send to
+ * the chat. A peer's message is stored without that check, because the op that authorizes it may
+ * arrive later; {@link Visibility} filters it on read.
+ *
+ * <p>Of two copies, the one with the lowest (hlc, origin, sig) wins. A message that erases another
+ * acts as a tombstone: its target is deleted, or rejected if it arrives later.
  */
 final class MessageWrites {
 
@@ -82,7 +88,8 @@ final class MessageWrites {
   }
 
   private Outcome add(Message message, boolean visible) throws RocksDBException {
-    // These go first: after a crash in between, nothing would delete them.
+    // Delete the erased messages before storing their tombstone. In the reverse order, a crash in
+    // between would leave them stored.
     for (Hash id : message.directive().erases()) {
       erase(id, message);
     }

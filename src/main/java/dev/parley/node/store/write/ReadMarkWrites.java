@@ -91,8 +91,8 @@ final class ReadMarkWrites {
   }
 
   /**
-   * Who wrote a group's last message up to a position; null if there is none. Only that member is
-   * told: if all were, each message would cause events for the square of their number.
+   * Returns the author of a group's last message up to a read position. Only that member gets the
+   * read receipt, since notifying all would cause a quadratic number of events.
    */
   private @Nullable Address authorAt(Hash chat, long position) {
     byte[] place = MessageKeys.group(chat);

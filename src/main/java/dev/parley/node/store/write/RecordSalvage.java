@@ -43,7 +43,7 @@ public final class RecordSalvage implements Salvage {
 
   private static final int AT_ONCE = 1_000;
 
-  /** A clock later than any timestamp, so that no stored record is refused as too new. */
+  /** A clock later than any timestamp, so that no stored record is rejected as too new. */
   private static final Instant LATEST = Instant.ofEpochMilli(1L << 47);
 
   private final MerkleTrees trees;
@@ -51,7 +51,7 @@ public final class RecordSalvage implements Salvage {
   private int waiting;
   private boolean isRepair;
 
-  /** Creates one for a new database. */
+  /** Creates a salvage that fills a new database. */
   public RecordSalvage(Database database) {
     this(database, SyncIndex.open(database), new RecentMessagesCache());
     isRepair = true;

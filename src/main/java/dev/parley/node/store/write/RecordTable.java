@@ -65,7 +65,7 @@ public sealed interface RecordTable {
     Outcome apply(SignedRecord record, Source source) throws RocksDBException;
   }
 
-  /** What the writers of all kinds share. */
+  /** The state shared by the writers of all kinds. */
   record WriteContext(
       Database database, Batch batch, HybridClock clock, InboxRows inbox, MemberWrites groups) {}
 

@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -38,8 +36,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
-/** Applies records of all kinds to the store: each is stored, already known, or refused. */
+/**
+ * Validates records and adds them to the write batch. Each record is stored, recognized as a
+ * duplicate, or rejected.
+ *
+ * <p>This class applies the rules common to all domains (clock drift, quotas, purges and
+ * retention), and delegates the rest to the domain's {@link RecordTable.Writer}. Confined to the
+ * writer's thread.
+ */
 public final class RecordWrites implements AutoCloseable {
 
   /** Longer than the time between checking a record and assigning its timestamp. */
@@ -97,7 +103,7 @@ public final class RecordWrites implements AutoCloseable {
       }
       clock.observe(record.hlc());
     } else if (isLate(record) && !(record instanceof MemberOp op && members.isStored(op))) {
-      // Other nodes would refuse the record, and penalize this node for it.
+      // Other nodes would reject the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
     } else {
       Refusal refusal = limits.check(record);
@@ -123,7 +129,7 @@ public final class RecordWrites implements AutoCloseable {
   }
 
   /**
-   * Applies the records that a user hands back, and returns their outcomes.
+   * Applies the records that a user re-uploads, and returns their outcomes.
    *
    * @param fits whether the disk has room for a record
    */
@@ -134,7 +140,9 @@ public final class RecordWrites implements AutoCloseable {
         .apply(records);
   }
 
-  /** Why the node takes a record with its stamp from no client; null if it may take it. */
+  /**
+   * Returns why a re-uploaded record, which keeps its HLC timestamp, is rejected whoever sends it.
+   */
   @Nullable Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
     if (isPurged(record)) {
       return Refusal.PURGED;
@@ -199,7 +207,7 @@ public final class RecordWrites implements AutoCloseable {
   }
 
   /**
-   * From now on, the purges that count are refused. The caller runs the steps that delete them.
+   * Starts applying purges. The caller runs the steps that delete the purged records.
    *
    * @param undo null to keep no copies
    */
@@ -243,12 +251,12 @@ public final class RecordWrites implements AutoCloseable {
     return batch.takeCommitted();
   }
 
-  /** Sets who is told of the changed files, on the writer's thread after each write. */
+  /** Sets the listener for changed files, which runs on the writer's thread after each write. */
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     batch.onFilesChanged(listener);
   }
 
-  /** Sets whether the files and large messages of clients are refused. */
+  /** Sets whether the files and large messages of clients are rejected. */
   void setDiskLow(boolean isLow) {
     limits.setDiskLow(isLow);
   }

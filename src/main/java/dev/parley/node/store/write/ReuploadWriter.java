@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Applies the ops and messages that a device hands back in one request. Each is checked like a
+ * Applies the ops and messages that a device re-uploads in one request. Each is checked like a
  * client's record, and then stored like a peer's. The messages must be the caller's own.
  */
 final class ReuploadWriter {
 
-  /** How long after its signed time a message is taken back. */
+  /** The maximum age, by signed time, of a re-uploaded message. */
   static final long MAX_AGE_MS = 30 * Hlc.DAY_MS;
 
   private final RecordWrites writes;
@@ -126,7 +126,7 @@ final class ReuploadWriter {
     return refusal == null ? limits.check(message) : refusal;
   }
 
-  /** What would be shown as the words of a channel's admin must come from a present one. */
+  /** What would be shown as the words of a channel's admin must come from a current one. */
   private BiPredicate<Group, Role> permissionFor(Message message) {
     boolean isErasure = !message.directive().erases().isEmpty();
     return isErasure || Visibility.isResponse(database, message) ? Group::maySend : Group::mayWrite;
@@ -171,7 +171,7 @@ final class ReuploadWriter {
       permissions.hold(op);
       return Refusal.NOT_ADMIN;
     }
-    // The caller pays before the walk through the op's past, whatever that finds.
+    // Charge the caller before traversing the op's ancestors, whatever the result.
     refusal = orByLimits(op, permissions.atFirstSight(op));
     if (refusal != null) {
       return refusal;

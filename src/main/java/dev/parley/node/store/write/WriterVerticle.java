@@ -38,8 +38,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only writer of the store, on one worker thread (group commit): all waiting submissions share
- * one write and, if requested, one sync.
+ * The single writer of the database. Records from clients, gossip and sync all reach it over the
+ * event bus, with their signatures already verified.
+ *
+ * <p>It runs on one worker thread and uses group commit: all queued submissions share a write batch
+ * and, if required, one fsync. After the write it publishes the committed records, wakes the event
+ * feed, and passes the records of this node's clients to gossip.
  */
 public final class WriterVerticle extends VerticleBase {
 
@@ -47,7 +51,7 @@ public final class WriterVerticle extends VerticleBase {
 
   private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
-  /** The most bytes that may wait, since the largest records would need gigabytes. */
+  /** The maximum number of bytes that may wait, since the largest records would need gigabytes. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private final StoreOptions options;

@@ -10,7 +10,6 @@ public final class Sketch {
     this.elements = elements;
   }
 
-  /** How many elements the set has. */
   public int size() {
     return elements.length;
   }

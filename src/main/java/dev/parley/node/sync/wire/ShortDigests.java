@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Digests as nodes send them: 8 bytes, salted with the asker's nonce. Nobody can prepare two sets
- * with the same short digest, because the nonce is new in each session.
+ * Digests as nodes send them: 8 bytes, salted with the initiator's nonce. Nobody can prepare two
+ * sets with the same short digest, because the nonce is new in each session.
  */
 public final class ShortDigests {
 

@@ -9,7 +9,7 @@ import dev.parley.protocol.sync.Range;
 import java.util.List;
 
 /**
- * Encodes requests and answers in CBOR: a map of one entry, whose key is the name of the request.
+ * Encodes requests and responses in CBOR: a map of one entry, whose key is the name of the request.
  * Fields must be complete and in the order of the specification.
  */
 public final class SyncCodec {
@@ -27,7 +27,7 @@ public final class SyncCodec {
   /** Keys or short keys of one request. */
   public static final int MAX_KEYS = 65_536;
 
-  /** Records of an answer or a push: 4 MiB of the smallest records. */
+  /** Records of a response or a push: 4 MiB of the smallest records. */
   static final int MAX_RECORDS = 32_768;
 
   /** Ranges of one request: the parts of 16 ranges. */
@@ -76,7 +76,7 @@ public final class SyncCodec {
     return out.toArray();
   }
 
-  /** Encodes the answer to a request. */
+  /** Encodes the response to a request. */
   public static byte[] encode(SyncRequest<?> request, SyncResponse answer) {
     if (answer instanceof SyncResponse.Error error) {
       return encode(error);
@@ -112,7 +112,7 @@ public final class SyncCodec {
     return out.toArray();
   }
 
-  /** So that an answer of megabytes is not copied again and again while it grows. */
+  /** Estimates the encoded size, so that a large response's buffer is not repeatedly resized. */
   private static int expectedSize(SyncResponse answer) {
     return answer instanceof SyncResponse.Records found
         ? 64 + found.records().stream().mapToInt(record -> record.length + 5).sum()
@@ -180,7 +180,7 @@ public final class SyncCodec {
     return request;
   }
 
-  /** Decodes the answer to a request: of the type that belongs to it, or an error. */
+  /** Decodes the response to a request: of the type that belongs to it, or an error. */
   public static SyncResponse decodeAnswer(SyncRequest<?> request, byte[] encoded) {
     try (SyncFields in = new SyncFields(encoded)) {
       return readAnswer(request, in);

@@ -11,7 +11,7 @@ import java.util.Random;
 /**
  * A request to a peer. Its simple class name is its name in the protocol.
  *
- * @param <A> the type of the answer
+ * @param <A> the type of the response
  */
 public sealed interface SyncRequest<A extends SyncResponse> {
 

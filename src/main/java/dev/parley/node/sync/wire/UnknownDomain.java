@@ -3,7 +3,7 @@ package dev.parley.node.sync.wire;
 /** A node does not have a domain, because it runs an older version. That is nobody's fault. */
 public final class UnknownDomain extends RuntimeException {
 
-  /** The error code in the answer to a request about such a domain. */
+  /** The error code in the response to a request about such a domain. */
   public static final String CODE = "unknown_domain";
 
   private static final long serialVersionUID = 1;
