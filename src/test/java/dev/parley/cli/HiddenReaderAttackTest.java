@@ -115,7 +115,7 @@ class HiddenReaderAttackTest {
     await()
         .until(
             () -> await(ada.encrypted().readGroup(group)),
-            state -> state.counting().contains(op.key()) || state.leaves().contains(op.key()));
+            state -> state.authorized().contains(op.key()) || state.leaves().contains(op.key()));
     return op.key();
   }
 

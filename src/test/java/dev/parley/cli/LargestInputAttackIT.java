@@ -297,7 +297,7 @@ class LargestInputAttackIT {
                   .replaceAll("\\{(chat|file|record)_id}", network.toString())
                   .replaceAll("\\{\\w+}", "0")
               + (endpoint.query().contains("limit") ? "?limit=500" : "");
-      int length = endpoint.takesBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
+      int length = endpoint.acceptsBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
       String body = method.startsWith("P") ? "{" + " ".repeat(length - 2) + "}" : "";
       requests.add(() -> signed(user, method, path, body));
     }

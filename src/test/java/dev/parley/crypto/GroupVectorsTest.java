@@ -89,7 +89,7 @@ class GroupVectorsTest {
                   false,
                   false));
       assertThat(state.heads()).extracting(Hash::toHex).isEqualTo(texts(result.get("heads")));
-      assertThat(state.counting())
+      assertThat(state.authorized())
           .extracting(Hash::toHex)
           .containsExactlyInAnyOrderElementsOf(texts(result.get("counts")));
       assertThat(members(state)).isEqualTo(members(result.get("members")));

@@ -87,7 +87,7 @@ class RemovedAdminAttackTest {
   }
 
   @Test
-  void referring_to_void_ops_does_not_make_them_valid() {
+  void referring_to_unauthorized_ops_does_not_make_them_valid() {
     MemberOp add = add(mallory, accomplice.author(667), appointment);
     spread(add);
     spread(bob.add(alice.group(), bob.address(), Role.ADMIN, network.nowMs(), add, removal));

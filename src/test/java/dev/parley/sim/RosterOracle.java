@@ -32,7 +32,7 @@ final class RosterOracle {
     ops =
         StoreSnapshot.records(store, Domain.MEMBERS, 0).stream().map(MemberOp.class::cast).toList();
     List<MemberOp> roster = ops.stream().filter(op -> op.chat().equals(network)).toList();
-    Set<Hash> ids = new HashSet<>(GroupState.of(roster).counting());
+    Set<Hash> ids = new HashSet<>(GroupState.of(roster).authorized());
     List<MemberOp> counting = roster.stream().filter(op -> ids.contains(op.key())).toList();
     purges = counting.stream().filter(op -> op.type() == OpType.PURGE).toList();
     counting.stream()

@@ -63,7 +63,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
    */
   static Optional<GroupUpdate> of(
       MemberOp op, GroupState state, List<MemberOp> ops, boolean isNewReader) {
-    boolean tookEffect = state.counting().contains(op.key()) || state.leaves().contains(op.key());
+    boolean tookEffect = state.authorized().contains(op.key()) || state.leaves().contains(op.key());
     if (!tookEffect || op.role().isLimited()) {
       return Optional.empty();
     }
@@ -118,7 +118,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     Bytes picture = op.terms().bytes(Term.PICTURE);
     return ops.stream()
         .filter(one -> one.type() == OpType.CREATE || one.type() == OpType.SET_TITLE)
-        .filter(one -> one.hlc() < op.hlc() && state.counting().contains(one.key()))
+        .filter(one -> one.hlc() < op.hlc() && state.authorized().contains(one.key()))
         .max(Comparator.comparingLong(MemberOp::hlc))
         .filter(before -> before.title().equals(op.title()))
         .filter(before -> !before.terms().bytes(Term.PICTURE).equals(picture))

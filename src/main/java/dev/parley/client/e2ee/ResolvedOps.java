@@ -73,7 +73,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
   private Optional<ResolvedOps> applyLast(List<MemberOp> all) {
     GroupOp op = GroupOp.of(all.get(ops.size()));
     boolean isLeaf =
-        state.counting().containsAll(op.prev())
+        state.authorized().containsAll(op.prev())
             && ops.stream().noneMatch(old -> old.prev().contains(op.id()));
     if (!isLeaf || !concernsOnlyTarget(op) || !(isByOpenLink(op) || isByAdminAfterHeads(op))) {
       return Optional.empty();
@@ -99,7 +99,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
       boolean isAboutTarget = old.target().equals(target);
       if (isAboutTarget || old.author().equals(target)) {
         if (old.type() != OpType.ADD
-            || !state.counting().contains(old.key())
+            || !state.authorized().contains(old.key())
             || (isAboutTarget
                 && (old.role() != op.role() || state.revokers().containsKey(old.key())))) {
           return false;
@@ -114,7 +114,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     op.prev().forEach(unseen::remove);
     ops.stream()
         .filter(
-            old -> state.counting().contains(old.key()) && !state.limitedOps().contains(old.key()))
+            old ->
+                state.authorized().contains(old.key()) && !state.limitedOps().contains(old.key()))
         .forEach(old -> old.prev().forEach(unseen::remove));
     return unseen.isEmpty()
         && state.limited().values().stream().noneMatch(link -> target.equals(link.inviter()));
@@ -155,14 +156,14 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     }
     MemberOp create =
         ops.stream()
-            .filter(old -> old.type() == OpType.CREATE && state.counting().contains(old.key()))
+            .filter(old -> old.type() == OpType.CREATE && state.authorized().contains(old.key()))
             .findFirst()
             .orElseThrow();
     return new GroupState(
         state.group(),
         state.titled(),
         isLimited ? state.heads() : List.of(op.id()),
-        with(state.counting(), op.id()),
+        with(state.authorized(), op.id()),
         isLimited ? with(state.limitedOps(), op.id()) : state.limitedOps(),
         revokers,
         state.leaves(),

@@ -65,7 +65,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
               && link.ended()
               && link.key().equals(op.author())
               && op.type() == OpType.ADD
-              && !state.counting().contains(op.key())
+              && !state.authorized().contains(op.key())
               && !named.contains(op.key());
         };
     if (history.ops().stream().filter(isUnauthorizedJoin).count() <= MAX_UNAUTHORIZED_JOINS) {

@@ -1,7 +1,5 @@
 package dev.parley.client.groups;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.Undo;
 import dev.parley.client.http.SignedRequests;
@@ -26,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
@@ -66,7 +65,7 @@ final class UndoPlan {
   private Future<Undo> sign(GroupState before) {
     Hash chat = ops.get(0).chat();
     ChatKind kind = before.requireGroup().kind();
-    List<Hash> prev = newestWithoutAdmin(before.counting());
+    List<Hash> prev = newestWithoutAdmin(before.authorized());
     return requests
         .sign(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
         .compose(
@@ -92,7 +91,7 @@ final class UndoPlan {
         ops.stream()
             .filter(op -> op.type() == OpType.ADD && op.target().equals(admin))
             .map(MemberOp::key)
-            .filter(state.counting()::contains)
+            .filter(state.authorized()::contains)
             .toList();
     return kept.addAll(reachable(adds, this::prev));
   }

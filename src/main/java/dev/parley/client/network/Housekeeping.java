@@ -87,7 +87,7 @@ public final class Housekeeping {
             .collect(Collectors.groupingBy(join -> join.prev().get(0)));
     named =
         ops.stream()
-            .filter(op -> state.counting().contains(op.key()))
+            .filter(op -> state.authorized().contains(op.key()))
             .flatMap(op -> op.prev().stream())
             .collect(Collectors.toSet());
   }

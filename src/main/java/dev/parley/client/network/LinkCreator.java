@@ -79,7 +79,7 @@ final class LinkCreator {
                 op ->
                     op.type() == OpType.REMOVE
                         && op.role() == Role.INVITATION
-                        && roster.counting().contains(op.key()))
+                        && roster.authorized().contains(op.key()))
             .map(MemberOp::target)
             .collect(Collectors.toSet());
     long expires =

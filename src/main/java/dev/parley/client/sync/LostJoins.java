@@ -104,7 +104,7 @@ final class LostJoins {
             ops.stream()
                 .filter(op -> op.type() == OpType.ADD && op.target().equals(self))
                 .map(MemberOp::key)
-                .filter(add -> !known.counting().contains(add))
+                .filter(add -> !known.authorized().contains(add))
                 .filter(add -> !new GroupClientImpl.History(ops, List.of(add), "").isComplete()))
         .toList();
   }

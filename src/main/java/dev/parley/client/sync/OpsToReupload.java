@@ -42,7 +42,7 @@ final class OpsToReupload {
             .filter(
                 op ->
                     revokers.contains(op.key())
-                        || state.counting().contains(op.key()) && (isAdmin || !plan.isJoin(op)))
+                        || state.authorized().contains(op.key()) && (isAdmin || !plan.isJoin(op)))
             .sorted(Comparator.comparingLong(op -> op.signed().originTs()))
             .toList();
     return plan.inUnits(plan.withAncestors(wanted));

@@ -51,7 +51,7 @@ final class AcmeClient {
   /** Let's Encrypt issues for an IP address only with this profile. */
   private static final String SHORT_LIVED = "shortlived";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Backoff POLLS = new Backoff(250, 4_000);
 
   /** Runs before each order, and may prevent it. */
@@ -256,7 +256,7 @@ final class AcmeClient {
     while (Set.of(unfinished).contains(resource.getStatus())) {
       long sleepMs = Math.max(POLLS.delay(polls++), retryAfter().toMillis());
       waitedMs += sleepMs;
-      if (waitedMs > PATIENCE.toMillis()) {
+      if (waitedMs > TIMEOUT.toMillis()) {
         throw diagnosis().ofAuthority("does not finish the order within two minutes");
       }
       Thread.sleep(sleepMs);

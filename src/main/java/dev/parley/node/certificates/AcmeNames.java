@@ -33,7 +33,7 @@ final class AcmeNames implements CertificateSource {
   private final FormerUrls urls;
   private final InstantSource clock;
   private final AcmeFiles files;
-  private final AcmeSource present;
+  private final AcmeSource primary;
   private final List<Former> formers = new ArrayList<>();
 
   AcmeNames(
@@ -49,7 +49,7 @@ final class AcmeNames implements CertificateSource {
     this.urls = urls;
     this.clock = clock;
     files = new AcmeFiles(directory, options);
-    present = new AcmeSource(options, files, served, challenges, clock, LOG::warn);
+    primary = new AcmeSource(options, files, served, challenges, clock, LOG::warn);
     urls.all().stream()
         .map(AcmeNames::domainOf)
         .filter(domain -> !domain.equals(options.domain()))
@@ -82,10 +82,10 @@ final class AcmeNames implements CertificateSource {
       former.files().takeCertificateFrom(files);
     }
     files.takeCertificateFrom(AcmeFiles.ofFormer(directory, options));
-    present.load();
+    primary.load();
     if (served.current() != null) {
       // Web clients at a former domain must learn the new one with their first request.
-      urls.confirmPresent();
+      urls.confirmCurrent();
     }
     for (Former former : formers) {
       former.source().load();
@@ -108,15 +108,15 @@ final class AcmeNames implements CertificateSource {
 
   @Override
   public boolean isDue() {
-    return present.isDue()
+    return primary.isDue()
         || formers.stream().anyMatch(former -> former.source().isDue() || hasEnded(former));
   }
 
   /** Works for one name at a time, since the listener answers one challenge at a time. */
   @Override
   public void update() throws InterruptedException {
-    if (present.isDue()) {
-      present.update();
+    if (primary.isDue()) {
+      primary.update();
       return;
     }
     for (Former former : formers) {
@@ -149,6 +149,6 @@ final class AcmeNames implements CertificateSource {
   /** Reports only the current domain's failure: a former domain is expected to stop resolving. */
   @Override
   public @Nullable Warning failure() {
-    return present.failure();
+    return primary.failure();
   }
 }

@@ -146,7 +146,7 @@ public final class CertificateVerticle extends VerticleBase {
 
   private void confirmUrl() {
     if (listener.certificates().current() != null) {
-      listener.formerUrls().confirmPresent();
+      listener.formerUrls().confirmCurrent();
     }
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Renewal {
 
   private static final Duration MIN_BACKOFF = Duration.ofHours(1);
-  private static final Duration USUAL_PAUSE = Duration.ofHours(6);
+  private static final Duration DEFAULT_BACKOFF = Duration.ofHours(6);
   private static final Duration MAX_BACKOFF = Duration.ofHours(24);
 
   /** When the authority would like a certificate to be renewed. */
@@ -49,7 +49,7 @@ final class Renewal {
    * @param retryAfter zero if the authority did not say when to ask again
    */
   void answered(@Nullable Window suggested, Duration retryAfter, Instant now) {
-    Duration pause = retryAfter.isZero() ? USUAL_PAUSE : retryAfter;
+    Duration pause = retryAfter.isZero() ? DEFAULT_BACKOFF : retryAfter;
     pause = Collections.min(List.of(pause, MAX_BACKOFF));
     askAt = now.plus(Collections.max(List.of(pause, MIN_BACKOFF)));
     if (suggested == null || suggested.equals(window) || !suggested.end.isAfter(suggested.start)) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class MemberDiscovery extends TCPPING {
 
   /** Limits the DNS results per host name, since each connection attempt uses a thread. */
-  static final int MAX_ADDRESSES_OF_A_NAME = 64;
+  static final int MAX_ADDRESSES_PER_NAME = 64;
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
 
@@ -35,7 +35,7 @@ final class MemberDiscovery extends TCPPING {
     // The list need not be complete: each member answers with the addresses of all.
     return_entire_cache = true;
     // JGroups also dials the addresses at which it has last seen members.
-    max_dynamic_hosts = MAX_ADDRESSES_OF_A_NAME;
+    max_dynamic_hosts = MAX_ADDRESSES_PER_NAME;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class MemberDiscovery extends TCPPING {
   private static Stream<PhysicalAddress> resolve(HostPort host) {
     try {
       return Stream.of(InetAddress.getAllByName(host.host()))
-          .limit(MAX_ADDRESSES_OF_A_NAME)
+          .limit(MAX_ADDRESSES_PER_NAME)
           .map(address -> new IpAddress(address, host.port()));
     } catch (UnknownHostException e) {
       // An unresolved name is normal while the first members start.

@@ -36,7 +36,7 @@ final class GarbageCollectionSchedule {
   private static final int REST = 10;
 
   /** The shards per sweep task, which bounds how long changed files wait for the collector. */
-  private static final int SHARDS_A_TASK = 16;
+  private static final int SHARDS_PER_TASK = 16;
 
   private final FileGarbageCollector collector;
   private final Liveness liveness;
@@ -104,7 +104,7 @@ final class GarbageCollectionSchedule {
     List<FileRef> refs = List.copyOf(changed);
     changed.clear();
     int from = nextShard;
-    int to = Math.min(from + SHARDS_A_TASK, FileDirectory.SHARDS);
+    int to = Math.min(from + SHARDS_PER_TASK, FileDirectory.SHARDS);
     boolean count = counts;
     if (refs.isEmpty() && from == to) {
       return;

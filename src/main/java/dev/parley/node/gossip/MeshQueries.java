@@ -48,14 +48,14 @@ final class MeshQueries {
   private static final int MAX_OPEN = 64;
 
   /** Queries accepted from each peer, so that a flood ends at its first hop. */
-  private static final int QUERIES_A_SECOND = 8;
+  private static final int QUERIES_PER_SECOND = 8;
 
   private static final int MIN_DELAY_MILLIS = 5;
   private static final int MAX_DELAY_MILLIS = 150;
   private static final int ANSWER_BYTES = 256 << 10;
 
   /** The rate limit for all responses of this node together. */
-  private static final int ANSWER_BYTES_A_SECOND = 1 << 20;
+  private static final int ANSWER_BYTES_PER_SECOND = 1 << 20;
 
   /** The records that a query asks for. */
   private static final class Wanted {
@@ -146,7 +146,7 @@ final class MeshQueries {
     resetEachSecond();
     boolean first = seen.putIfAbsent(query.id(), true) == null;
     int ofPeer = queriesInSecond.merge(from, 1, Integer::sum);
-    if (!first || ofPeer > QUERIES_A_SECOND || open.size() == MAX_OPEN) {
+    if (!first || ofPeer > QUERIES_PER_SECOND || open.size() == MAX_OPEN) {
       return Validation.IGNORE;
     }
     open.put(query.id(), new Wanted(query.domain(), query.keys()));
@@ -159,7 +159,7 @@ final class MeshQueries {
   private void answer(Bytes id) {
     Wanted wanted = open.get(id);
     resetEachSecond();
-    int maxBytes = Math.min(ANSWER_BYTES, ANSWER_BYTES_A_SECOND - answerBytesInSecond);
+    int maxBytes = Math.min(ANSWER_BYTES, ANSWER_BYTES_PER_SECOND - answerBytesInSecond);
     if (wanted == null || wanted.missing.isEmpty() || maxBytes <= 0) {
       return;
     }

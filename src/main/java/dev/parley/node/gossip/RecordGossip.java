@@ -49,7 +49,7 @@ public final class RecordGossip {
   private final Map<String, Topic> topics = new LinkedHashMap<>();
 
   private final Topic responses;
-  private final GossipPublisher announcer;
+  private final GossipPublisher publisher;
   private final MeshQueries queries;
   private final GossipCounters counters;
   private final SignalGossip signals;
@@ -77,7 +77,7 @@ public final class RecordGossip {
     Topic commands = topics.get(COMMANDS);
     responses = pubsub.join(RESPONSES, TOPIC);
     counters = new GossipCounters(loop);
-    announcer = new GossipPublisher(loop, topics, counters);
+    publisher = new GossipPublisher(loop, topics, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
     PeerAudiences audiences = new PeerAudiences(host, commands);
     RecordValidator validator =
@@ -100,7 +100,7 @@ public final class RecordGossip {
 
   /** Publishes committed records. They must be from clients of this node, not from its peers. */
   public void committed(List<SignedRecord> records) {
-    announcer.committed(records);
+    publisher.committed(records);
   }
 
   /** Asks the mesh for records and stores those that arrive. */

@@ -32,7 +32,7 @@ public final class SignalGossip {
   public static final String TOPIC = "p2p-mes/signals";
 
   /** The signals a second that this node takes from one neighbour, and publishes itself. */
-  static final int MAX_A_SECOND = 50;
+  static final int MAX_PER_SECOND = 50;
 
   /** The largest message of the topic; a signal has about 240 bytes. */
   private static final int MAX_BYTES = 1_024;
@@ -46,7 +46,7 @@ public final class SignalGossip {
   private final SignalGate gate = new SignalGate();
   private final TokenBucket own;
   private final TokenBuckets<PeerId> neighbours =
-      new TokenBuckets<>(MAX_A_SECOND, MAX_A_SECOND, REMEMBERED_NEIGHBOURS);
+      new TokenBuckets<>(MAX_PER_SECOND, MAX_PER_SECOND, REMEMBERED_NEIGHBOURS);
   private Consumer<Signal> handler = signal -> {};
   private long published;
   private long accepted;
@@ -56,7 +56,7 @@ public final class SignalGossip {
   SignalGossip(Loop loop, PubSub pubsub, RecordVerifier verifier) {
     this.loop = loop;
     this.verifier = verifier;
-    own = new TokenBucket(MAX_A_SECOND, MAX_A_SECOND, loop.now());
+    own = new TokenBucket(MAX_PER_SECOND, MAX_PER_SECOND, loop.now());
     topic = pubsub.join(TOPIC, TopicOptions.DEFAULT.withMaxMessageSize(MAX_BYTES));
     topic.validator(message -> validate(message).onSuccess(this::count));
   }

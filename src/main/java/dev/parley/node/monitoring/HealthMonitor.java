@@ -21,7 +21,7 @@ public final class HealthMonitor {
   private final NodeDescription node;
   private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
-  private List<RecoveryCheck> survival = List.of();
+  private List<RecoveryCheck> recoveryChecks = List.of();
   @LateInit private Observation now;
 
   /**
@@ -48,7 +48,7 @@ public final class HealthMonitor {
           finding.code(), new Problem(finding.code(), since, finding.reason(), finding.values()));
     }
     problems = found;
-    survival = RecoveryReadiness.facts(node, now.recovery(), now.network(), now.nowMs());
+    recoveryChecks = RecoveryReadiness.facts(node, now.recovery(), now.network(), now.nowMs());
   }
 
   private List<Finding> findings() {
@@ -83,8 +83,8 @@ public final class HealthMonitor {
   }
 
   /** Returns the disaster recovery checks; empty while the store does not respond. */
-  public List<RecoveryCheck> survival() {
-    return survival;
+  public List<RecoveryCheck> recoveryChecks() {
+    return recoveryChecks;
   }
 
   /** The connected and the recently lost peers; peers with problems come first. */
@@ -112,7 +112,7 @@ public final class HealthMonitor {
   }
 
   private boolean isAtRisk() {
-    return survival.stream().anyMatch(fact -> fact.risk() == RecoveryCheck.Risk.WARNING);
+    return recoveryChecks.stream().anyMatch(fact -> fact.risk() == RecoveryCheck.Risk.WARNING);
   }
 
   private Level worst() {

@@ -19,7 +19,7 @@ public final class MetricsScraper {
   private final HttpMetrics http;
   private final NetworkMetrics network;
   private final FileMetrics files;
-  private final RecoveryMetrics survival;
+  private final RecoveryMetrics recoveryChecks;
   private final NodeDescription node;
   private final InstantSource clock;
 
@@ -30,7 +30,7 @@ public final class MetricsScraper {
       InstantSource clock) {
     this.node = node;
     this.clock = clock;
-    this.survival = new RecoveryMetrics(registry);
+    this.recoveryChecks = new RecoveryMetrics(registry);
     this.registry = registry;
     this.http = http;
     this.network = new NetworkMetrics(registry, clock);
@@ -68,6 +68,6 @@ public final class MetricsScraper {
     http.network(state.discovery().warnings());
     files.update(ofFiles);
     network.update(state);
-    survival.update(recovery, RecoveryReadiness.facts(node, recovery, state, clock.millis()));
+    recoveryChecks.update(recovery, RecoveryReadiness.facts(node, recovery, state, clock.millis()));
   }
 }

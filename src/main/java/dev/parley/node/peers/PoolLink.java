@@ -197,7 +197,7 @@ public final class PoolLink implements Pool, PeerListener {
   }
 
   @Override
-  public Future<List<JsonObject>> tellAll(Topic topic, JsonObject request) {
+  public Future<List<JsonObject>> broadcast(Topic topic, JsonObject request) {
     Buffer bytes = new JsonObject().put("topic", topic.name()).put("body", request).toBuffer();
     Context caller = vertx.getOrCreateContext();
     Promise<List<JsonObject>> answers = Promise.promise();

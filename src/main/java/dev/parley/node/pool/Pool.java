@@ -18,7 +18,7 @@ public interface Pool {
         public void serve(Topic topic, UnaryOperator<JsonObject> answer, Runnable onJoin) {}
 
         @Override
-        public Future<List<JsonObject>> tellAll(Topic topic, JsonObject request) {
+        public Future<List<JsonObject>> broadcast(Topic topic, JsonObject request) {
           return Future.succeededFuture(List.of());
         }
       };
@@ -41,5 +41,5 @@ public interface Pool {
    * Broadcasts a request to the connected pool nodes, and collects the responses that arrive in
    * time. The future completes on the caller's context, and never fails.
    */
-  Future<List<JsonObject>> tellAll(Topic topic, JsonObject request);
+  Future<List<JsonObject>> broadcast(Topic topic, JsonObject request);
 }

@@ -91,7 +91,7 @@ final class PushClaims {
             .put("author", news.author().toString())
             .put("id", news.invites() ? null : requireNonNull(news.id()).toHex())
             .put("hlc", news.hlc());
-    return pool.tellAll(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
+    return pool.broadcast(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
   }
 
   private synchronized @Nullable Claim begin(Key key) {

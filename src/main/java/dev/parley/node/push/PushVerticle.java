@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
@@ -36,6 +34,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Sends a push for each unread message in a conversation that its user has accepted, or that a
@@ -200,7 +199,7 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void takeMessage(Address user, Message message) {
-    Notification news = newsOf(user, message);
+    Notification news = notificationOf(user, message);
     // Sync can bring old messages.
     if (news == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
       return;
@@ -224,7 +223,7 @@ public final class PushVerticle extends VerticleBase {
    * Returns the notification for a text message. Any other message may delete or edit the text on
    * display, so it repeats the chat's last notification if the author is the same.
    */
-  private @Nullable Notification newsOf(Address user, Message message) {
+  private @Nullable Notification notificationOf(Address user, Message message) {
     if (message.type() == TEXT) {
       boolean inDialog = message.kind() == ChatKind.DM;
       return new Notification(

@@ -61,7 +61,7 @@ public final class SharedSubscriptions {
   }
 
   private Future<?> send(JsonArray states) {
-    return pool.tellAll(Pool.Topic.SUBSCRIPTIONS, new JsonObject().put("users", states));
+    return pool.broadcast(Pool.Topic.SUBSCRIPTIONS, new JsonObject().put("users", states));
   }
 
   private synchronized void markAll() {

@@ -156,7 +156,7 @@ public final class HttpPart implements NodePart {
     FormerUrls read = FormerUrls.read(options.data(), options.membership().url());
     if (!options.http().https().isOn()) {
       // The node cannot tell whether a web server has a certificate for the URL.
-      read.confirmPresent();
+      read.confirmCurrent();
     }
     return read;
   }

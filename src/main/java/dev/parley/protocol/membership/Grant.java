@@ -41,7 +41,7 @@ public record Grant(
         : this;
   }
 
-  public Grant withoutPower() {
+  public Grant withoutAuthority() {
     return power ? new Grant(place, role, by, from, until, removed, false) : this;
   }
 }

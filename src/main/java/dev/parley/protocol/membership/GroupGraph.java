@@ -26,25 +26,25 @@ public final class GroupGraph {
 
   /** Builds the graph from the ops of one group, in any order and without duplicates. */
   public GroupGraph(Collection<GroupOp> unordered) {
-    Placing placing = new Placing(unordered);
-    Integer[] order = placing.inOrder();
+    TopologicalSort sorter = new TopologicalSort(unordered);
+    Integer[] order = sorter.inOrder();
     places = new Seniority[order.length];
     prev = new int[order.length][];
     int[] position = new int[unordered.size()];
     for (int i = 0; i < order.length; i++) {
       int from = order[i];
       position[from] = i;
-      ops.add(placing.ops[from]);
-      indexes.put(placing.ops[from].id(), i);
-      places[i] = placing.places[from];
-      prev[i] = placing.prev[from];
+      ops.add(sorter.ops[from]);
+      indexes.put(sorter.ops[from].id(), i);
+      places[i] = sorter.places[from];
+      prev[i] = sorter.prev[from];
       for (int p = 0; p < prev[i].length; p++) {
         prev[i][p] = position[prev[i][p]];
       }
     }
-    for (int i = 0; i < placing.ops.length; i++) {
-      if (placing.places[i] == null) {
-        waiting.add(placing.ops[i]);
+    for (int i = 0; i < sorter.ops.length; i++) {
+      if (sorter.places[i] == null) {
+        waiting.add(sorter.ops[i]);
       }
     }
   }
@@ -94,7 +94,7 @@ public final class GroupGraph {
   }
 
   /** A topological sort: an op is emitted as soon as all its parents have been. */
-  private static final class Placing {
+  private static final class TopologicalSort {
 
     final GroupOp[] ops;
     final Seniority[] places;
@@ -106,7 +106,7 @@ public final class GroupGraph {
 
     private int count;
 
-    Placing(Collection<GroupOp> unordered) {
+    TopologicalSort(Collection<GroupOp> unordered) {
       ops = unordered.toArray(GroupOp[]::new);
       places = new Seniority[ops.length];
       prev = new int[ops.length][];

@@ -34,7 +34,7 @@ final class GroupResolver {
 
   // Per-op flags, used while deciding which ops one Add of an admin authorizes.
   private static final int AFTER_ADD = 1;
-  private static final int AFTER_END = 2;
+  private static final int AFTER_TERMINATOR = 2;
 
   /** The admin steps down in this op or in one of its ancestors. */
   private static final int STEPPED_DOWN = 4;
@@ -85,17 +85,17 @@ final class GroupResolver {
         throw new CancellationException("interrupted while resolving a group");
       }
       // Only an older Add can authorize an op, so this op's authorization is already decided.
-      if (counts(op) && graph.op(op).makesAdmin()) {
-        judgeOpsBy(op);
+      if (isAuthorized(op) && graph.op(op).makesAdmin()) {
+        authorizeOpsBy(op);
       }
     }
-    BitSet byAdmins = select(this::counts);
+    BitSet byAdmins = select(this::isAuthorized);
     LimitedResolver limited = new LimitedResolver(graph, byAdmins);
-    BitSet counting = (BitSet) byAdmins.clone();
-    counting.or(limited.counting());
+    BitSet authorized = (BitSet) byAdmins.clone();
+    authorized.or(limited.authorized());
     Bans bans = new Bans(graph, byAdmins);
-    Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited, bans);
-    Set<Hash> authorizedIds = ids(counting);
+    Map<Integer, Revoker> revoked = revoke(byAdmins, authorized, limited, bans);
+    Set<Hash> authorizedIds = ids(authorized);
     Map<Hash, Hash> revokers = new HashMap<>();
     revoked.forEach((add, revoker) -> revokers.put(graph.op(add).id(), revoker.op().id()));
     Set<Hash> leaves = new HashSet<>(revokers.values());
@@ -106,16 +106,16 @@ final class GroupResolver {
         graph.place(titled),
         heads(byAdmins),
         authorizedIds,
-        ids(limited.counting()),
+        ids(limited.authorized()),
         revokers,
         leaves,
         ids(bans.inForce()),
-        users(counting, revoked),
+        users(authorized, revoked),
         limitedAdds(limited, revoked));
   }
 
   /** Whether the op is an authorized op of an admin. */
-  private boolean counts(int op) {
+  private boolean isAuthorized(int op) {
     return power[op] != NONE;
   }
 
@@ -124,26 +124,27 @@ final class GroupResolver {
   /**
    * Decides which ops of an admin one Add authorizes, and records whether the Add has a terminator.
    */
-  private void judgeOpsBy(int add) {
+  private void authorizeOpsBy(int add) {
     Address admin = graph.op(add).target();
     List<Integer> own = after(add, byAuthor.get(admin));
     if (own.isEmpty()) {
       return;
     }
-    List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
+    List<Integer> terminators =
+        findTerminators(add, admin, lastThatMatters(own, byTarget.get(admin)));
     own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
-    for (List<Integer> some : Chunks.of(ends, AncestorSets.AT_ONCE)) {
+    for (List<Integer> some : Chunks.of(terminators, AncestorSets.AT_ONCE)) {
       if (own.isEmpty()) {
         break;
       }
       ancestorSets.mark(some, add);
       own.removeIf(op -> !ancestorSets.isBeforeAll(op));
     }
-    if (!ends.isEmpty()) {
+    if (!terminators.isEmpty()) {
       ended.set(add);
     }
     for (int op : own) {
-      power[op] = counts(op) ? power[op] : add;
+      power[op] = isAuthorized(op) ? power[op] : add;
     }
   }
 
@@ -175,47 +176,48 @@ final class GroupResolver {
    * Returns the terminators of an Add that do not descend from another of its terminators. Fills
    * {@link #known} up to {@code last}.
    */
-  private List<Integer> findEnds(int add, Address admin, int last) {
-    List<Integer> ends = new ArrayList<>();
+  private List<Integer> findTerminators(int add, Address admin, int last) {
+    List<Integer> terminators = new ArrayList<>();
     Arrays.fill(known, add, last + 1, (byte) 0);
     known[add] = AFTER_ADD;
     for (int op = Math.max(first, add + 1); op <= last; op++) {
-      int past = add == CREATE ? AFTER_ADD : 0;
+      int ancestors = add == CREATE ? AFTER_ADD : 0;
       for (int prev : graph.prev(op)) {
-        past |= prev >= add ? known[prev] : 0;
+        ancestors |= prev >= add ? known[prev] : 0;
       }
-      if (past == 0) {
+      if (ancestors == 0) {
         continue;
       }
-      if ((past & STEPPED_DOWN) != 0) {
-        past |= AFTER_STEPPING_DOWN;
+      if ((ancestors & STEPPED_DOWN) != 0) {
+        ancestors |= AFTER_STEPPING_DOWN;
       }
       GroupOp it = graph.op(op);
       boolean about = it.target().equals(admin);
       if (about && it.isSteppingDown()) {
-        past |= STEPPED_DOWN;
+        ancestors |= STEPPED_DOWN;
       }
       // So far, only the ops that an older Add authorizes are marked as authorized.
-      boolean isEnd = counts(op) && ((past & STEPPED_DOWN) != 0 || about && it.isRevoking());
-      if (isEnd && (past & AFTER_END) == 0) {
-        ends.add(op);
-        past |= AFTER_END;
+      boolean isTerminator =
+          isAuthorized(op) && ((ancestors & STEPPED_DOWN) != 0 || about && it.isRevoking());
+      if (isTerminator && (ancestors & AFTER_TERMINATOR) == 0) {
+        terminators.add(op);
+        ancestors |= AFTER_TERMINATOR;
       }
-      known[op] = (byte) past;
+      known[op] = (byte) ancestors;
     }
-    return ends;
+    return terminators;
   }
 
   // Which Adds are revoked.
 
   private Map<Integer, Revoker> revoke(
-      BitSet byAdmins, BitSet counting, LimitedResolver limited, Bans bans) {
+      BitSet byAdmins, BitSet authorized, LimitedResolver limited, Bans bans) {
     Map<Integer, LimitedAdd> limitedAdds = limited.adds();
-    Revocations revocations = new Revocations(graph, graph.withAncestors(counting), byAdmins);
-    limited.firstEnds().forEach(revocations::revoke);
-    bans.revokersOf(limited.counting()).forEach(revocations::revoke);
+    Revocations revocations = new Revocations(graph, graph.withAncestors(authorized), byAdmins);
+    limited.firstTerminators().forEach(revocations::revoke);
+    bans.revokersOf(limited.authorized()).forEach(revocations::revoke);
     revocations.find(
-        select(op -> counting.get(op) && (graph.op(op).isAdd() || limitedAdds.containsKey(op))),
+        select(op -> authorized.get(op) && (graph.op(op).isAdd() || limitedAdds.containsKey(op))),
         (revoker, add) ->
             limitedAdds.containsKey(add)
                 ? limitedAdds.get(add).isRemovedBy(revoker.op())
@@ -234,7 +236,7 @@ final class GroupResolver {
     }
     int index = revoker.index();
     boolean overrules =
-        index != Revocations.OUTSIDE && counts(index) && (!ofAdmin || power[index] < add);
+        index != Revocations.OUTSIDE && isAuthorized(index) && (!ofAdmin || power[index] < add);
     if (overrules) {
       ended.set(add);
     }
@@ -264,16 +266,16 @@ final class GroupResolver {
 
   private int titled() {
     for (int op = size - 1; op >= first; op--) {
-      if (counts(op) && graph.op(op).type() == OpType.SET_TITLE) {
+      if (isAuthorized(op) && graph.op(op).type() == OpType.SET_TITLE) {
         return op;
       }
     }
     return CREATE;
   }
 
-  private Map<Address, Membership> users(BitSet counting, Map<Integer, Revoker> revoked) {
+  private Map<Address, Membership> users(BitSet authorized, Map<Integer, Revoker> revoked) {
     Map<Address, List<Grant>> grants = new HashMap<>();
-    for (int add : counting.stream().filter(op -> graph.op(op).isAdd()).toArray()) {
+    for (int add : authorized.stream().filter(op -> graph.op(op).isAdd()).toArray()) {
       Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
       Revoker revoker = revoked.get(add);
       if (revoker != null) {
@@ -281,7 +283,7 @@ final class GroupResolver {
       }
       grants
           .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))
-          .add(ended.get(add) ? grant.withoutPower() : grant);
+          .add(ended.get(add) ? grant.withoutAuthority() : grant);
     }
     Map<Address, Membership> users = new HashMap<>();
     grants.forEach((user, all) -> users.put(user, new Membership(all)));

@@ -1,7 +1,5 @@
 package dev.parley.protocol.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT), so
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param group null without a Create
  * @param titled the seniority of the op that set the title
  * @param heads the admins' ops that are not an ancestor of another one
- * @param counting the authorized ops: those of admins, and limited ops
+ * @param authorized the authorized ops: those of admins, and limited ops
  * @param limitedOps the authorized ops that an invitation or a node has signed
  * @param revokers for each revoked Add, the first op that revokes it
  * @param leaves the unauthorized revokers, by which their author left or stepped down
@@ -37,7 +36,7 @@ public record GroupState(
     @Nullable Group group,
     @Nullable Seniority titled,
     List<Hash> heads,
-    Set<Hash> counting,
+    Set<Hash> authorized,
     Set<Hash> limitedOps,
     Map<Hash, Hash> revokers,
     Set<Hash> leaves,
@@ -79,7 +78,7 @@ public record GroupState(
             .filter(
                 op ->
                     op.type() == OpType.CREATE
-                        && counting.contains(op.key())
+                        && authorized.contains(op.key())
                         && requireNonNull(group).isListed())
             .map(MemberOp::author)
             .findAny()
@@ -120,7 +119,7 @@ public record GroupState(
     Map<Hash, T> values = new HashMap<>();
     Predicate<MemberOp> maySet = maySet(ops);
     for (MemberOp op : ops) {
-      if (counting.contains(op.key()) && maySet.test(op)) {
+      if (authorized.contains(op.key()) && maySet.test(op)) {
         read.apply(op).ifPresent(value -> values.put(op.key(), value));
       }
     }
@@ -147,7 +146,7 @@ public record GroupState(
         .values()
         .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
     return new GroupState(
-        group, titled, heads, counting, limitedOps, revokers, leaves, bans, people, limited);
+        group, titled, heads, authorized, limitedOps, revokers, leaves, bans, people, limited);
   }
 
   /** Like {@link #withoutNode}, and without a title that the node has set. */
@@ -157,7 +156,7 @@ public record GroupState(
     }
     Group shown = group.withTitle(titleOp(ops).orElseThrow().title());
     return new GroupState(
-            shown, titled, heads, counting, limitedOps, revokers, leaves, bans, users, limited)
+            shown, titled, heads, authorized, limitedOps, revokers, leaves, bans, users, limited)
         .withoutNode();
   }
 

@@ -35,12 +35,12 @@ final class LimitedResolver {
   private final Map<Integer, List<Integer>> permitted = new HashMap<>();
 
   /** The earliest terminator of each terminated Add. */
-  private final Map<Integer, Integer> firstEnds = new HashMap<>();
+  private final Map<Integer, Integer> firstTerminators = new HashMap<>();
 
   /** Permitted ops that are unauthorized, because some terminator does not descend from them. */
-  private final BitSet voided = new BitSet();
+  private final BitSet invalidated = new BitSet();
 
-  private final BitSet counting = new BitSet();
+  private final BitSet authorized = new BitSet();
 
   LimitedResolver(GroupGraph graph, BitSet byAdmins) {
     this.graph = graph;
@@ -49,14 +49,15 @@ final class LimitedResolver {
     for (int op = 0; op < graph.size(); op++) {
       index(op);
     }
-    List<Integer> ends = byAdmins.stream().filter(op -> !endedBy(op).isEmpty()).boxed().toList();
-    Chunks.of(ends, AncestorSets.AT_ONCE).forEach(this::end);
+    List<Integer> terminators =
+        byAdmins.stream().filter(op -> !endedBy(op).isEmpty()).boxed().toList();
+    Chunks.of(terminators, AncestorSets.AT_ONCE).forEach(this::end);
     count();
   }
 
   /** Returns the authorized ops of invitations and nodes. */
-  BitSet counting() {
-    return counting;
+  BitSet authorized() {
+    return authorized;
   }
 
   /**
@@ -68,8 +69,8 @@ final class LimitedResolver {
   }
 
   /** Returns the earliest terminator of each terminated Add. */
-  Map<Integer, Integer> firstEnds() {
-    return firstEnds;
+  Map<Integer, Integer> firstTerminators() {
+    return firstTerminators;
   }
 
   private void index(int op) {
@@ -99,15 +100,16 @@ final class LimitedResolver {
         .toList();
   }
 
-  private void end(List<Integer> ends) {
-    List<List<Integer>> ended = ends.stream().map(this::endedBy).toList();
-    ancestorSets.mark(ends, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
-    for (int i = 0; i < ends.size(); i++) {
+  private void end(List<Integer> terminators) {
+    List<List<Integer>> ended = terminators.stream().map(this::endedBy).toList();
+    ancestorSets.mark(
+        terminators, ended.stream().mapToInt(some -> some.get(0)).min().orElseThrow());
+    for (int i = 0; i < terminators.size(); i++) {
       for (int add : ended.get(i)) {
         if (ancestorSets.isBefore(add, i)) {
-          firstEnds.merge(add, ends.get(i), this::earlier);
+          firstTerminators.merge(add, terminators.get(i), this::earlier);
           for (int op : permitted.getOrDefault(add, List.of())) {
-            voided.set(op, voided.get(op) || !ancestorSets.isBefore(op, i));
+            invalidated.set(op, invalidated.get(op) || !ancestorSets.isBefore(op, i));
           }
         }
       }
@@ -124,19 +126,19 @@ final class LimitedResolver {
       Map.Entry<Integer, LimitedAdd> entry = all.next();
       int index = entry.getKey();
       // An op is younger than the Add that permits it, so this one is already decided.
-      if (!byAdmins.get(index) && !counting.get(index)) {
+      if (!byAdmins.get(index) && !authorized.get(index)) {
         all.remove();
-        firstEnds.remove(index);
+        firstTerminators.remove(index);
         continue;
       }
       LimitedAdd add = entry.getValue();
       for (int op : permitted.getOrDefault(index, List.of())) {
-        if (!voided.get(op)) {
-          counting.set(op);
+        if (!invalidated.get(op)) {
+          authorized.set(op);
           add = add.usedAt(graph.time(op));
         }
       }
-      Integer end = firstEnds.get(index);
+      Integer end = firstTerminators.get(index);
       entry.setValue(end == null ? add : add.revokedAt(graph.time(end), true));
     }
   }

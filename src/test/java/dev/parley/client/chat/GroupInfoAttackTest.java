@@ -63,7 +63,7 @@ class GroupInfoAttackTest {
     List<MemberOp> ops = List.of(create, described, pinned);
     GroupState state = GroupState.of(ops).withoutNode();
 
-    assertThat(state.counting()).contains(described.key(), pinned.key());
+    assertThat(state.authorized()).contains(described.key(), pinned.key());
     assertThat(GroupInfo.of(state, ops)).isEqualTo(new GroupInfo("", List.of()));
   }
 }

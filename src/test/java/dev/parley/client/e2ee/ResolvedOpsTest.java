@@ -92,7 +92,7 @@ class ResolvedOpsTest {
     GroupState state = GroupState.of(ops);
     List<MemberOp> adds =
         ops.stream()
-            .filter(op -> op.type() != OpType.REMOVE && state.counting().contains(op.key()))
+            .filter(op -> op.type() != OpType.REMOVE && state.authorized().contains(op.key()))
             .toList();
     MemberOp signer =
         pick(adds.stream().filter(op -> op.role() != Role.MEMBER || oneIn(4)).toList());

@@ -32,7 +32,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void a_stamp_far_from_the_signed_time_is_refused() {
+  void a_timestamp_far_from_the_signed_time_is_refused() {
     Message message = attack.message("hello");
     attack.tell(moved(message, Limits.MAX_HLC_DISTANCE_MS + 1));
     attack.tell(moved(message, -Limits.MAX_HLC_DISTANCE_MS - 1));
@@ -42,7 +42,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void the_lowest_valid_stamp_wins() {
+  void the_lowest_valid_timestamp_wins() {
     Message message = attack.message("hello");
     attack.tell(message);
     attack.tell(moved(message, 5_000));
@@ -53,7 +53,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void a_record_with_changing_stamps_goes_through_the_mesh_once() {
+  void a_record_with_changing_timestamps_goes_through_the_mesh_once() {
     Message message = attack.message("hello");
     for (int i = 0; i < 50; i++) {
       attack.tell(moved(message, -i));
@@ -76,7 +76,7 @@ class RestampAttackTest {
   }
 
   @Test
-  void a_replaced_identity_does_not_come_back_with_a_higher_stamp() {
+  void a_replaced_identity_does_not_come_back_with_a_higher_timestamp() {
     long now = attack.network.nowMs();
     attack.victim.write(attack.alice.identity("new", now));
     attack.tell(attack.alice.identity("old", now - 6_000).stamped(Hlc.of(now + 9_000, 0)));

@@ -76,12 +76,12 @@ class SignalFloodAttackTest {
 
   @Test
   void a_neighbour_gets_fifty_a_second_through_and_records_still_pass() {
-    for (int i = 0; i < 3 * SignalGossip.MAX_A_SECOND; i++) {
+    for (int i = 0; i < 3 * SignalGossip.MAX_PER_SECOND; i++) {
       tell(signal(SigningKey.random(), attack.network.nowMs()));
     }
     attack.tell(attack.message("hello"));
 
-    assertThat(heardBehind).hasSizeBetween(1, SignalGossip.MAX_A_SECOND + 2);
+    assertThat(heardBehind).hasSizeBetween(1, SignalGossip.MAX_PER_SECOND + 2);
     assertThat(counted().accepted()).isBetween(50L, 52L);
     assertThat(counted().rejected()).isZero();
     assertThat(attack.passedOn()).isEqualTo(1);

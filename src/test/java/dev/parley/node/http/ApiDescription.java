@@ -69,7 +69,7 @@ public final class ApiDescription {
       return isSigned() && !method.equals("get") && storesRecord;
     }
 
-    public boolean takesBody() {
+    public boolean acceptsBody() {
       return json().containsKey("requestBody");
     }
 

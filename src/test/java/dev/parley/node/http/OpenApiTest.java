@@ -72,7 +72,7 @@ class OpenApiTest {
 
   @Test
   void every_operation_with_a_body_documents_what_may_be_wrong_with_it() {
-    assertStatuses(api.operations().filter(Operation::takesBody), "413", "415");
+    assertStatuses(api.operations().filter(Operation::acceptsBody), "413", "415");
   }
 
   @Test

@@ -76,7 +76,7 @@ class PoolAttackTest {
 
     tellThePool();
 
-    assertThat(await(stranger.link().tellAll(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS))).isEmpty();
+    assertThat(await(stranger.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS))).isEmpty();
     assertThat(stranger.received()).isEmpty();
     assertThat(one.received()).isEmpty();
   }
@@ -117,7 +117,8 @@ class PoolAttackTest {
   /** Returns when the honest node, which connects after the attacker, has got the endpoints. */
   private void tellThePool() {
     connect(other.host(), one.host());
-    await().until(() -> !await(one.link().tellAll(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)).isEmpty());
+    await()
+        .until(() -> !await(one.link().broadcast(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)).isEmpty());
     assertThat(other.received()).contains(ENDPOINTS);
   }
 

@@ -276,7 +276,7 @@ class PushTest {
   }
 
   @Test
-  void the_first_message_and_the_invitation_of_a_fellow_member_notify() {
+  void the_first_message_and_the_invitation_of_a_co_member_notify() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     Hash shared = createGroup(bob, 1);

@@ -47,7 +47,7 @@ class SendingAgainTest {
   }
 
   @Test
-  void a_message_that_arrived_is_known_with_its_stamp() {
+  void a_message_that_arrived_is_known_with_its_timestamp() {
     Message message = message("hello");
     Reply first = send(message);
     node.later.set(HOUR);

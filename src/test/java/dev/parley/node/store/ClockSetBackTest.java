@@ -83,7 +83,7 @@ class ClockSetBackTest {
   }
 
   @Test
-  void messages_that_reuse_a_stamp_are_all_kept() {
+  void messages_that_reuse_a_timestamp_are_all_kept() {
     // Their ids begin alike, so that they would have the same place in the database.
     List<Message> two = Records.colliding(alice, bob, Hlc.of(store.nowMs, 0));
     assertThat(store.local(two.get(0)).hlc()).isEqualTo(Hlc.of(store.nowMs, 0));

@@ -90,7 +90,7 @@ class CraftedMessagesTest {
   }
 
   @Test
-  void a_message_with_a_crafted_id_is_replaced_by_a_copy_with_a_lower_stamp() {
+  void a_message_with_a_crafted_id_is_replaced_by_a_copy_with_a_lower_timestamp() {
     List<Message> met = Records.colliding(alice, bob, HLC);
     met.forEach(store::replica);
     long lower = Hlc.of(NOW - 1, 0);

@@ -83,7 +83,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void an_admin_who_left_and_is_taken_back_as_a_member_has_no_power() {
+  void an_admin_who_left_and_is_added_again_as_a_member_has_no_power() {
     MemberOp left = stored(remove(bob, bob, last));
     MemberOp back = stored(add(carol, bob, Role.MEMBER, left));
     stored(add(bob, mallory, Role.ADMIN, back));
@@ -121,7 +121,7 @@ class GroupTakeoverAttackTest {
   }
 
   @Test
-  void a_thousand_concurrent_ops_become_void_when_their_author_is_removed() {
+  void a_thousand_concurrent_ops_become_unauthorized_when_their_author_is_removed() {
     List<MemberOp> flood = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       flood.add(add(carol, user(1_000 + i), Role.MEMBER, last).stamped(Hlc.of(ts, 0)));

@@ -157,7 +157,7 @@ class MessageDaysTest {
   }
 
   @Test
-  void a_longer_time_applies_at_once_and_takes_back_an_accident() throws RocksDBException {
+  void a_longer_time_applies_at_once_and_reverts_an_accident() throws RocksDBException {
     found();
     Message old = message(500);
     assertThat(store.replica(old).status()).isEqualTo(Status.REFUSED);

@@ -81,7 +81,7 @@ class ComparisonTest {
   }
 
   @Test
-  void two_copies_of_one_record_are_one_difference_though_their_stamps_are_days_apart() {
+  void two_copies_of_one_record_are_one_difference_though_their_timestamps_are_days_apart() {
     Message message = message(NOW - 2 * DAY);
     ann.add(message);
     bob.add(message.stamped(Hlc.of(NOW - HOUR, 3)));
@@ -93,7 +93,7 @@ class ComparisonTest {
   }
 
   @Test
-  void two_copies_with_one_stamp_are_a_difference() {
+  void two_copies_with_one_timestamp_are_a_difference() {
     Identity one = identity("one", NOW - HOUR);
     ann.add(one);
     bob.add(Identity.of(Bytes.of("two".getBytes()), one.signed()));

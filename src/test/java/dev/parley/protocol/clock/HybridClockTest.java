@@ -46,7 +46,7 @@ class HybridClockTest {
   }
 
   @Test
-  void a_wall_clock_set_back_a_little_does_not_set_stamps_back() {
+  void a_wall_clock_set_back_a_little_does_not_set_timestamps_back() {
     long before = clock.tick();
     wall.addAndGet(-Limits.MAX_DRIFT_MS);
 
@@ -54,7 +54,7 @@ class HybridClockTest {
   }
 
   @Test
-  void a_wall_clock_set_back_far_resets_stamps_to_what_other_nodes_accept() {
+  void a_wall_clock_set_back_far_resets_timestamps_to_what_other_nodes_accept() {
     clock.tick();
     wall.addAndGet(-3_600_000);
 
@@ -72,7 +72,7 @@ class HybridClockTest {
   }
 
   @Test
-  void an_older_stamp_changes_nothing() {
+  void an_older_timestamp_changes_nothing() {
     long last = clock.tick();
 
     assertThat(clock.observe(last - 1)).isTrue();
@@ -80,7 +80,7 @@ class HybridClockTest {
   }
 
   @Test
-  void a_stamp_too_far_ahead_is_refused_and_changes_nothing() {
+  void a_timestamp_too_far_ahead_is_refused_and_changes_nothing() {
     long last = clock.tick();
     long limit = NOW + Limits.MAX_DRIFT_MS;
 
@@ -90,7 +90,7 @@ class HybridClockTest {
   }
 
   @Test
-  void threads_never_share_a_stamp() throws Exception {
+  void threads_never_share_a_timestamp() throws Exception {
     int threads = 4;
     int ticks = 20_000;
     ExecutorService pool = Executors.newFixedThreadPool(threads);

@@ -108,11 +108,11 @@ class GroupHistoriesTest {
     boolean hasLeftUnseen =
         world.ops().stream()
             .filter(leave -> leave.author().equals(author) && state.leaves().contains(leave.key()))
-            .anyMatch(leave -> !state.counting().contains(leave.key()));
+            .anyMatch(leave -> !state.authorized().contains(leave.key()));
     if (hasLeftUnseen && hasPower(state.membership(author))) {
       return;
     }
-    assertThat(next.counting().contains(op.key())).isEqualTo(state.membership(author).isAdmin());
+    assertThat(next.authorized().contains(op.key())).isEqualTo(state.membership(author).isAdmin());
     for (Address user : world.users()) {
       if (!user.equals(target)) {
         assertThat(next.membership(user).role()).isEqualTo(state.membership(user).role());
@@ -157,7 +157,7 @@ class GroupHistoriesTest {
     List<MemberOp> taking = world.ops().stream().filter(op -> GroupOp.of(op).isRevoking()).toList();
     for (MemberOp add : world.ops()) {
       if (GroupOp.of(add).isAdd()
-          && state.counting().contains(add.key())
+          && state.authorized().contains(add.key())
           && taking.stream()
               .noneMatch(op -> op.target().equals(add.target()) && oracle.sees(op, add))) {
         assertThat(state.membership(add.target()).isMember()).isTrue();

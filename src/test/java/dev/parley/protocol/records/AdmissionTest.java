@@ -22,20 +22,20 @@ class AdmissionTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-40_000, 0, 40_000})
-  void a_stamp_near_the_signed_time_is_accepted(long distance) {
+  void a_timestamp_near_the_signed_time_is_accepted(long distance) {
     assertThat(admission(Domain.MESSAGES, NOW - 60_000, NOW - 60_000 + distance, NO_CUTOFF))
         .isEqualTo(Admission.ACCEPTABLE);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {-40_001, 40_001, -1_000_000_000, 1_000_000_000})
-  void a_stamp_far_from_the_signed_time_is_never_accepted(long distance) {
+  void a_timestamp_far_from_the_signed_time_is_never_accepted(long distance) {
     assertThat(admission(Domain.MESSAGES, NOW - 60_000, NOW - 60_000 + distance, NO_CUTOFF))
         .isEqualTo(Admission.RESTAMPED);
   }
 
   @Test
-  void a_stamp_ahead_of_the_clock_may_become_acceptable() {
+  void a_timestamp_ahead_of_the_clock_may_become_acceptable() {
     long limit = NOW + Limits.MAX_DRIFT_MS;
 
     assertThat(admission(Domain.READS, limit, limit, NO_CUTOFF)).isEqualTo(Admission.ACCEPTABLE);

@@ -109,7 +109,7 @@ class MessageTest {
   }
 
   @Test
-  void the_stamp_is_not_part_of_the_id() {
+  void the_timestamp_is_not_part_of_the_id() {
     Message message = send(0, "hi", Bytes.EMPTY);
 
     assertThat(message.stamped(99).key()).isEqualTo(message.key());

@@ -30,10 +30,10 @@ import java.util.function.IntConsumer;
 public final class CompareApi {
 
   private static final int MAX_CHATS = 256;
-  private static final int MESSAGES_A_PART = 100;
+  private static final int MESSAGES_PER_PART = 100;
 
   /** The scanned rows that cost one rate-limit token. */
-  private static final int ROWS_A_TOKEN = 250;
+  private static final int ROWS_PER_TOKEN = 250;
 
   private final Authenticator authenticator;
   private final ReaderClient reader;
@@ -53,11 +53,11 @@ public final class CompareApi {
     authenticator.requireRequest(call);
     call.query();
     Compare query = read(call.body(), call.credentials().user());
-    IntConsumer giveBack = authenticator.chargeWork(call, Compare.MAX_ROWS / ROWS_A_TOKEN);
+    IntConsumer giveBack = authenticator.chargeWork(call, Compare.MAX_ROWS / ROWS_PER_TOKEN);
     call.then(
         reader.compare(query),
         answer -> {
-          giveBack.accept(Math.max(0, Compare.MAX_ROWS - answer.rows()) / ROWS_A_TOKEN);
+          giveBack.accept(Math.max(0, Compare.MAX_ROWS - answer.rows()) / ROWS_PER_TOKEN);
           JsonWriter json = new JsonWriter(4_096).object().field("node", node.toString());
           json.name("chats").array();
           answer.results().forEach(result -> write(json.object(), result).end());
@@ -101,7 +101,7 @@ public final class CompareApi {
       throw HttpError.invalid(in.path("chat_id"), "or peer is required, but not both");
     }
     MessageRange range =
-        new MessageRange(null, before, fromMs, Hlc.MAX_PHYSICAL_MS, false, MESSAGES_A_PART);
+        new MessageRange(null, before, fromMs, Hlc.MAX_PHYSICAL_MS, false, MESSAGES_PER_PART);
     return new Compare.Chat(
         new Query.Messages(user, peer == null ? chat : Ids.dmChat(user, peer), peer, range), ops);
   }

@@ -31,7 +31,7 @@ public final class GroupOpsApi {
   private static final int OPS_PER_BATCH = 8;
 
   private final Vertx vertx;
-  private final Authenticator authority;
+  private final Authenticator authenticator;
   private final WriterClient normalWriter;
   private final WriterClient undoingWriter;
   private final RecordSubmitter writes;
@@ -41,7 +41,7 @@ public final class GroupOpsApi {
 
   public GroupOpsApi(
       Vertx vertx,
-      Authenticator authority,
+      Authenticator authenticator,
       WriterClient normalWriter,
       WriterClient undoingWriter,
       RecordSubmitter writes,
@@ -50,7 +50,7 @@ public final class GroupOpsApi {
       InstantSource clock) {
     this.successors = successors;
     this.vertx = vertx;
-    this.authority = authority;
+    this.authenticator = authenticator;
     this.normalWriter = normalWriter;
     this.undoingWriter = undoingWriter;
     this.writes = writes;
@@ -63,7 +63,7 @@ public final class GroupOpsApi {
   }
 
   private void apply(HttpCall call) {
-    authority.requireRequest(call);
+    authenticator.requireRequest(call);
     Hash chat = call.chatParameter();
     boolean untilDurable = call.query().untilDurable();
     Address user = call.credentials().user();
@@ -73,7 +73,7 @@ public final class GroupOpsApi {
       throw HttpError.by(Refusal.NOT_INVITED);
     }
     OpsBody body = OpsBody.read(call.body(), chat, user, call.credentials().node());
-    authority.chargeBatch(call, body.ops().size());
+    authenticator.chargeBatch(call, body.ops().size());
     new Batch(call, body, untilDurable).verifyFrom(0);
   }
 
@@ -125,7 +125,7 @@ public final class GroupOpsApi {
     void verifyFrom(int first) {
       int end = Math.min(ops.size(), first + OPS_PER_BATCH);
       for (int i = first; i < end; i++) {
-        isSigned[i] = authority.isSigned(ops.get(i));
+        isSigned[i] = authenticator.isSigned(ops.get(i));
         hasConsent[i] = isSigned[i] && Consent.isGiven(ops.get(i));
       }
       if (end < ops.size()) {

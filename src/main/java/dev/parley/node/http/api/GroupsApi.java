@@ -27,14 +27,17 @@ import java.util.stream.Stream;
 /** Reads members and ops of groups and channels, and lets members leave. */
 public final class GroupsApi {
 
-  private final Authenticator authority;
+  private final Authenticator authenticator;
   private final ReaderClient reader;
   private final RecordSubmitter writes;
   private final GroupKindCache kinds;
 
   public GroupsApi(
-      Authenticator authority, ReaderClient reader, RecordSubmitter writes, GroupKindCache kinds) {
-    this.authority = authority;
+      Authenticator authenticator,
+      ReaderClient reader,
+      RecordSubmitter writes,
+      GroupKindCache kinds) {
+    this.authenticator = authenticator;
     this.reader = reader;
     this.writes = writes;
     this.kinds = kinds;
@@ -89,7 +92,7 @@ public final class GroupsApi {
   }
 
   private void members(HttpCall call) {
-    authority.requireRequest(call);
+    authenticator.requireRequest(call);
     Hash chat = call.chatParameter();
     QueryParameters query = call.query();
     Address user = call.credentials().user();
@@ -99,7 +102,7 @@ public final class GroupsApi {
   }
 
   private void ops(HttpCall call) {
-    authority.requireRequest(call);
+    authenticator.requireRequest(call);
     Hash chat = call.chatParameter();
     QueryParameters query = call.query();
     Address user = call.credentials().user();

@@ -51,7 +51,7 @@ public final class ReadYourWrites implements AccessControl {
   /** How long to wait for gossip before querying the peers for a record. */
   private static final long ASK_PEERS_MS = 250;
 
-  private static final Backoff PAUSES = new Backoff(2, 100);
+  private static final Backoff BACKOFF = new Backoff(2, 100);
   static final int MAX_WAITING = 256;
   static final int MAX_WAITING_PER_IP = 64;
 
@@ -252,7 +252,7 @@ public final class ReadYourWrites implements AccessControl {
 
     Future<Void> pause(List<Query.Write> writes, int polls) {
       return vertx
-          .timer(PAUSES.delay(polls))
+          .timer(BACKOFF.delay(polls))
           .compose(paused -> missing(user, writes))
           .compose(
               missing ->
@@ -262,7 +262,7 @@ public final class ReadYourWrites implements AccessControl {
     }
 
     private Future<Void> goOn(List<Query.Write> missing, int polls, long limitMs) {
-      waitedMs += PAUSES.delay(polls);
+      waitedMs += BACKOFF.delay(polls);
       if (waitedMs >= limitMs) {
         missing.forEach(write -> settled.add(user, write));
         return Future.succeededFuture();

@@ -32,10 +32,10 @@ public final class RecordsApi {
   private static final int MAX_FILES = 256;
 
   /** The ids that cost one rate-limit token. */
-  private static final int IDS_A_TOKEN = 40;
+  private static final int IDS_PER_TOKEN = 40;
 
   /** A file is looked up on the disk too, and so counts as several ids. */
-  private static final int IDS_A_FILE = 10;
+  private static final int IDS_PER_FILE = 10;
 
   private final Authenticator authenticator;
   private final ReaderClient reader;
@@ -80,8 +80,8 @@ public final class RecordsApi {
     authenticator.requireRequest(call);
     call.query();
     Query.MissingRecords asked = read(call.body(), call.credentials().user());
-    int ids = asked.messages().size() + asked.ops().size() + IDS_A_FILE * asked.files().size();
-    authenticator.chargeWork(call, ids / IDS_A_TOKEN);
+    int ids = asked.messages().size() + asked.ops().size() + IDS_PER_FILE * asked.files().size();
+    authenticator.chargeWork(call, ids / IDS_PER_TOKEN);
     call.then(
         reader.missingRecords(asked),
         missing ->

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 public final class ReplayWaiter {
 
-  private static final Backoff PAUSES = new Backoff(10, 2_560);
+  private static final Backoff BACKOFF = new Backoff(10, 2_560);
 
   private final Vertx vertx;
   private final int maxWaiting;
@@ -53,7 +53,7 @@ public final class ReplayWaiter {
 
   private Future<List<Outcome>> poll(
       Supplier<Future<List<Outcome>>> submit, List<Outcome> before, int polls) {
-    long pauseMs = PAUSES.delay(polls);
+    long pauseMs = BACKOFF.delay(polls);
     return vertx
         .timer(pauseMs)
         .compose(paused -> submit.get())
@@ -64,7 +64,7 @@ public final class ReplayWaiter {
                     .toList())
         .compose(
             outcomes ->
-                isBusy(outcomes) && pauseMs < PAUSES.maxMillis()
+                isBusy(outcomes) && pauseMs < BACKOFF.maxMillis()
                     ? poll(submit, outcomes, polls + 1)
                     : Future.succeededFuture(outcomes));
   }

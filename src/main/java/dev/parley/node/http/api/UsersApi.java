@@ -38,7 +38,7 @@ public final class UsersApi {
    * The identities that cost one rate-limit token. Unlike ops, they need no signature verification
    * here.
    */
-  private static final int IDENTITIES_A_TOKEN = 16;
+  private static final int IDENTITIES_PER_TOKEN = 16;
 
   /** When a page of the inbox has this size, its remaining lines leave out their messages. */
   static final int FULL_INBOX_BYTES = 640 * 1024;
@@ -134,7 +134,7 @@ public final class UsersApi {
     call.query();
     IdentitiesBody body = IdentitiesBody.read(call.body());
     List<Hash> keys = body.keys();
-    authenticator.chargeBatch(call, keys.size() / IDENTITIES_A_TOKEN);
+    authenticator.chargeBatch(call, keys.size() / IDENTITIES_PER_TOKEN);
     call.then(
         identitiesOf(keys),
         found -> {

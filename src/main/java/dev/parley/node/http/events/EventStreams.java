@@ -137,7 +137,7 @@ public final class EventStreams {
   void open(
       HttpExchange exchange, Object ip, Address user, @Nullable String cursor, int maxMissed) {
     ServerSentEvents stream = new ServerSentEvents(this, exchange, user, cursor, maxMissed);
-    stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
+    stream.slot(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
     exchange.free();
@@ -190,10 +190,10 @@ public final class EventStreams {
     add(stream);
   }
 
-  void remove(ServerSentEvents stream, StreamQuota.Slot place) {
+  void remove(ServerSentEvents stream, StreamQuota.Slot slot) {
     feed.close(stream.number());
     open.remove(stream.number());
-    quota.free(place);
+    quota.free(slot);
   }
 
   /** Ends a response with a final event. A slow client may not receive it. */
@@ -298,7 +298,7 @@ public final class EventStreams {
     failed.clear();
     for (ServerSentEvents stream : all()) {
       int spread = (int) (stream.number() % SPREAD_TICKS);
-      stream.tell(status, STATUS_TICKS);
+      stream.sendStatus(status, STATUS_TICKS);
       stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
     }
     if (hadEvents || status != null && status.dependsOnPeers()) {

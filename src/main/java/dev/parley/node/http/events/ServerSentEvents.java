@@ -46,15 +46,15 @@ final class ServerSentEvents {
   private long number;
   private @Nullable String cursor;
   private MemoryBudget.@Nullable Lease memory;
-  @LateInit private StreamQuota.Slot place;
+  @LateInit private StreamQuota.Slot slot;
 
   /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
   private boolean ready;
 
   /** The node status last sent to the client. */
-  @LateInit private NodeStatus told;
+  @LateInit private NodeStatus lastStatus;
 
-  private int ticksSinceTold;
+  private int ticksSinceStatus;
 
   /**
    * @param cursor the client's last position; null to begin with the next event
@@ -101,8 +101,8 @@ final class ServerSentEvents {
     number = given;
   }
 
-  void place(StreamQuota.Slot taken) {
-    place = taken;
+  void slot(StreamQuota.Slot taken) {
+    slot = taken;
   }
 
   boolean hasBegun() {
@@ -145,8 +145,8 @@ final class ServerSentEvents {
     if (!response.hasBegun()) {
       putHeaders(exchange.response());
       response.begin();
-      told = streams.status();
-      out.retry().node(told);
+      lastStatus = streams.status();
+      out.retry().node(lastStatus);
     }
     cursor = page.cursor();
     if (page.resync() != null) {
@@ -221,14 +221,14 @@ final class ServerSentEvents {
    *
    * @param minTicks between two such events, unless the change is urgent
    */
-  void tell(@Nullable NodeStatus status, int minTicks) {
-    ticksSinceTold = Math.min(ticksSinceTold + 1, minTicks);
+  void sendStatus(@Nullable NodeStatus status, int minTicks) {
+    ticksSinceStatus = Math.min(ticksSinceStatus + 1, minTicks);
     if (isLive()
         && response.isFlushed()
-        && (requireNonNull(status).isUrgentAfter(told)
-            || ticksSinceTold == minTicks && !status.equals(told))) {
-      told = status;
-      ticksSinceTold = 0;
+        && (requireNonNull(status).isUrgentAfter(lastStatus)
+            || ticksSinceStatus == minTicks && !status.equals(lastStatus))) {
+      lastStatus = status;
+      ticksSinceStatus = 0;
       response.write(new EventWriter().node(status).toBuffer());
     }
   }
@@ -264,7 +264,7 @@ final class ServerSentEvents {
 
   private void leave() {
     state = State.ENDED;
-    streams.remove(this, place);
+    streams.remove(this, slot);
     if (response.isFlushed()) {
       releaseMemory();
     }

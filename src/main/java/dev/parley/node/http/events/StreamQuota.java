@@ -56,7 +56,7 @@ public final class StreamQuota {
    * @param onLoss run on any thread if another stream evicts this one, or its user is removed
    */
   Slot take(Object ip, Address user, Consumer<End> onLoss) {
-    Slot place = new Slot(ip, user, onLoss);
+    Slot slot = new Slot(ip, user, onLoss);
     Slot lost = null;
     synchronized (this) {
       int same = ips.getOrDefault(ip, Set.of()).size();
@@ -75,26 +75,26 @@ public final class StreamQuota {
         free(lost);
       }
       users.merge(user, 1, Integer::sum);
-      ips.computeIfAbsent(ip, first -> new LinkedHashSet<>(2)).add(place);
+      ips.computeIfAbsent(ip, first -> new LinkedHashSet<>(2)).add(slot);
       size++;
     }
     if (lost != null) {
       lost.onLoss.accept(End.LIMIT);
     }
-    return place;
+    return slot;
   }
 
   /** Frees a slot. A second call does nothing. */
-  synchronized void free(Slot place) {
-    Set<Slot> same = ips.get(place.ip);
-    if (same == null || !same.remove(place)) {
+  synchronized void free(Slot slot) {
+    Set<Slot> same = ips.get(slot.ip);
+    if (same == null || !same.remove(slot)) {
       return;
     }
     size--;
     if (same.isEmpty()) {
-      ips.remove(place.ip);
+      ips.remove(slot.ip);
     }
-    users.computeIfPresent(place.user, (user, count) -> count == 1 ? null : count - 1);
+    users.computeIfPresent(slot.user, (user, count) -> count == 1 ? null : count - 1);
   }
 
   /** Whether a user has a stream open. */
@@ -114,11 +114,11 @@ public final class StreamQuota {
       lost =
           ips.values().stream()
               .flatMap(Set::stream)
-              .filter(place -> isRemoved.test(place.user))
+              .filter(slot -> isRemoved.test(slot.user))
               .toList();
       lost.forEach(this::free);
     }
-    lost.forEach(place -> place.onLoss.accept(End.REMOVED));
+    lost.forEach(slot -> slot.onLoss.accept(End.REMOVED));
   }
 
   synchronized int size() {

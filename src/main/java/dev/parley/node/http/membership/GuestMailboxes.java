@@ -33,7 +33,7 @@ public final class GuestMailboxes {
   static final long LIFETIME_MS = 6 * 60_000;
 
   private static final int MAX_MAILBOXES = 1_000;
-  private static final int MAX_MAILBOXES_A_MEMBER = 3;
+  private static final int MAX_MAILBOXES_PER_MEMBER = 3;
   static final int MAX_MESSAGES = 10;
   private static final int MAX_MAILBOX_BYTES = 16 * 1024;
 
@@ -103,7 +103,7 @@ public final class GuestMailboxes {
     }
     JsonArray messages = new JsonArray();
     mailbox.messages().forEach(message -> messages.add(RecordCodec.encode(message)));
-    return pool.tellAll(
+    return pool.broadcast(
         Pool.Topic.MAILBOX,
         new JsonObject()
             .put("address", address.toString())
@@ -135,7 +135,7 @@ public final class GuestMailboxes {
         mailboxes.keySet().stream()
             .filter(other -> requireNonNull(mailboxes.get(other)).member().equals(member))
             .toList();
-    if (own.size() >= MAX_MAILBOXES_A_MEMBER) {
+    if (own.size() >= MAX_MAILBOXES_PER_MEMBER) {
       mailboxes.remove(own.get(0));
     }
     if (mailboxes.size() >= MAX_MAILBOXES) {

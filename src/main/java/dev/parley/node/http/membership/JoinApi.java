@@ -1,10 +1,8 @@
 package dev.parley.node.http.membership;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.Destination;
 import dev.parley.node.bus.Invitation.Offer;
+import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
@@ -26,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The endpoint {@code POST /join}. The writer decides whether a link is live. This class keeps the
@@ -91,9 +90,9 @@ public final class JoinApi {
       requireInvitation(body.roster(), offer.network());
       requireInvitation(body.group(), offer.group());
       if (body.roster() != null) {
-        submit(body.roster(), requireNonNull(offer.network()), this::checkStanding);
+        submit(body.roster(), requireNonNull(offer.network()), this::checkRosterStatus);
       } else if (isPrivate) {
-        checkStanding();
+        checkRosterStatus();
       } else {
         joinGroup();
       }
@@ -115,7 +114,7 @@ public final class JoinApi {
      * Checks the user's current roster status, since the user may have been removed after the
      * stored join.
      */
-    private void checkStanding() {
+    private void checkRosterStatus() {
       call.then(
           reader.standings(List.of(newcomer)),
           found -> {

@@ -29,7 +29,7 @@ public final class PrivateAccessControl implements AccessControl {
    */
   private static final int REFUSAL_TOKENS = 10;
 
-  private static final int BODY_BYTES_A_TOKEN = 256;
+  private static final int BODY_BYTES_PER_TOKEN = 256;
 
   private final Members members;
   private final Operators operators;
@@ -82,7 +82,7 @@ public final class PrivateAccessControl implements AccessControl {
   private void penalize(HttpCall call, ErrorCode code) {
     boolean mayBeForged = code.status() <= 401;
     if (mayBeForged || code.status() < 500 && !members.isCached(call.credentials().user())) {
-      authenticator.penalize(call, REFUSAL_TOKENS + call.body().length / BODY_BYTES_A_TOKEN);
+      authenticator.penalize(call, REFUSAL_TOKENS + call.body().length / BODY_BYTES_PER_TOKEN);
     }
   }
 

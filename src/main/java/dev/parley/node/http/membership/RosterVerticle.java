@@ -31,7 +31,7 @@ public final class RosterVerticle extends VerticleBase {
 
   private static final long IDLE_CHECK_MS = 10_000;
 
-  private static final int USERS_A_QUERY = 500;
+  private static final int USERS_PER_QUERY = 500;
 
   /**
    * The longest time for which a signed request can be replayed, if its clock was 30 seconds ahead.
@@ -150,7 +150,7 @@ public final class RosterVerticle extends VerticleBase {
     if (first >= users.size()) {
       return Future.succeededFuture();
     }
-    int end = Math.min(users.size(), first + USERS_A_QUERY);
+    int end = Math.min(users.size(), first + USERS_PER_QUERY);
     return members
         .outsiders(reader, List.copyOf(users.subList(first, end)))
         .onSuccess(this::disconnect)

@@ -1,7 +1,5 @@
 package dev.parley.node.http.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
@@ -44,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Lets in the key that a leave names as its successor, and lists such leaves. The writer decides
@@ -129,7 +128,7 @@ public final class SuccessorsApi implements Successors {
                         .filter(leave -> user.equals(GroupOp.of(leave).successor()))
                         .filter(Consent::isGiven)
                         .findAny()
-                        .map(leave -> admit(leave).compose(admitted -> standingOf(user)))
+                        .map(leave -> admit(leave).compose(admitted -> rosterStatusOf(user)))
                         .orElseGet(() -> Future.succeededFuture(RosterStatus.STRANGER)));
     call.then(
         standing,
@@ -149,14 +148,14 @@ public final class SuccessorsApi implements Successors {
     }
   }
 
-  private Future<RosterStatus> standingOf(Address user) {
+  private Future<RosterStatus> rosterStatusOf(Address user) {
     return reader.standings(List.of(user)).map(found -> found.get(0));
   }
 
   @Override
   public Future<Void> admit(MemberOp leave) {
     Address successor = requireNonNull(GroupOp.of(leave).successor());
-    return standingOf(successor)
+    return rosterStatusOf(successor)
         .compose(
             standing ->
                 standing.isPerson()

@@ -50,7 +50,7 @@ final class OperatorJson {
     json.name("problems").array();
     seen.problems().forEach(this::problem);
     json.endArray().name("survival").array();
-    seen.survival().forEach(this::fact);
+    seen.recoveryChecks().forEach(this::fact);
     json.endArray();
     node();
     certificate(certificates.current());

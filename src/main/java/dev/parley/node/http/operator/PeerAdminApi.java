@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerAdminApi {
 
   /** An event-bus timeout longer than that of a comparison with a peer. */
-  private static final DeliveryOptions PATIENT = new DeliveryOptions().setSendTimeout(25_000);
+  private static final DeliveryOptions LONG_TIMEOUT = new DeliveryOptions().setSendTimeout(25_000);
 
   private final Vertx vertx;
   private final Addresses addresses;
@@ -74,7 +74,7 @@ public final class PeerAdminApi {
   private <T> void ask(HttpCall call, String address, Object body, Consumer<T> next) {
     vertx
         .eventBus()
-        .<T>request(address, body, PATIENT)
+        .<T>request(address, body, LONG_TIMEOUT)
         .map(Message::body)
         .onComplete(
             answer -> call.run(() -> next.accept(answer)),

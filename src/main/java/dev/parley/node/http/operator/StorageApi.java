@@ -91,7 +91,7 @@ public final class StorageApi {
     authenticator.requireRequest(call);
     QueryParameters query = call.query();
     Query.LargestAuthors asked =
-        new Query.LargestAuthors(query.limit(MAX_AUTHORS), standing(query.text("standing")));
+        new Query.LargestAuthors(query.limit(MAX_AUTHORS), statusOf(query.text("standing")));
     if (operators.contains(call.credentials())) {
       answer(call, asked);
     } else {
@@ -99,7 +99,7 @@ public final class StorageApi {
     }
   }
 
-  private static @Nullable RosterStatus standing(@Nullable String name) {
+  private static @Nullable RosterStatus statusOf(@Nullable String name) {
     if (name == null) {
       return null;
     }

@@ -152,12 +152,12 @@ public enum Endpoint {
     return template.startsWith(OPERATOR.template);
   }
 
-  public boolean takesBody() {
+  public boolean acceptsBody() {
     return isSigned() && (method == HttpMethod.POST || method == HttpMethod.PUT);
   }
 
   /** Whether the body is a piece or a list, and not JSON. */
-  public boolean takesBytes() {
+  public boolean acceptsBytes() {
     return this == PUT_PIECE || this == PUT_LIST;
   }
 

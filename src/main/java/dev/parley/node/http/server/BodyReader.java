@@ -43,7 +43,7 @@ public final class BodyReader {
     if (endpoint == Endpoint.REUPLOAD) {
       return MAX_REUPLOAD_BYTES;
     }
-    return endpoint.takesBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
+    return endpoint.acceptsBytes() ? Pieces.PIECE_BYTES : HttpLimits.BODY_BYTES;
   }
 
   /** The declared length of the body, or the limit if it comes in chunks. */
@@ -77,8 +77,8 @@ public final class BodyReader {
   /** Throws unless the body is declared to have the endpoint's type, and is within its limit. */
   void requireAcceptable(HttpServerRequest request, Endpoint endpoint) {
     String type = request.headers().get(HttpHeaders.CONTENT_TYPE);
-    if (endpoint.takesBytes() ? !BINARY.equalsIgnoreCase(type) : !isJson(type)) {
-      String expected = endpoint.takesBytes() ? BINARY : "application/json";
+    if (endpoint.acceptsBytes() ? !BINARY.equalsIgnoreCase(type) : !isJson(type)) {
+      String expected = endpoint.acceptsBytes() ? BINARY : "application/json";
       throw HttpError.because(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be " + expected);
     }
     if (declaredLength(request) > maxBytes(endpoint)) {
@@ -171,7 +171,7 @@ public final class BodyReader {
     Body(HttpExchange exchange, Endpoint endpoint, Consumer<byte[]> whenComplete) {
       this.exchange = exchange;
       this.whenComplete = whenComplete;
-      if (endpoint.takesBytes()) {
+      if (endpoint.acceptsBytes()) {
         maxBytes = (int) expectedLength(exchange.request(), endpoint);
         binary = new byte[maxBytes];
       } else {

@@ -36,13 +36,13 @@ public final class FormerUrls {
   private static final int MAX_FILE_BYTES = 16_384;
 
   private final @Nullable Path file;
-  private final @Nullable URI present;
+  private final @Nullable URI primary;
   private final Promise<Void> confirmed = Promise.promise();
   private volatile List<URI> worked;
 
-  private FormerUrls(@Nullable Path file, @Nullable URI present, List<URI> worked) {
+  private FormerUrls(@Nullable Path file, @Nullable URI primary, List<URI> worked) {
     this.file = file;
-    this.present = present;
+    this.primary = primary;
     this.worked = worked;
   }
 
@@ -57,12 +57,12 @@ public final class FormerUrls {
    * @param url the node's URL; null if it has none
    */
   public static FormerUrls read(Path data, @Nullable URI url) {
-    URI present = url == null ? null : publicUrl(url.toString());
-    if (present == null || !Files.isDirectory(data)) {
+    URI primary = url == null ? null : publicUrl(url.toString());
+    if (primary == null || !Files.isDirectory(data)) {
       return none();
     }
     Path file = data.resolve(FILE);
-    return new FormerUrls(file, present, urlsIn(file));
+    return new FormerUrls(file, primary, urlsIn(file));
   }
 
   private static List<URI> urlsIn(Path file) {
@@ -93,7 +93,7 @@ public final class FormerUrls {
 
   /** Returns the former URLs, newest first. */
   public List<URI> all() {
-    return worked.stream().filter(url -> !url.equals(present)).limit(MAX_URLS).toList();
+    return worked.stream().filter(url -> !url.equals(primary)).limit(MAX_URLS).toList();
   }
 
   /** The URLs from which people should move: none until the current one works. */
@@ -111,9 +111,9 @@ public final class FormerUrls {
   }
 
   /** Notes that the current URL works. Blocks on disk I/O. */
-  public synchronized void confirmPresent() {
-    if (present != null && confirmed.tryComplete()) {
-      save(Stream.concat(Stream.of(present), all().stream()).toList());
+  public synchronized void confirmCurrent() {
+    if (primary != null && confirmed.tryComplete()) {
+      save(Stream.concat(Stream.of(primary), all().stream()).toList());
     }
   }
 

@@ -232,7 +232,7 @@ public final class RequestPipeline {
     if (!claimed.isFresh() && !(endpoint.access() == Access.RECORD && claimed.isLate())) {
       throw claimed.stale();
     }
-    if (endpoint.takesBytes()) {
+    if (endpoint.acceptsBytes()) {
       bodies.requireAcceptable(request, endpoint);
       withMemory(
           exchange,
@@ -246,7 +246,7 @@ public final class RequestPipeline {
                   exchange,
                   endpoint,
                   body -> hash(new HttpCall(exchange, endpoint, parameter, claimed, body))));
-    } else if (endpoint.takesBody()) {
+    } else if (endpoint.acceptsBody()) {
       bodies.requireAcceptable(request, endpoint);
       long length = bodies.expectedLength(request, endpoint);
       withMemory(
@@ -312,7 +312,7 @@ public final class RequestPipeline {
       long bytes,
       Runnable next) {
     ticks.within(MEMORY_TICK_MS);
-    boolean body = endpoint.takesBody();
+    boolean body = endpoint.acceptsBody();
     MemoryBudget.Lease lease = memory.take(ip, user, bytes, body);
     if (lease != null) {
       exchange.memory(lease);

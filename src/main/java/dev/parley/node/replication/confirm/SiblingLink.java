@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SiblingLink {
 
   /** The pause before a record is sent again, while gossip brings the ops of its group. */
-  private static final long LACKS_OPS_PAUSE_MILLIS = 50;
+  private static final long MISSING_OPS_RETRY_MILLIS = 50;
 
   private final Connection connection;
   private final Loop loop;
@@ -115,7 +115,8 @@ final class SiblingLink {
       Unconfirmed record = batch.get(i);
       switch (fits ? requireNonNull(answers)[i] : ConfirmProtocol.REFUSED) {
         case ConfirmProtocol.CONFIRMED -> record.confirmed();
-        case ConfirmProtocol.LACKS_OPS -> loop.schedule(LACKS_OPS_PAUSE_MILLIS, () -> send(record));
+        case ConfirmProtocol.LACKS_OPS ->
+            loop.schedule(MISSING_OPS_RETRY_MILLIS, () -> send(record));
         default -> record.refused();
       }
     }

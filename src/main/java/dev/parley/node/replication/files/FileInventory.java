@@ -153,12 +153,12 @@ final class FileInventory {
 
   /** When {@link #tick} may start a scan. */
   long nextScanAt() {
-    return scanDue ? nextScanAt : lastScanAt + MissingFiles.MAX_PAUSE_MILLIS;
+    return scanDue ? nextScanAt : lastScanAt + MissingFiles.MAX_BACKOFF_MILLIS;
   }
 
   /** Starts a scan of all files if one is due. */
   void tick() {
-    scanDue |= loop.now() - lastScanAt >= MissingFiles.MAX_PAUSE_MILLIS;
+    scanDue |= loop.now() - lastScanAt >= MissingFiles.MAX_BACKOFF_MILLIS;
     if (scanDue && !scanning && loop.now() >= nextScanAt) {
       scanning = true;
       scanDue = false;
@@ -201,7 +201,7 @@ final class FileInventory {
     tracked.removeOlderThan(lastScanAt);
     scanDue |= left.files > 0 && tracked.count() < before;
     askAfterScan |= left.files > untracked.files;
-    askAfterScan |= lastScanAt - askedAt >= MissingFiles.MAX_PAUSE_MILLIS;
+    askAfterScan |= lastScanAt - askedAt >= MissingFiles.MAX_BACKOFF_MILLIS;
     untracked = left;
     endScan();
     if (askAfterScan && left.files > 0) {

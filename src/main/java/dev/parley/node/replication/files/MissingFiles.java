@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MissingFiles {
 
-  static final long MIN_PAUSE_MILLIS = 250;
-  static final long MAX_PAUSE_MILLIS = 3_600_000;
+  static final long MIN_BACKOFF_MILLIS = 250;
+  static final long MAX_BACKOFF_MILLIS = 3_600_000;
 
   /**
    * A file for which it is time to ask.
@@ -103,7 +103,7 @@ final class MissingFiles {
     if (entry != null) {
       entry.isActive = true;
       entry.progressAt = loop.now();
-      reschedule(entry, Math.min(entry.dueAt, loop.now() + MIN_PAUSE_MILLIS));
+      reschedule(entry, Math.min(entry.dueAt, loop.now() + MIN_BACKOFF_MILLIS));
     }
   }
 
@@ -141,8 +141,8 @@ final class MissingFiles {
       return null;
     }
     Entry entry = schedule.first();
-    long pause = Math.max(MIN_PAUSE_MILLIS, (loop.now() - entry.progressAt) / 2);
-    reschedule(entry, loop.now() + Math.min(pause, MAX_PAUSE_MILLIS));
+    long pause = Math.max(MIN_BACKOFF_MILLIS, (loop.now() - entry.progressAt) / 2);
+    reschedule(entry, loop.now() + Math.min(pause, MAX_BACKOFF_MILLIS));
     Due due = new Due(entry.ref(), entry.isActive);
     entry.isActive = false;
     return due;

@@ -33,7 +33,7 @@ final class JoinSessions implements JoinSession.Shared {
 
   private final JoinContext context;
   private final Loop loop;
-  private final Map<Connection, JoinSession> visits = new HashMap<>();
+  private final Map<Connection, JoinSession> sessions = new HashMap<>();
   private final Map<PeerId, Long> nextLookup = new BoundedMap<>(MAX_REMEMBERED);
   private final Map<PeerId, Long> quietUntil = new BoundedMap<>(MAX_REMEMBERED);
   private Future<?> lastTask = Future.succeededFuture();
@@ -46,17 +46,17 @@ final class JoinSessions implements JoinSession.Shared {
 
   void add(Guest guest) {
     Connection connection = guest.connection();
-    JoinSession visit = new JoinSession(context, this, guest);
-    visits.put(connection, visit);
-    guest.admitted().onComplete(ended -> visits.remove(connection));
+    JoinSession session = new JoinSession(context, this, guest);
+    sessions.put(connection, session);
+    guest.admitted().onComplete(ended -> sessions.remove(connection));
     if (connection.isInitiator()) {
-      loop.execute(visit::start);
+      loop.execute(session::start);
     }
   }
 
   /** Returns null if the connection is admitted or closed. */
   @Nullable JoinSession of(Connection connection) {
-    return visits.get(connection);
+    return sessions.get(connection);
   }
 
   @Override

@@ -46,7 +46,7 @@ public final class PrivatePeers implements AdmissionPolicy {
   private final Host host;
   private final RosterOptions options;
   private final RosterNodes nodes;
-  private final JoinSessions visits;
+  private final JoinSessions sessions;
   private final RosterSync sync;
   private final OwnAddresses own;
   private final NodeIdentities identities;
@@ -71,7 +71,7 @@ public final class PrivatePeers implements AdmissionPolicy {
     List<PeerId> introducers = options.introducers().stream().map(Multiaddr::peer).toList();
     nodes = new RosterNodes(store, host.peerId(), introducers, this::changed);
     JoinContext context = new JoinContext(host, options.network(), nodes, store, verifier);
-    visits = new JoinSessions(context);
+    sessions = new JoinSessions(context);
     sync = new RosterSync(context);
     own = new OwnAddresses(host, options);
     identities = new NodeIdentities(context, own);
@@ -202,7 +202,7 @@ public final class PrivatePeers implements AdmissionPolicy {
 
   @Override
   public void arrived(Guest guest) {
-    visits.add(guest);
+    sessions.add(guest);
   }
 
   /**
@@ -219,10 +219,10 @@ public final class PrivatePeers implements AdmissionPolicy {
     if (connection.isClosed()) {
       return Future.failedFuture("the connection is closed");
     }
-    JoinSession visit = visits.of(connection);
-    return visit == null
+    JoinSession session = sessions.of(connection);
+    return session == null
         ? sync.answer(connection, JoinRequest.decode(request))
-        : visit.answer(request);
+        : session.answer(request);
   }
 
   /** Stops dialling. The host should be closed next. */

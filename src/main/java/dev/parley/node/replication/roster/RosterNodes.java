@@ -88,10 +88,10 @@ final class RosterNodes {
       onChange.run();
     }
     boolean settled = isNew != null && hasAdd && introducers.isEmpty();
-    return settled ? Future.succeededFuture() : lookUpStandings();
+    return settled ? Future.succeededFuture() : lookUpStatuses();
   }
 
-  private Future<Void> lookUpStandings() {
+  private Future<Void> lookUpStatuses() {
     List<Address> keys = Stream.concat(Stream.of(self), introducers.stream()).toList();
     return store
         .standings(keys)

@@ -53,7 +53,7 @@ final class EventReads {
   /** A user with the groups whose events the user gets now. */
   Subscriber subscriber(Address user) {
     Set<Hash> followed = chats.groups(user);
-    if (roster.standing(user).isPerson()) {
+    if (roster.statusOf(user).isPerson()) {
       followed.add(roster.id());
     }
     return new Subscriber(user, followed);
@@ -102,8 +102,8 @@ final class EventReads {
   /** Selects the recipients of an event among the subscribers found by the tags of its arrival. */
   Predicate<Subscriber> recipients(Event event, Arrival arrival) {
     if (event.record() instanceof Identity identity
-        && roster.standing(identity.author()) == RosterStatus.WAITING) {
-      return subscriber -> roster.standing(subscriber.user()) == RosterStatus.ADMIN;
+        && roster.statusOf(identity.author()) == RosterStatus.WAITING) {
+      return subscriber -> roster.statusOf(subscriber.user()) == RosterStatus.ADMIN;
     }
     return subscriber -> concerns(event, arrival, subscriber);
   }
@@ -218,7 +218,7 @@ final class EventReads {
    * The admins need the name of somebody who waits for approval.
    */
   private boolean isInNetwork(Address key) {
-    RosterStatus standing = roster.standing(key);
+    RosterStatus standing = roster.statusOf(key);
     return roster.id() == null
         || standing != RosterStatus.STRANGER && standing != RosterStatus.FORMER;
   }

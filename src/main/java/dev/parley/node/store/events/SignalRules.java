@@ -30,7 +30,7 @@ final class SignalRules {
 
   /** False for a signal that is too early. Throws if its author may not write in its chat. */
   boolean admit(Signal signal) {
-    if (roster.id() != null && !roster.standing(signal.author()).isPerson()) {
+    if (roster.id() != null && !roster.statusOf(signal.author()).isPerson()) {
       throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not in this network");
     }
     if (signal.peer() == null) {

@@ -47,7 +47,7 @@ final class GroupPermissions {
   private boolean lacksCovered;
 
   /** The op's ancestors. Null if unknown; the op is then assumed to descend from all others. */
-  private @Nullable OpAncestors past;
+  private @Nullable OpAncestors ancestors;
 
   /**
    * @param undo whether the client deliberately undoes ops of other users
@@ -115,12 +115,12 @@ final class GroupPermissions {
     if (found.isTooLarge() || found.unseen() == null) {
       return undo;
     }
-    past = found;
+    ancestors = found;
     return true;
   }
 
   private boolean isSeen(Hash id) {
-    return past == null || past.contains(id);
+    return ancestors == null || ancestors.contains(id);
   }
 
   private @Nullable Refusal refusal(MemberRow author, MemberRow target) {
@@ -134,12 +134,12 @@ final class GroupPermissions {
         op.makesAdmin()
             || op.isRevoking() && target.isAdmin()
             || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
-    if (needsAllHeads && !undo && past != null && !requireNonNull(past.unseen()).isEmpty()) {
+    if (needsAllHeads && !undo && ancestors != null && !requireNonNull(ancestors.unseen()).isEmpty()) {
       return Refusal.STALE_PREV;
     }
     Seniority power = null;
     if (!op.isSteppingDown()) {
-      power = author.membership() == null ? author.rank() : seenPower(author.membership());
+      power = author.membership() == null ? author.rank() : seenAuthority(author.membership());
       if (power == null) {
         return Refusal.STALE_PREV;
       }
@@ -158,13 +158,13 @@ final class GroupPermissions {
         if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
           return Refusal.NOT_ADMIN;
         }
-        if (!(undoesAdmin && hasUnseenGiver(grant))) {
+        if (!(undoesAdmin && hasUnseenGrantor(grant))) {
           require(grant.place().op());
         }
       }
     }
-    if (author.isAdmin() && past != null) {
-      requireWhatItEnds();
+    if (author.isAdmin() && ancestors != null) {
+      requireTerminatedAdds();
     }
     return lacksCovered || !lacking.isEmpty() ? Refusal.STALE_PREV : null;
   }
@@ -174,7 +174,7 @@ final class GroupPermissions {
    * Add is not an ancestor of the op. The target may have created these, and referencing them would
    * keep all its earlier ops authorized.
    */
-  private boolean hasUnseenGiver(Grant grant) {
+  private boolean hasUnseenGrantor(Grant grant) {
     Membership giver = rows.member(chat, grant.by()).membership();
     return giver == null
         || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.place().op()))
@@ -217,7 +217,7 @@ final class GroupPermissions {
    * Requires the op to descend from the invitations and nodes that it terminates, and from their
    * adds.
    */
-  private void requireWhatItEnds() {
+  private void requireTerminatedAdds() {
     if (undo) {
       rows.limited(chat, op.target())
           .filter(add -> add.isRemovedBy(op) && !add.ended())
@@ -243,14 +243,14 @@ final class GroupPermissions {
     if (isSeen(id)) {
       return;
     }
-    if (requireNonNull(past).isCovered(id)) {
+    if (requireNonNull(ancestors).isCovered(id)) {
       lacksCovered = true;
     } else {
       lacking.add(id);
     }
   }
 
-  private @Nullable Seniority seenPower(Membership author) {
+  private @Nullable Seniority seenAuthority(Membership author) {
     return open(author).stream()
         .filter(Grant::isAdmin)
         .map(Grant::place)

@@ -118,12 +118,12 @@ public final class GroupReplay {
     state
         .bans()
         .forEach(id -> wanted.putAll(GroupRows.rowsOfBan(chat, graph.op(graph.indexOf(id)))));
-    BitSet counting = new BitSet();
+    BitSet authorized = new BitSet();
     BitSet byAdmins = new BitSet();
-    for (Hash id : state.counting()) {
+    for (Hash id : state.authorized()) {
       int index = graph.indexOf(id);
       boolean isLimited = state.limitedOps().contains(id);
-      counting.set(index);
+      authorized.set(index);
       byAdmins.set(index, !isLimited);
       wanted.putAll(
           GroupRows.rowsOf(
@@ -131,7 +131,7 @@ public final class GroupReplay {
     }
     BitSet covered = graph.withAncestors(byAdmins);
     Map<Hash, OpPosition> trunk = new LinkedHashMap<>();
-    for (int i : graph.withAncestors(counting).stream().toArray()) {
+    for (int i : graph.withAncestors(authorized).stream().toArray()) {
       Part part = covered.get(i) ? Part.COVERED : Part.LOOSE;
       trunk.put(
           graph.op(i).id(),

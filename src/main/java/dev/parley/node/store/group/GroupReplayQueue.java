@@ -63,7 +63,7 @@ public final class GroupReplayQueue {
   private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
 
   /** The groups in their cooldown, and whether each needs another replay. */
-  private final Map<Hash, Boolean> resting = new HashMap<>();
+  private final Map<Hash, Boolean> coolingDown = new HashMap<>();
 
   private boolean stopped;
 
@@ -93,7 +93,7 @@ public final class GroupReplayQueue {
   /** Queues the groups that the writer could not update incrementally. Call it after writes. */
   public void schedulePending() {
     for (Hash chat : groups.takeToReplay()) {
-      if (resting.computeIfPresent(chat, (rests, again) -> true) == null) {
+      if (coolingDown.computeIfPresent(chat, (rests, again) -> true) == null) {
         add(chat);
       }
     }
@@ -238,11 +238,11 @@ public final class GroupReplayQueue {
         finishAndContinue();
         return;
       }
-      resting.put(chat, again);
+      coolingDown.put(chat, again);
       vertx.setTimer(
           millis,
           timer -> {
-            if (resting.remove(chat)) {
+            if (coolingDown.remove(chat)) {
               GroupReplayQueue.this.add(chat);
             }
             if (this == slow) {

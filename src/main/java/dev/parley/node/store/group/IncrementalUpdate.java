@@ -55,7 +55,7 @@ final class IncrementalUpdate {
   private final Hash chat;
   private final GroupOp op;
   private @Nullable GroupRow group;
-  @LateInit private OpAncestors past;
+  @LateInit private OpAncestors ancestors;
   @LateInit private OpPosition place;
   private boolean empowers;
 
@@ -77,16 +77,16 @@ final class IncrementalUpdate {
       return true;
     }
     MemberRow author = rows.member(chat, op.author());
-    if (author.mayHavePower()) {
-      past = new OpAncestors(rows, chat, group.heads(), op.prev());
-      if (past.missing() != null) {
-        change.waits(op.id(), past.missing());
+    if (author.mayHaveAuthority()) {
+      ancestors = new OpAncestors(rows, chat, group.heads(), op.prev());
+      if (ancestors.missing() != null) {
+        change.waits(op.id(), ancestors.missing());
         return known != null || leave();
       }
       if (known != null || isInDoubt(author.membership())) {
         return false;
       }
-      Grant power = powerOf(requireNonNull(author.membership()));
+      Grant power = authorityOf(requireNonNull(author.membership()));
       if (power != null) {
         return adminsOp(power);
       }
@@ -180,8 +180,8 @@ final class IncrementalUpdate {
     if (named.isEmpty() || membership == null) {
       return named.isEmpty();
     }
-    past = new OpAncestors(rows, chat, existingGroup().heads(), named);
-    place = past.placeOf(op, Part.LEAVE);
+    ancestors = new OpAncestors(rows, chat, existingGroup().heads(), named);
+    place = ancestors.placeOf(op, Part.LEAVE);
     List<Grant> grants =
         membership.grants().stream()
             .filter(grant -> op.canRevoke(grant) && place.time() <= grant.until())
@@ -192,11 +192,11 @@ final class IncrementalUpdate {
             .limit(MAX_CHANGED + 1)
             .toList();
     List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
-    List<LimitedAdd> seenAdds = adds.stream().filter(add -> past.contains(add.id())).toList();
+    List<LimitedAdd> seenAdds = adds.stream().filter(add -> ancestors.contains(add.id())).toList();
     boolean seesAll = seenGrants.size() == grants.size() && seenAdds.size() == adds.size();
     // If a role is revoked already, another op may lose its place in the list.
     if (adds.size() > MAX_CHANGED
-        || !seesAll && past.unseen() == null
+        || !seesAll && ancestors.unseen() == null
         || seenGrants.stream().anyMatch(grant -> grant.power() || !grant.isOpen())
         || seenAdds.stream().anyMatch(add -> !add.isOpen())) {
       return false;
@@ -228,22 +228,23 @@ final class IncrementalUpdate {
   private boolean isInDoubt(@Nullable Membership author) {
     if (author == null
         || existingGroup().needsReplay()
-        || past.isTooLarge()
-        || past.unseen() == null) {
+        || ancestors.isTooLarge()
+        || ancestors.unseen() == null) {
       return true;
     }
     // The author may have left by an op that is not an ancestor of this one.
     boolean hasLeft = author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
-    return hasLeft && !past.unseen().isEmpty() || past.outside().stream().anyMatch(this::mayCount);
+    return hasLeft && !ancestors.unseen().isEmpty()
+        || ancestors.outside().stream().anyMatch(this::mayCount);
   }
 
   private boolean mayCount(GroupOp it) {
     return !it.isCreate()
-        && (rows.member(chat, it.author()).mayHavePower() || permitOf(it) != null);
+        && (rows.member(chat, it.author()).mayHaveAuthority() || permitOf(it) != null);
   }
 
   /** Returns the oldest grant that authorizes the op; null if the op is unauthorized. */
-  private @Nullable Grant powerOf(Membership author) {
+  private @Nullable Grant authorityOf(Membership author) {
     return author.grants().stream()
         .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))
         .findFirst()
@@ -251,23 +252,23 @@ final class IncrementalUpdate {
   }
 
   private boolean isSeen(Grant grant) {
-    return past.contains(grant.place().op());
+    return ancestors.contains(grant.place().op());
   }
 
   private boolean adminsOp(Grant power) throws RocksDBException {
-    place = past.placeOf(op, Part.COVERED);
+    place = ancestors.placeOf(op, Part.COVERED);
     GroupRow next = next();
     if (next.heads().size() > Limits.PREV_OPS
-        || past.outside().stream().anyMatch(it -> it.isGivingUp() || isNamedByLeave(it))
+        || ancestors.outside().stream().anyMatch(it -> it.isGivingUp() || isNamedByLeave(it))
         || mayInvalidateUnseen()
-        || !endPowerOfThoseWhoLeft(power)
+        || !terminateDepartedAdmins(power)
         || !revokeGrants(power)
         || !recordBan()
         || !endLimitedAdds()) {
       return false;
     }
-    past.uncovered().forEach((id, its) -> change.place(id, its.asCovered()));
-    past.outside().forEach(change::list);
+    ancestors.uncovered().forEach((id, its) -> change.place(id, its.asCovered()));
+    ancestors.outside().forEach(change::list);
     return count(next, false);
   }
 
@@ -276,7 +277,7 @@ final class IncrementalUpdate {
    * because this op revokes it, or because that author gave it up and this op has seen that.
    */
   private boolean mayInvalidateUnseen() {
-    return requireNonNull(past.unseen()).stream()
+    return requireNonNull(ancestors.unseen()).stream()
         .map(id -> requireNonNull(rows.op(chat, id)).author())
         .distinct()
         .anyMatch(
@@ -293,11 +294,11 @@ final class IncrementalUpdate {
    * Terminates the authority of junior admins who have left, which lasts until a more senior admin
    * acts.
    */
-  private boolean endPowerOfThoseWhoLeft(Grant power) {
+  private boolean terminateDepartedAdmins(Grant power) {
     List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();
     for (Address user : left) {
       Membership membership = change.membership(user);
-      if (!requireNonNull(past.unseen()).isEmpty()
+      if (!requireNonNull(ancestors.unseen()).isEmpty()
           || membership == null
           || left.size() > MAX_CHANGED) {
         return false;
@@ -308,7 +309,7 @@ final class IncrementalUpdate {
               .map(
                   grant ->
                       !grant.isOpen() && power.place().isOlderThan(grant.place())
-                          ? grant.withoutPower()
+                          ? grant.withoutAuthority()
                           : grant)
               .toList());
     }
@@ -331,7 +332,7 @@ final class IncrementalUpdate {
       if (revokes && movesRevocation(grant.until())) {
         return false;
       }
-      Grant left = overrules ? grant.withoutPower() : grant;
+      Grant left = overrules ? grant.withoutAuthority() : grant;
       grants.add(revokes ? left.revokedBy(op) : left);
     }
     change.membership(op.target(), grants);
@@ -363,9 +364,9 @@ final class IncrementalUpdate {
       if (budget < 0) {
         return false;
       }
-      if (past.contains(add.id())) {
+      if (ancestors.contains(add.id())) {
         if (movesRevocation(add.until())
-            || !rows.addedBy(chat, add.id()).allMatch(kept -> past.contains(kept.getKey()))) {
+            || !rows.addedBy(chat, add.id()).allMatch(kept -> ancestors.contains(kept.getKey()))) {
           return false;
         }
         change.limited(add.revokedAt(place.time(), true));
@@ -377,7 +378,7 @@ final class IncrementalUpdate {
   private GroupRow next() {
     GroupRow before = existingGroup();
     List<Hash> heads = new ArrayList<>(before.heads());
-    heads.retainAll(past.unseen());
+    heads.retainAll(ancestors.unseen());
     heads.add(op.id());
     heads.sort(null);
     boolean titles = op.type() == OpType.SET_TITLE && before.titled().isOlderThan(seniority());

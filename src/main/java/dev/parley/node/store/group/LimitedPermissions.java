@@ -82,7 +82,7 @@ final class LimitedPermissions {
   /** Whether somebody who waits for approval now comes by a link that needs none. */
   private boolean endsWait(LimitedAdd link) {
     return chat.equals(roster.id())
-        && roster.standing(op.target()) == RosterStatus.WAITING
+        && roster.statusOf(op.target()) == RosterStatus.WAITING
         && !roster.needsApproval(link.id());
   }
 

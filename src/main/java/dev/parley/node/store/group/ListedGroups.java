@@ -155,7 +155,7 @@ public final class ListedGroups {
       Person person =
           people.computeIfAbsent(
               user.getKey(),
-              key -> new Person(roster.standing(key), ListedRules.keysOf(roster, key)));
+              key -> new Person(roster.statusOf(key), ListedRules.keysOf(roster, key)));
       Task task = rules.taskFor(member, person.standing(), person.keys());
       if (task != null
           && (task.action() != ListedGroup.Action.REMOVE_STRANGER

@@ -37,7 +37,7 @@ import static java.util.Objects.requireNonNull;
 final class ListedRules {
 
   /** How often a member may join one group in a day. */
-  private static final int MAX_JOINS_A_DAY = 3;
+  private static final int MAX_JOINS_PER_DAY = 3;
 
   /** A hostile node can store any number of unauthorized adds of one key. */
   private static final int MAX_CHECKED_ADDS = 4;
@@ -156,7 +156,7 @@ final class ListedRules {
    * cover only the banned key itself: successors are known to the roster alone.
    */
   private boolean isBanned(List<Address> keys) {
-    if (roster.standing(keys.get(0)) == RosterStatus.ADMIN) {
+    if (roster.statusOf(keys.get(0)) == RosterStatus.ADMIN) {
       return false;
     }
     for (Address key : keys) {
@@ -174,7 +174,7 @@ final class ListedRules {
 
   /** Whether a banned admin of the network has joined, and needs the add that lifts the ban. */
   boolean awaitsUnban(Address key) {
-    if (roster.standing(key) != RosterStatus.ADMIN
+    if (roster.statusOf(key) != RosterStatus.ADMIN
         || rows.role(chat, key) != null
         || !rows.hasBan(chat, key)) {
       return false;
@@ -194,13 +194,13 @@ final class ListedRules {
   /** Why the node rejects a join of its own client; null if it does not. */
   @Nullable Refusal joinRefusal(LimitedAdd link, GroupOp join) {
     Address newcomer = join.target();
-    if (!link.author().equals(node) || !roster.standing(newcomer).isPerson()) {
+    if (!link.author().equals(node) || !roster.statusOf(newcomer).isPerson()) {
       return Refusal.NOT_INVITED;
     }
     if (link.ended()) {
       return Refusal.INVITATION_REVOKED;
     }
-    if (roster.standing(newcomer) == RosterStatus.ADMIN) {
+    if (roster.statusOf(newcomer) == RosterStatus.ADMIN) {
       // The group's own admins can reach each of the limits on purpose.
       return awaitsUnban(newcomer) ? Refusal.GROUP_BUSY : null;
     }
@@ -213,7 +213,7 @@ final class ListedRules {
             .flatMap(its -> its.grants().stream())
             .filter(grant -> grant.by().equals(link.key()) && Hlc.physicalMs(grant.from()) > dayAgo)
             .count();
-    if (joins >= MAX_JOINS_A_DAY) {
+    if (joins >= MAX_JOINS_PER_DAY) {
       return Refusal.TOO_MANY_JOINS;
     }
     return LimitedPermissions.hasRoom(group, 1) ? null : Refusal.GROUP_FULL;

@@ -204,7 +204,7 @@ public final class MemberWrites {
   private boolean mayThaw(Hash chat, GroupOp op) {
     return op.type() == OpType.REMOVE
         && !op.isGivingUp()
-        && groups.member(chat, op.author()).mayHavePower();
+        && groups.member(chat, op.author()).mayHaveAuthority();
   }
 
   /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
@@ -485,8 +485,8 @@ public final class MemberWrites {
   /** Writes a part of the changes that a replay has found. */
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
     halfWritten.add(chat);
-    if (chat.equals(rosterRows.id()) && changes.stream().anyMatch(MemberWrites::voidsAdd)) {
-      rosterRows.countVoiding();
+    if (chat.equals(rosterRows.id()) && changes.stream().anyMatch(MemberWrites::invalidatesAdd)) {
+      rosterRows.countInvalidation();
     }
     GroupArrivals arrivals = new GroupArrivals();
     for (GroupReplay.Change change : changes) {
@@ -507,7 +507,7 @@ public final class MemberWrites {
     batch.write();
   }
 
-  private static boolean voidsAdd(GroupReplay.Change change) {
+  private static boolean invalidatesAdd(GroupReplay.Change change) {
     if (change.column() != Column.MEMBERS || change.value() != null) {
       return false;
     }

@@ -55,7 +55,7 @@ public final class ReuploadPermissions {
 
   /** Whether a key may use the node. */
   public boolean isInNetwork(Address key) {
-    return roster.id() == null || roster.standing(key).isPerson();
+    return roster.id() == null || roster.statusOf(key).isPerson();
   }
 
   private boolean isByAdmin(MemberOp op) {
@@ -70,7 +70,7 @@ public final class ReuploadPermissions {
   private boolean isAuthorAdmitted(MemberOp op) {
     return isInNetwork(op.author())
         || !op.chat().equals(roster.id())
-            && (roster.standing(op.author()) == RosterStatus.NODE
+            && (roster.statusOf(op.author()) == RosterStatus.NODE
                 || isCallerAdmin(op.chat())
                 || isCallerSuccessorOf(op.author()));
   }
@@ -111,7 +111,7 @@ public final class ReuploadPermissions {
    * Whether a limited op would be unauthorized, because an admin who had not seen it has terminated
    * its invitation.
    */
-  public boolean isVoid(MemberOp op) {
+  public boolean isUnauthorized(MemberOp op) {
     return requireNonNull(addOf(op)).ended();
   }
 
@@ -168,7 +168,7 @@ public final class ReuploadPermissions {
     }
     long newcomers =
         ops.stream()
-            .filter(op -> !isVoid(op))
+            .filter(op -> !isUnauthorized(op))
             .filter(op -> op.role() == Role.MEMBER && rows.role(chat, op.target()) == null)
             .count();
     return newcomers == 0 || LimitedPermissions.hasRoom(requireNonNull(rows.row(chat)), newcomers)
@@ -182,7 +182,7 @@ public final class ReuploadPermissions {
    * Runs the cheap checks, which read only a few rows, on an op that is neither a create nor
    * limited.
    */
-  public @Nullable Refusal atFirstSight(MemberOp op) {
+  public @Nullable Refusal precheck(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
       // After the leave, nobody could bring its author's earlier ops. A key that is out reads
@@ -213,24 +213,24 @@ public final class ReuploadPermissions {
       return false;
     }
     GroupRow group = requireNonNull(rows.row(op.chat()));
-    OpAncestors past = new OpAncestors(rows, op.chat(), group.heads(), storedPrev(op));
-    return past.missing() == null
-        && !past.isTooLarge()
+    OpAncestors ancestors = new OpAncestors(rows, op.chat(), group.heads(), storedPrev(op));
+    return ancestors.missing() == null
+        && !ancestors.isTooLarge()
         && author.grants().stream()
             .filter(grant -> grant.isAdmin() && grant.isOpen())
             .map(grant -> grant.place().op())
-            .anyMatch(add -> add.equals(group.created()) || past.contains(add));
+            .anyMatch(add -> add.equals(group.created()) || ancestors.contains(add));
   }
 
   /** Whether an op would revoke an Add of its own author. */
-  public boolean takesAddBack(MemberOp op) {
+  public boolean revokesOwnAdd(MemberOp op) {
     Hash chat = op.chat();
     List<Hash> named = op.prev().stream().filter(id -> isInTrunk(chat, id)).toList();
     if (!GroupOp.of(op).isGivingUp() || named.isEmpty()) {
       return false;
     }
-    OpAncestors past = new OpAncestors(rows, chat, requireNonNull(rows.row(chat)).heads(), named);
-    return !past.isTooLarge() && revocableBy(op).anyMatch(past::contains);
+    OpAncestors ancestors = new OpAncestors(rows, chat, requireNonNull(rows.row(chat)).heads(), named);
+    return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 
   /** A change of key is checked as if it were new. */

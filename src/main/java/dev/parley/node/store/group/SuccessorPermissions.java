@@ -45,7 +45,7 @@ final class SuccessorPermissions {
       return leaveRefusal(op);
     }
     if (op.replaces() != null) {
-      if (roster.standing(op.replaces()).isPerson()) {
+      if (roster.statusOf(op.replaces()).isPerson()) {
         return Refusal.KEY_IN_USE;
       }
       return wasMember(op.replaces()) ? null : Refusal.NOT_FOUND;
@@ -58,7 +58,7 @@ final class SuccessorPermissions {
     Address successor = requireNonNull(leave.successor());
     Grant first = retired.firstGrant(successor);
     if (first != null && first.by().equals(leave.author())) {
-      return roster.standing(successor).isPerson() ? null : Refusal.KEY_IN_USE;
+      return roster.statusOf(successor).isPerson() ? null : Refusal.KEY_IN_USE;
     }
     if (!isNew(successor)) {
       return Refusal.KEY_IN_USE;

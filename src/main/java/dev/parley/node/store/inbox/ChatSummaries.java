@@ -58,7 +58,7 @@ final class ChatSummaries {
   /** A limit on the work of counting for all conversations of a page. */
   static final class Budget {
 
-    private static final int BYTES_OF_A_ROW = 512;
+    private static final int BYTES_PER_ROW = 512;
 
     private int rows;
 
@@ -71,7 +71,7 @@ final class ChatSummaries {
     }
 
     private void spend(int bytes) {
-      rows -= 1 + bytes / BYTES_OF_A_ROW;
+      rows -= 1 + bytes / BYTES_PER_ROW;
     }
   }
 

@@ -13,9 +13,9 @@ import org.rocksdb.RocksDBException;
  * The purges whose records are all deleted. All other authorized purges are swept at startup, which
  * repeats a sweep that a crash interrupted.
  *
- * @param voidings how often roster adds had become unauthorized until then
+ * @param invalidations how often roster adds had become unauthorized until then
  */
-public record CompletedPurges(Set<Hash> purges, long voidings) {
+public record CompletedPurges(Set<Hash> purges, long invalidations) {
 
   private static final byte[] KEY = "swept".getBytes(StandardCharsets.US_ASCII);
 
@@ -33,7 +33,7 @@ public record CompletedPurges(Set<Hash> purges, long voidings) {
 
   void write(Database database) throws RocksDBException {
     ByteBuffer out = ByteBuffer.allocate(Long.BYTES + Hash.LENGTH * purges.size());
-    out.putLong(voidings);
+    out.putLong(invalidations);
     purges.forEach(purge -> out.put(purge.view()));
     database.metadata(KEY, out.array());
   }

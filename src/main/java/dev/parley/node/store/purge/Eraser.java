@@ -81,10 +81,10 @@ final class Eraser {
     Map<Hash, Taken> byKey = new LinkedHashMap<>();
     for (Row row : rows) {
       SignedRecord record = decode(row);
-      if (record != null && purges.takes(record, context)) {
+      if (record != null && purges.covers(record, context)) {
         // The create goes first, so that no group is seen with only some of its ops.
         MemberOp create = record instanceof MemberOp op ? context.create(op.chat()) : null;
-        if (create != null && purges.takes(create, context)) {
+        if (create != null && purges.covers(create, context)) {
           byKey.putIfAbsent(create.key(), new Taken(row, create));
         }
         byKey.putIfAbsent(record.key(), new Taken(row, record));
@@ -157,7 +157,7 @@ final class Eraser {
     Address user = Keys.address(key, 0);
     Hash chat = InboxKeys.chatOf(key);
     if (purges.chats().contains(chat)
-        || purges.takesFrom(user, context) && new AuthorBytes(database).of(user) == 0) {
+        || purges.coversAuthor(user, context) && new AuthorBytes(database).of(user) == 0) {
       inbox.forgetAccepted(user, chat);
     }
   }

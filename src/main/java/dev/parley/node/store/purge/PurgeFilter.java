@@ -20,7 +20,7 @@ public final class PurgeFilter implements Purges.Context {
 
   private final GroupRows groups;
   private final RosterRows roster;
-  private volatile Purges counting = Purges.NONE;
+  private volatile Purges authorized = Purges.NONE;
 
   /** The purges whose records may still be stored. */
   private volatile Purges unswept = Purges.NONE;
@@ -30,24 +30,24 @@ public final class PurgeFilter implements Purges.Context {
     roster = new RosterRows(database);
   }
 
-  void set(Purges counting, Purges unswept) {
-    this.counting = counting;
+  void set(Purges authorized, Purges unswept) {
+    this.authorized = authorized;
     this.unswept = unswept;
   }
 
   /** Whether a record must not be stored. */
-  public boolean takes(SignedRecord record) {
-    return counting.takes(record, this);
+  public boolean covers(SignedRecord record) {
+    return authorized.covers(record, this);
   }
 
   /** Whether a purge names this chat. */
-  public boolean takesChat(Hash chat) {
-    return counting.chats().contains(chat);
+  public boolean coversChat(Hash chat) {
+    return authorized.chats().contains(chat);
   }
 
   /** Whether a purge names this file. */
-  public boolean takesFile(FileRef file) {
-    return counting.named().contains(file.purgeId());
+  public boolean coversFile(FileRef file) {
+    return authorized.named().contains(file.purgeId());
   }
 
   /** Whether there are purged records that are not deleted yet. */
@@ -57,12 +57,12 @@ public final class PurgeFilter implements Purges.Context {
 
   /** Whether a stored record must not be served, as it only waits for its deletion. */
   public boolean hides(SignedRecord stored) {
-    return unswept.takes(stored, this);
+    return unswept.covers(stored, this);
   }
 
   @Override
   public boolean isStranger(Address key) {
-    return roster.standing(key) == RosterStatus.STRANGER;
+    return roster.statusOf(key) == RosterStatus.STRANGER;
   }
 
   @Override

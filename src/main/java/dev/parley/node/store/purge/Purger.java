@@ -1,7 +1,5 @@
 package dev.parley.node.store.purge;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -24,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Applies the authorized purges to the store: deletes the records that they cover, and restores
@@ -61,7 +60,7 @@ public final class Purger {
   private final @Nullable Undo undo;
   private final LongSupplier nowMs;
 
-  private Purges counting = Purges.NONE;
+  private Purges authorized = Purges.NONE;
   private Purges unswept = Purges.NONE;
   private CompletedPurges swept;
   private @Nullable Sweep sweep;
@@ -102,28 +101,28 @@ public final class Purger {
   /** Reloads the authorized purges from the roster. */
   public void rosterChanged() {
     List<MemberOp> ops = roster.purges();
-    if (ops.isEmpty() && counting.isEmpty() && swept.purges().isEmpty()) {
+    if (ops.isEmpty() && authorized.isEmpty() && swept.purges().isEmpty()) {
       return;
     }
     Set<Hash> ids = idsOf(ops);
-    if (!ids.containsAll(idsOf(counting.ops()))) {
+    if (!ids.containsAll(idsOf(authorized.ops()))) {
       sweep = null;
       restoreAtMs = 0;
-    } else if (counting.takesStrangers()) {
+    } else if (authorized.coversStrangers()) {
       // A stranger may have joined, whose purged records must then be restored.
       restoreAtMs = Math.min(restoreAtMs, restedAtMs);
     }
-    counting = ids.equals(idsOf(counting.ops())) ? counting : new Purges(ops);
+    authorized = ids.equals(idsOf(authorized.ops())) ? authorized : new Purges(ops);
 
     Set<Hash> done = new HashSet<>(swept.purges());
     done.retainAll(ids);
-    long voidings = roster.voidings();
-    if (voidings != swept.voidings() && counting.takesStrangers()) {
+    long invalidations = roster.invalidations();
+    if (invalidations != swept.invalidations() && authorized.coversStrangers()) {
       // The records of somebody who is a stranger again may be anywhere.
       done.removeAll(idsOf(ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).toList()));
       sweep = null;
     }
-    setSwept(new CompletedPurges(done, voidings));
+    setSwept(new CompletedPurges(done, invalidations));
   }
 
   private static Set<Hash> idsOf(List<MemberOp> ops) {
@@ -135,8 +134,8 @@ public final class Purger {
     swept = next;
     unswept =
         new Purges(
-            counting.ops().stream().filter(op -> !next.purges().contains(op.key())).toList());
-    filter.set(counting, unswept);
+            authorized.ops().stream().filter(op -> !next.purges().contains(op.key())).toList());
+    filter.set(authorized, unswept);
     try {
       if (!next.equals(before)) {
         next.write(database);
@@ -197,7 +196,7 @@ public final class Purger {
       Set<Hash> done = new HashSet<>(swept.purges());
       done.addAll(idsOf(sweep.purges().ops()));
       sweep = null;
-      setSwept(new CompletedPurges(done, swept.voidings()));
+      setSwept(new CompletedPurges(done, swept.invalidations()));
       LOG.info("deleted {} purged records", deleted);
       deleted = 0;
     }
@@ -211,7 +210,7 @@ public final class Purger {
 
   private void restoreSlice() throws RocksDBException, IOException {
     if (restore == null) {
-      restore = new UndoPass(database, batch, requireNonNull(undo), filter::takes, writer);
+      restore = new UndoPass(database, batch, requireNonNull(undo), filter::covers, writer);
       restoreBeganMs = nowMs.getAsLong();
       restoreAtMs = Long.MAX_VALUE;
     }

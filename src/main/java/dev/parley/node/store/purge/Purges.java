@@ -78,12 +78,12 @@ public final class Purges {
     return ops.isEmpty();
   }
 
-  public boolean takes(SignedRecord record, Context context) {
+  public boolean covers(SignedRecord record, Context context) {
     if (isEmpty()) {
       return false;
     }
     if (record instanceof MemberOp op) {
-      return takesOp(op, context);
+      return coversOp(op, context);
     }
     if (record instanceof Message message
         && (named.contains(message.key()) || chats.contains(message.chat()))) {
@@ -101,7 +101,7 @@ public final class Purges {
   }
 
   /** A group that exists keeps all its ops: without a removal, its target would read again. */
-  private boolean takesOp(MemberOp op, Context context) {
+  private boolean coversOp(MemberOp op, Context context) {
     if (chats.contains(op.chat())) {
       return true;
     }
@@ -133,17 +133,17 @@ public final class Purges {
     return chats;
   }
 
-  boolean takesStrangers() {
+  boolean coversStrangers() {
     return strangersUntil != NEVER;
   }
 
   /** Whether the purges cover records of this author, in any chat. */
-  boolean takesFrom(Address key, Context context) {
-    return authors.containsKey(key) || takesStrangers() && context.isStranger(key);
+  boolean coversAuthor(Address key, Context context) {
+    return authors.containsKey(key) || coversStrangers() && context.isStranger(key);
   }
 
   /** Whether any purge selects records by author, and so can affect any chat. */
-  boolean takesByAuthor() {
-    return takesStrangers() || !authors.isEmpty();
+  boolean coversByAuthor() {
+    return coversStrangers() || !authors.isEmpty();
   }
 }

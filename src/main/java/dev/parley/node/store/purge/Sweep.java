@@ -44,15 +44,15 @@ final class Sweep {
     purges.named().forEach(this::addMessage);
     purges.chats().forEach(chat -> parts.add(new Part(Column.MEMBERS, chat.view())));
     purges.chats().forEach(this::addMessagesOf);
-    if (purges.takesStrangers()) {
+    if (purges.coversStrangers()) {
       parts.add(new Part(Column.MEMBERS, ALL));
     }
-    if (purges.takesByAuthor()) {
+    if (purges.coversByAuthor()) {
       parts.add(new Part(Column.IDENTITY, ALL));
       parts.add(new Part(Column.MESSAGES, ALL));
     }
     parts.add(new Part(Column.FILES, ALL));
-    if (purges.takesByAuthor() || !purges.chats().isEmpty()) {
+    if (purges.coversByAuthor() || !purges.chats().isEmpty()) {
       parts.add(new Part(Column.READS, ALL));
       // Sweep the inboxes last, because only rows that no remaining record needs are deleted there.
       parts.add(new Part(Column.USER_INBOX, ALL));

@@ -76,7 +76,7 @@ public final class UnusedGroups {
     Hash chat = create.chat();
     // While a group waits for a replay, its rows may lack members.
     boolean isReplaying = database.get(Column.REPLAYS, chat.view()) != null;
-    if (chat.equals(roster) || isReplaying || purged.takes(create)) {
+    if (chat.equals(roster) || isReplaying || purged.covers(create)) {
       return false;
     }
     for (Iterator<Address> users = groups.users(chat).iterator(); users.hasNext(); visited++) {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the records of all users in the order in which they reached the node. */
 final class ArrivalReads {
 
-  static final int MAX_ARRIVALS_A_PAGE = 2_048;
+  static final int MAX_ARRIVALS_PER_PAGE = 2_048;
 
   /** A page ends after the record that reaches this size. */
-  static final int MAX_CONTENT_BYTES_A_PAGE = 512 * 1024;
+  static final int MAX_CONTENT_BYTES_PER_PAGE = 512 * 1024;
 
   private final Database database;
   private final PurgeFilter purged;
@@ -37,14 +37,14 @@ final class ArrivalReads {
     List<Arrival> arrivals = new ArrayList<>();
     long number = Arrival.numberIn(asked.after());
     if (number >= 0) {
-      ArrivalLog.after(database, number - 1, 1 + MAX_ARRIVALS_A_PAGE, arrivals::add);
+      ArrivalLog.after(database, number - 1, 1 + MAX_ARRIVALS_PER_PAGE, arrivals::add);
     }
     if (arrivals.isEmpty() || !arrivals.get(0).cursor().equals(asked.after())) {
       return new Query.Arrivals.Page(List.of(), null, false);
     }
     Map<Hash, SignedRecord> records = new LinkedHashMap<>();
     int last = 0;
-    for (long bytes = 0; last + 1 < arrivals.size() && bytes < MAX_CONTENT_BYTES_A_PAGE; ) {
+    for (long bytes = 0; last + 1 < arrivals.size() && bytes < MAX_CONTENT_BYTES_PER_PAGE; ) {
       Arrival arrival = arrivals.get(++last);
       SignedRecord record = arrival.isRestamping() ? null : record(arrival);
       if (record != null) {
@@ -54,7 +54,7 @@ final class ArrivalReads {
         }
       }
     }
-    boolean more = last + 1 < arrivals.size() || last == MAX_ARRIVALS_A_PAGE;
+    boolean more = last + 1 < arrivals.size() || last == MAX_ARRIVALS_PER_PAGE;
     return new Query.Arrivals.Page(
         List.copyOf(records.values()), arrivals.get(last).cursor(), more);
   }

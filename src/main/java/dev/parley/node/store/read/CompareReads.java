@@ -25,10 +25,10 @@ import org.rocksdb.RocksIterator;
 final class CompareReads {
 
   /** What a chat costs besides its messages: a seek, and the rows of its group. */
-  private static final int ROWS_A_CHAT = 20;
+  private static final int ROWS_PER_CHAT = 20;
 
   /** A long message counts as several rows, since its bytes are read from the disk too. */
-  private static final int BYTES_A_ROW = 4_096;
+  private static final int BYTES_PER_ROW = 4_096;
 
   private static final int HASH_BYTES = 16;
 
@@ -41,7 +41,7 @@ final class CompareReads {
 
   CompareReads(Database database, OpCursors cursors, PurgeFilter purged) {
     this.database = database;
-    this.groups = new GroupRows(database, purged::takesChat);
+    this.groups = new GroupRows(database, purged::coversChat);
     this.cursors = cursors;
     this.purged = purged;
   }
@@ -49,7 +49,7 @@ final class CompareReads {
   Compare.Answer answer(Compare asked) {
     List<Compare.Result> results = new ArrayList<>();
     for (int i = 0; i < asked.chats().size() && hasRoomForPart(); i++) {
-      work += ROWS_A_CHAT;
+      work += ROWS_PER_CHAT;
       try {
         results.add(compare(asked.chats().get(i)));
       } catch (StoreException damaged) {
@@ -61,7 +61,7 @@ final class CompareReads {
   }
 
   private boolean hasRoomForPart() {
-    return work + ROWS_A_CHAT + MessageReads.MAX_SCANNED <= Compare.MAX_ROWS;
+    return work + ROWS_PER_CHAT + MessageReads.MAX_SCANNED <= Compare.MAX_ROWS;
   }
 
   private Compare.Result compare(Compare.Chat chat) {
@@ -120,7 +120,7 @@ final class CompareReads {
 
     @Override
     public void add(byte[] key) {
-      work += 1 + rows.value(head) / BYTES_A_ROW;
+      work += 1 + rows.value(head) / BYTES_PER_ROW;
       if (!visibility.allows(key, head)) {
         return;
       }

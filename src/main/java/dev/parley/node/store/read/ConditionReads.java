@@ -40,7 +40,7 @@ final class ConditionReads {
       PurgeFilter purged,
       Function<Address, Identity> identities) {
     this.database = database;
-    this.groups = new GroupRows(database, purged::takesChat);
+    this.groups = new GroupRows(database, purged::coversChat);
     this.roster = roster;
     this.cursors = cursors;
     this.purged = purged;

@@ -42,7 +42,7 @@ public final class FileReads {
 
   /** Whether the node has no record of a file, and no purge says that it must not have one. */
   boolean lacksRecord(FileRef ref) {
-    return files.first(ref) == null && !purged.takesFile(ref);
+    return files.first(ref) == null && !purged.coversFile(ref);
   }
 
   public LiveFile.Page page(Query.LiveFiles asked) {

@@ -18,7 +18,7 @@ import static java.util.Objects.requireNonNull;
  */
 final class RecordReader {
 
-  private static final int AT_A_TIME = 64;
+  private static final int BATCH_SIZE = 64;
 
   private final Database database;
   private final RecordTable table;
@@ -42,7 +42,7 @@ final class RecordReader {
   boolean add(Hash key) {
     asked++;
     unread.add(key);
-    if (unread.size() == AT_A_TIME) {
+    if (unread.size() == BATCH_SIZE) {
       read();
     }
     return !cut;

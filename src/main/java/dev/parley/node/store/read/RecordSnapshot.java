@@ -62,7 +62,7 @@ public final class RecordSnapshot implements AutoCloseable {
     PurgeFilter context = new PurgeFilter(database);
     Consumer<SignedRecord> unlessPurged =
         record -> {
-          if (!purges.takes(record, context)) {
+          if (!purges.covers(record, context)) {
             action.accept(record);
           }
         };

@@ -54,7 +54,7 @@ final class RecoveryReads {
               .users(requireNonNull(roster.id()))
               .filter(user -> !user.equals(roster.root()))
               .filter(user -> groups.role(roster.id(), user) == Role.ADMIN)
-              .filter(user -> rows.standing(user) == RosterStatus.ADMIN)
+              .filter(user -> rows.statusOf(user) == RosterStatus.ADMIN)
               .count();
       known = new AdminCount(roster.version(), (int) admins);
       counted = known;

@@ -5,8 +5,8 @@ import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.ListedGroups;
-import dev.parley.node.store.rows.AuthorBytes;
 import dev.parley.node.store.rows.AuthorBytes.Sum;
+import dev.parley.node.store.rows.AuthorBytes;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import java.util.Iterator;
@@ -51,7 +51,7 @@ final class StorageReads {
       Address key = keys.next();
       long bytes = authors.of(key);
       known += bytes;
-      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isLeftOut(key, bytes)) {
+      if (fromRoster && bytes > 0 && roster.statusOf(key) == only && !isLeftOut(key, bytes)) {
         largest.add(new Sum(key, bytes));
         if (largest.size() > asked.limit()) {
           largest.pollLast();
@@ -74,13 +74,13 @@ final class StorageReads {
   private Set<Address> openLinks() {
     return listedGroups
         .linkKeys()
-        .filter(key -> roster.standing(key) == RosterStatus.STRANGER)
+        .filter(key -> roster.statusOf(key) == RosterStatus.STRANGER)
         .filter(key -> authors.of(key) < Storage.ORDINARY_JOIN_BYTES)
         .collect(Collectors.toSet());
   }
 
   private boolean isListed(Address key, @Nullable RosterStatus only) {
-    return only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only;
+    return only == null ? !isLeftOut(key, authors.of(key)) : roster.statusOf(key) == only;
   }
 
   /** A link and a removed node have signed records too, but are no former members. */
@@ -89,6 +89,6 @@ final class StorageReads {
   }
 
   private Storage.Author author(Sum sum) {
-    return new Storage.Author(sum.author(), sum.bytes(), roster.standing(sum.author()));
+    return new Storage.Author(sum.author(), sum.bytes(), roster.statusOf(sum.author()));
   }
 }

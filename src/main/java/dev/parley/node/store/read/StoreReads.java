@@ -67,7 +67,7 @@ import org.rocksdb.RocksIterator;
 public final class StoreReads {
 
   /** A page of ops ends early if they have many pictures. */
-  private static final int MAX_TERMS_BYTES_A_PAGE = 512 * 1024;
+  private static final int MAX_TERMS_BYTES_PER_PAGE = 512 * 1024;
 
   /** The maximum number of former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
@@ -113,12 +113,12 @@ public final class StoreReads {
     this.trees = trees;
     this.queued = queued;
     this.health = health;
-    groups = new GroupRows(database, purged::takesChat);
+    groups = new GroupRows(database, purged::coversChat);
     this.roster = roster;
     rosterRows = new RosterRows(database);
     rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
-    listedGroups = new ListedGroups(database, purged::takesChat);
+    listedGroups = new ListedGroups(database, purged::coversChat);
     storage = new StorageReads(database, listedGroups);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
@@ -141,7 +141,7 @@ public final class StoreReads {
     } else if (query instanceof Query.MissingRecords asked) {
       return missing(asked);
     } else if (query instanceof Query.IsFormerPerson asked) {
-      return rosterRows.standing(asked.key()) == RosterStatus.FORMER
+      return rosterRows.statusOf(asked.key()) == RosterStatus.FORMER
           && !rosterRows.isFormerLinkOrNode(asked.key());
     } else if (query instanceof Query.NewestMessage) {
       return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE);
@@ -168,7 +168,7 @@ public final class StoreReads {
     } else if (query instanceof Query.CurrentRoster) {
       return roster.current();
     } else if (query instanceof Query.StandingsOf asked) {
-      return new RosterStatus.Page(asked.keys().stream().map(rosterRows::standing).toList());
+      return new RosterStatus.Page(asked.keys().stream().map(rosterRows::statusOf).toList());
     } else if (query instanceof RosterQuery asked) {
       return rosterHistory.answer(asked);
     } else if (query instanceof Query.MissingWrites asked) {
@@ -289,7 +289,7 @@ public final class StoreReads {
         last = user;
         byte[] value = rows.value();
         if (MemberRow.isMember(value)
-            && (!chat.equals(rosterRows.id()) || rosterRows.standing(user).isPerson())) {
+            && (!chat.equals(rosterRows.id()) || rosterRows.statusOf(user).isPerson())) {
           page.put(user, MemberRow.decode(value));
         } else {
           former++;
@@ -352,7 +352,7 @@ public final class StoreReads {
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       rows.seek(GroupKeys.listed(chat, last + 1));
       for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
-        if (page.size() == asked.limit() || termsBytes >= MAX_TERMS_BYTES_A_PAGE) {
+        if (page.size() == asked.limit() || termsBytes >= MAX_TERMS_BYTES_PER_PAGE) {
           return new GroupOpsPage(group.heads(), page, opCursors.after(last, asked.after()), true);
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
@@ -374,7 +374,9 @@ public final class StoreReads {
     Set<Hash> reached = new LinkedHashSet<>(asked.ids());
     Deque<Hash> queue = new ArrayDeque<>(reached);
     int termsBytes = 0;
-    while (!queue.isEmpty() && page.size() < asked.limit() && termsBytes < MAX_TERMS_BYTES_A_PAGE) {
+    while (!queue.isEmpty()
+        && page.size() < asked.limit()
+        && termsBytes < MAX_TERMS_BYTES_PER_PAGE) {
       Hash id = queue.remove();
       MemberOp op = groups.place(chat, id) == null ? null : groups.op(chat, id);
       if (op != null) {

@@ -129,7 +129,7 @@ public final class GroupKeys {
     return key(chat, MEMBER, Address.LENGTH).put(user.view()).array();
   }
 
-  static byte[] standing(Hash chat, Address user, long time) {
+  static byte[] statusOf(Hash chat, Address user, long time) {
     return key(chat, STANDING, Address.LENGTH + 8).put(user.view()).putLong(time).array();
   }
 

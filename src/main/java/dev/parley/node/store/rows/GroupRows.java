@@ -127,7 +127,7 @@ public final class GroupRows {
 
   /** The role at {@code hlc}, null for a non-member. The caller owns the iterator. */
   static @Nullable Role roleAt(RocksIterator rows, Hash chat, Address user, long hlc) {
-    byte[] target = GroupKeys.standing(chat, user, hlc);
+    byte[] target = GroupKeys.statusOf(chat, user, hlc);
     rows.seekForPrev(target);
     if (!rows.isValid()) {
       return null;
@@ -313,7 +313,7 @@ public final class GroupRows {
     rows.put(Bytes.of(GroupKeys.member(chat, user)), row.encode());
     for (Membership.Standing standing : membership.standings()) {
       byte[] role = {(byte) (standing.role() == null ? -1 : standing.role().ordinal())};
-      rows.put(Bytes.of(GroupKeys.standing(chat, user, standing.from())), role);
+      rows.put(Bytes.of(GroupKeys.statusOf(chat, user, standing.from())), role);
     }
     if (row.rank() != null) {
       rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.ADMIN, row.rank())), user.view());

@@ -75,7 +75,7 @@ public record MemberRow(
   }
 
   /** Whether an op that the user signs may be authorized. */
-  public boolean mayHavePower() {
+  public boolean mayHaveAuthority() {
     return membership == null || membership.grants().stream().anyMatch(Grant::power);
   }
 

@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission;
@@ -30,11 +28,12 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
 public final class RosterRows {
 
-  private static final byte[] VOIDINGS = "voidings".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] INVALIDATIONS = "voidings".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * The maximum number of nodes per author, since the holder of a node link can sign any number of
@@ -115,7 +114,7 @@ public final class RosterRows {
         .flatMap(link -> groups.addedBy(rosterId(), link).limit(MAX_JOINS_SEARCHED))
         .map(Map.Entry::getValue)
         .distinct()
-        .filter(key -> standing(key) == RosterStatus.WAITING)
+        .filter(key -> statusOf(key) == RosterStatus.WAITING)
         .limit(5 * MAX_WAITING)
         .toList();
   }
@@ -135,8 +134,8 @@ public final class RosterRows {
   }
 
   /** A number that grows whenever a key may have lost its last authorized add. */
-  public long voidings() {
-    byte[] stored = database.metadata(VOIDINGS);
+  public long invalidations() {
+    byte[] stored = database.metadata(INVALIDATIONS);
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
@@ -144,8 +143,9 @@ public final class RosterRows {
    * Increments the counter of invalidated adds. Call it on the writer's thread, before the change
    * is written.
    */
-  public void countVoiding() throws RocksDBException {
-    database.metadata(VOIDINGS, ByteBuffer.allocate(Long.BYTES).putLong(voidings() + 1).array());
+  public void countInvalidation() throws RocksDBException {
+    database.metadata(
+        INVALIDATIONS, ByteBuffer.allocate(Long.BYTES).putLong(invalidations() + 1).array());
   }
 
   /** The nodes, each once. */
@@ -192,7 +192,7 @@ public final class RosterRows {
     return Stream.concat(people, others);
   }
 
-  public RosterStatus standing(Address key) {
+  public RosterStatus statusOf(Address key) {
     if (id == null) {
       return RosterStatus.STRANGER;
     }
@@ -229,7 +229,7 @@ public final class RosterRows {
 
   /** Whether a key has the roster status of a former member, but has never been a person. */
   public boolean isFormerLinkOrNode(Address key) {
-    return standing(key) == RosterStatus.FORMER
+    return statusOf(key) == RosterStatus.FORMER
         && groups.member(rosterId(), key).equals(MemberRow.STRANGER);
   }
 

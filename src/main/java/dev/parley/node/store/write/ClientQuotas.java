@@ -45,29 +45,29 @@ public final class ClientQuotas {
   static final int MAX_SHORT_BYTES = 24 * 1024;
 
   /** What a user above the quota may still store at once, and then again each day. */
-  static final int MAX_BYTES_A_DAY = 1_000_000;
+  static final int MAX_BYTES_PER_DAY = 1_000_000;
 
   /**
    * The daily allowance per user for group ops at a private node: about 9 000 ops, or 900 pictures.
    */
-  private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
+  private static final int MAX_OP_BYTES_PER_DAY = 5_000_000;
 
   /** The daily allowance for identities at a private node: 58 of the largest. */
-  private static final int MAX_IDENTITY_BYTES_A_DAY = 500_000;
+  private static final int MAX_IDENTITY_BYTES_PER_DAY = 500_000;
 
   /** The daily allowance for read positions at a private node: about 9 000. */
-  private static final int MAX_READ_BYTES_A_DAY = 5_000_000;
+  private static final int MAX_READ_BYTES_PER_DAY = 5_000_000;
 
   /**
    * The daily allowance for messages at a private node: the grants of 70 keys for 1 000 readers.
    */
-  private static final int MAX_MESSAGE_BYTES_A_DAY = 100_000_000;
+  private static final int MAX_MESSAGE_BYTES_PER_DAY = 100_000_000;
 
   /** How many listed groups a member who is no admin may ask for in a day. */
-  private static final int MAX_LISTED_GROUPS_A_DAY = 3;
+  private static final int MAX_LISTED_GROUPS_PER_DAY = 3;
 
   /** An op also pays for each row that the writer scans for it, even if it is rejected. */
-  private static final int BYTES_A_ROW = 10;
+  private static final int BYTES_PER_ROW = 10;
 
   /** How many users each of these limits remembers. */
   private static final int MAX_USERS = 10_000;
@@ -83,8 +83,8 @@ public final class ClientQuotas {
   private final RosterTracker roster;
   private final RosterRows rosterRows;
   private final FileRows files;
-  private final TokenBuckets<Address> allowances = daily(MAX_BYTES_A_DAY);
-  private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_A_DAY);
+  private final TokenBuckets<Address> allowances = daily(MAX_BYTES_PER_DAY);
+  private final TokenBuckets<OpAllowance> opAllowances = daily(MAX_OP_BYTES_PER_DAY);
 
   /**
    * Daily traffic limits. Replaced and erased records use no quota, but other devices have
@@ -93,11 +93,11 @@ public final class ClientQuotas {
   private final Map<Domain, TokenBuckets<Address>> trafficAllowances =
       Map.of(
           Domain.MESSAGES,
-          daily(MAX_MESSAGE_BYTES_A_DAY),
+          daily(MAX_MESSAGE_BYTES_PER_DAY),
           Domain.IDENTITY,
-          daily(MAX_IDENTITY_BYTES_A_DAY),
+          daily(MAX_IDENTITY_BYTES_PER_DAY),
           Domain.READS,
-          daily(MAX_READ_BYTES_A_DAY));
+          daily(MAX_READ_BYTES_PER_DAY));
 
   /** The rate limit on creating listed groups. A token is a second, so a full bucket is a day. */
   private final TokenBuckets<Address> listedGroups = new TokenBuckets<>(1, DAY_SECONDS, MAX_USERS);
@@ -197,15 +197,16 @@ public final class ClientQuotas {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
         founder == null
-            || rosterRows.standing(founder) == RosterStatus.ADMIN
-            || listedGroups.tryTake(founder, DAY_SECONDS / MAX_LISTED_GROUPS_A_DAY, clock.nowMs());
+            || rosterRows.statusOf(founder) == RosterStatus.ADMIN
+            || listedGroups.tryTake(
+                founder, DAY_SECONDS / MAX_LISTED_GROUPS_PER_DAY, clock.nowMs());
     return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
   }
 
   /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */
   void chargeWork(MemberOp op, @Nullable Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
-      int bytes = (int) Math.min(MAX_OP_BYTES_A_DAY, scannedRows * BYTES_A_ROW);
+      int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);
       opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
     }
   }
@@ -222,7 +223,7 @@ public final class ClientQuotas {
     return record instanceof MemberOp op
             && op.type() == OpType.ADD
             && op.role() == Role.MEMBER
-            && !rosterRows.standing(op.author()).isPerson()
+            && !rosterRows.statusOf(op.author()).isPerson()
         ? op.target()
         : record.author();
   }

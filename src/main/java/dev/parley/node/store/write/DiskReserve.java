@@ -46,7 +46,7 @@ final class DiskReserve {
     if (!(record instanceof MemberOp op) || !op.chat().equals(roster.id())) {
       return false;
     }
-    if (needed.contains(op.key()) || roster.standing(op.author()) == RosterStatus.ADMIN) {
+    if (needed.contains(op.key()) || roster.statusOf(op.author()) == RosterStatus.ADMIN) {
       // Missing parents arrive with the next sync session, and may then use the reserve too.
       needed.addAll(op.prev());
       return true;

@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -29,6 +27,7 @@ import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Deduplicates, authorizes and stores messages, on the writer's thread.
@@ -74,7 +73,7 @@ final class MessageWrites {
       return add(message, isVisible(message));
     }
     Message stamped = message.stamped(clock.tick());
-    Refusal refusal = authority(stamped);
+    Refusal refusal = authorize(stamped);
     return refusal == null ? add(stamped, true) : Outcome.refused(message.key(), refusal);
   }
 
@@ -127,7 +126,7 @@ final class MessageWrites {
   }
 
   /** Checks permissions. Dialogs need no check: their id is derived from both users. */
-  private @Nullable Refusal authority(Message message) throws RocksDBException {
+  private @Nullable Refusal authorize(Message message) throws RocksDBException {
     if (message.kind() == ChatKind.DM) {
       return null;
     }

@@ -143,7 +143,7 @@ public final class RecordWrites implements AutoCloseable {
   /**
    * Returns why a re-uploaded record, which keeps its HLC timestamp, is rejected whoever sends it.
    */
-  @Nullable Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
+  @Nullable Refusal refusalOfReupload(SignedRecord record) throws RocksDBException {
     if (isPurged(record)) {
       return Refusal.PURGED;
     }
@@ -198,12 +198,12 @@ public final class RecordWrites implements AutoCloseable {
   }
 
   private boolean isPurged(SignedRecord record) throws RocksDBException {
-    if (!purged.takes(record)) {
+    if (!purged.covers(record)) {
       return false;
     }
     // The batch may hold its author's join, or its group's create.
     batch.write();
-    return purged.takes(record);
+    return purged.covers(record);
   }
 
   /**

@@ -87,7 +87,7 @@ final class ReuploadWriter {
   /** The outcome of a record that is known, or that nobody may store now. */
   private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
-    Refusal refusal = writes.refusalOfStamped(record);
+    Refusal refusal = writes.refusalOfReupload(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
     if (seen != null && refusal != Refusal.PURGED) {
       return ifInEffect(record, Outcome.known(record.key(), IndexEntry.of(seen).hlc()));
@@ -134,24 +134,24 @@ final class ReuploadWriter {
 
   /** Stores an op together with the held ops that it vouches for, or none of them. */
   private Outcome apply(MemberOp op) throws RocksDBException {
-    List<MemberOp> past = new ArrayList<>();
-    Refusal refusal = refusalOf(op, past);
-    for (MemberOp earlier : past) {
+    List<MemberOp> ancestors = new ArrayList<>();
+    Refusal refusal = refusalOf(op, ancestors);
+    for (MemberOp earlier : ancestors) {
       refusal = refusal == null ? limits.check(earlier, caller) : refusal;
     }
     if (refusal != null) {
       return Outcome.refused(op.key(), refusal);
     }
-    for (MemberOp earlier : past) {
+    for (MemberOp earlier : ancestors) {
       outcomes.put(earlier.key(), store(earlier));
     }
     return store(op);
   }
 
   /**
-   * @param past receives the held ops that must be stored before it
+   * @param ancestors receives the held ops that must be stored before it
    */
-  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> past) throws RocksDBException {
+  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors) throws RocksDBException {
     Refusal refusal = members.lag(op.chat());
     if (refusal != null) {
       return refusal;
@@ -164,7 +164,7 @@ final class ReuploadWriter {
     }
     if (permissions.isLimited(op)) {
       if (permissions.isCallerAdmin(op.chat())
-          && !permissions.isVoid(op)
+          && !permissions.isUnauthorized(op)
           && permissions.heldBefore(op).isEmpty()) {
         return orByLimits(op, permissions.ofLimited(op.chat(), List.of(op)));
       }
@@ -172,14 +172,14 @@ final class ReuploadWriter {
       return Refusal.NOT_ADMIN;
     }
     // Charge the caller before traversing the op's ancestors, whatever the result.
-    refusal = orByLimits(op, permissions.atFirstSight(op));
+    refusal = orByLimits(op, permissions.precheck(op));
     if (refusal != null) {
       return refusal;
     }
     if (permissions.isAuthorizedByAdmin(op)) {
-      past.addAll(permissions.heldBefore(op));
-      refusal = permissions.ofLimited(op.chat(), past);
-    } else if (!permissions.takesAddBack(op)) {
+      ancestors.addAll(permissions.heldBefore(op));
+      refusal = permissions.ofLimited(op.chat(), ancestors);
+    } else if (!permissions.revokesOwnAdd(op)) {
       refusal = Refusal.STALE_PREV;
     }
     return refusal == null ? permissions.ofKeyChange(op) : refusal;

@@ -45,7 +45,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_message_is_accepted_with_its_ids_and_stamp() {
+  void a_message_is_accepted_with_its_ids_and_timestamp() {
     Reply sent = alice.send(bob.address(), "hello");
 
     Message expected =
@@ -70,7 +70,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_repeat_is_known_and_keeps_its_stamp() {
+  void a_repeat_is_known_and_keeps_its_timestamp() {
     Reply first = alice.send(bob.address(), "hello");
     alice.ts--;
     Reply second = alice.send(bob.address(), "hello");
@@ -185,7 +185,7 @@ class MessagesApiTest {
   }
 
   @Test
-  void a_stamp_selects_newer_or_older_messages() {
+  void a_timestamp_selects_newer_or_older_messages() {
     alice.send(bob.address(), "one");
     String stamp = alice.send(bob.address(), "two").json().getString("hlc");
     alice.send(bob.address(), "three");

@@ -556,7 +556,7 @@ class ListedGroupsTest {
   }
 
   @Test
-  void what_a_thief_signs_with_the_founders_key_after_its_removal_is_void() {
+  void what_a_thief_signs_with_the_founders_key_after_its_removal_is_unauthorized() {
     enter(mara);
     List<Hash> seen = new ArrayList<>(members().heads());
     network.remove(ben);
@@ -656,7 +656,7 @@ class ListedGroupsTest {
   }
 
   @Test
-  void a_link_into_a_listed_group_is_not_taken_as_a_hand_back_either() {
+  void a_link_into_a_listed_group_is_not_taken_as_a_reupload_either() {
     Address key = network.stranger().address();
     reupload(
         ben,

@@ -163,7 +163,7 @@ class ReuploadAttackTest {
   }
 
   @Test
-  void her_own_message_keeps_its_first_stamp() {
+  void her_own_message_keeps_its_first_timestamp() {
     Message late = text(mallory);
     assertThat(reupload(mallory, late)).containsExactly("accepted");
     assertThat(reupload(mallory, late.stamped(late.hlc() - 1))).containsExactly("known");
@@ -310,7 +310,7 @@ class ReuploadAttackTest {
   }
 
   @Test
-  void a_join_that_a_later_revocation_has_made_void_is_taken_as_the_past_of_an_admins_op() {
+  void a_join_that_a_later_revocation_has_invalidated_is_accepted_as_an_ancestor_of_an_admins_op() {
     Link link = link(Terms.NONE);
     MemberOp join = join(link, network.stranger());
     MemberOp removal = remove(ada, mallory, link.add(), join.key());

@@ -233,7 +233,7 @@ class StrangerAttackTest {
   }
 
   @Test
-  void a_mounted_router_and_the_local_proxy_have_the_same_entrance() {
+  void a_mounted_router_and_the_local_proxy_have_the_same_access_control() {
     Vertx vertx = network.node.vertx();
     Router application = Router.router(vertx);
     application.route("/chat*").subRouter(network.node.router());

@@ -46,7 +46,7 @@ class FormerUrlsTest {
 
   private List<String> startAt(String url) {
     FormerUrls urls = FormerUrls.read(data, URI.create(url));
-    urls.confirmPresent();
+    urls.confirmCurrent();
     return urls.toLeave().stream().map(URI::toString).toList();
   }
 }

@@ -52,7 +52,7 @@ class OpenApiAgreementTest {
   @Test
   void says_which_operations_take_a_body() {
     assertThat(api.operations())
-        .allMatch(operation -> operation.takesBody() == operation.endpoint().takesBody());
+        .allMatch(operation -> operation.acceptsBody() == operation.endpoint().acceptsBody());
   }
 
   @Test

@@ -213,7 +213,7 @@ class PrivatePeersTest {
   }
 
   @Test
-  void a_removed_node_dials_once_an_hour_and_comes_back_when_its_removal_turns_void() {
+  void a_removed_node_dials_once_an_hour_and_comes_back_when_its_removal_becomes_unauthorized() {
     Node removed = network.addNode(first);
     Function<Node, MemberOp> undo = removeByAnAdmin(removed);
 

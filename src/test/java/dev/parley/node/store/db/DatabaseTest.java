@@ -55,7 +55,7 @@ class DatabaseTest {
   }
 
   @Test
-  void the_clock_of_a_reopened_store_continues_after_its_newest_stamp() {
+  void the_clock_of_a_reopened_store_continues_after_its_newest_timestamp() {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
       store.replica(Records.dialog(user(1), user(2), "hi", NOW).stamped(newest));

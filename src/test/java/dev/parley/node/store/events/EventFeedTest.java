@@ -127,7 +127,8 @@ class EventFeedTest {
   }
 
   @Test
-  void a_known_record_causes_a_second_event_only_with_a_lower_stamp_and_then_no_push_or_export() {
+  void
+      a_known_record_causes_a_second_event_only_with_a_lower_timestamp_and_then_no_push_or_export() {
     TestStream stream = feed.open(bob);
     Message message = Records.dialog(alice, bob, "hi", NOW);
     store.replica(message.stamped(Hlc.of(NOW, 5)));

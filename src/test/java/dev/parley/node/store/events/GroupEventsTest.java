@@ -136,7 +136,7 @@ class GroupEventsTest {
   }
 
   @Test
-  void an_op_that_gets_a_lower_stamp_is_told_again() {
+  void an_op_that_gets_a_lower_timestamp_is_told_again() {
     MemberOp added = take(add(alice, bob, Role.MEMBER, create));
     TestStream stream = feed.open(bob);
     for (long hlc : new long[] {added.hlc() - 1, added.hlc() - 2, added.hlc()}) {

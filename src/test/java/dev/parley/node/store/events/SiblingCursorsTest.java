@@ -108,7 +108,7 @@ class SiblingCursorsTest {
   }
 
   @Test
-  void a_node_offers_only_a_position_whose_stamps_sync_compares() {
+  void a_node_offers_only_a_position_whose_timestamps_sync_compares() {
     long[] nowMs = {NOW};
     HybridClock clock = new HybridClock(() -> Instant.ofEpochMilli(nowMs[0]));
     RecentPositions positions = new RecentPositions(second.database, atSecond.cursors, clock);

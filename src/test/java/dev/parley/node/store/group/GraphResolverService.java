@@ -68,7 +68,7 @@ public final class GraphResolverService {
     }
     return new JsonObject()
         .put("ids", hex(ops.stream().map(MemberOp::key).toList()))
-        .put("authorized", hex(new TreeSet<>(state.counting())))
+        .put("authorized", hex(new TreeSet<>(state.authorized())))
         .put("heads", hex(state.heads()))
         .put("memberships", memberships)
         .put("storeAgrees", storeAgrees(ops, state));

@@ -69,7 +69,7 @@ class InvitationVectorsTest {
     GroupState state = GroupState.of(ops);
     assertThat(state.group().title()).isEqualTo(result.get("title").asText());
     assertSame(state.heads().stream(), result.get("heads"));
-    assertSame(state.counting().stream(), result.get("counts"));
+    assertSame(state.authorized().stream(), result.get("counts"));
     for (Role role : Role.values()) {
       assertSame(having(state, role), result.get("roles").get(role.toString()));
     }

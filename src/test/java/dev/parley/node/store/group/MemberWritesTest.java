@@ -74,7 +74,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_repeated_op_is_known_with_the_stamp_it_got_first() {
+  void a_repeated_op_is_known_with_the_timestamp_it_got_first() {
     Outcome first = store.local(create("title"));
     store.nowMs += 1_000;
     assertThat(store.local(create("title"))).isEqualTo(Outcome.known(first.key(), first.hlc()));
@@ -184,7 +184,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void ops_of_a_removed_admin_that_the_remover_had_not_seen_are_void() {
+  void ops_of_a_removed_admin_that_the_remover_had_not_seen_are_unauthorized() {
     MemberOp admin = stored(admin(alice, bob, stored(create("title"))));
     stored(add(bob, carol, admin));
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, carol);
@@ -248,7 +248,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_copy_with_a_lower_stamp_replaces_the_stored_one_in_every_index() {
+  void a_copy_with_a_lower_timestamp_replaces_the_stored_one_in_every_index() {
     MemberOp create = create("title").stamped(Hlc.of(NOW - 1_000, 0));
     store.replica(create);
     MemberOp add = add(alice, bob, create);
@@ -259,7 +259,7 @@ class MemberWritesTest {
   }
 
   @Test
-  void a_copy_with_a_higher_stamp_is_known_with_the_stored_stamp() {
+  void a_copy_with_a_higher_timestamp_is_known_with_the_stored_timestamp() {
     MemberOp create = create("title").stamped(Hlc.of(NOW, 0));
     store.replica(create);
     assertThat(store.replica(create.stamped(Hlc.of(NOW, 1))))

@@ -70,9 +70,9 @@ class RoleConfusionAttackTest {
         roster.join(link(6, Terms.NONE.with(Term.FOR_NODES)), mallory, Role.NODE, Terms.NONE));
 
     RosterRows rows = new RosterRows(store.database);
-    assertThat(rows.standing(node)).isEqualTo(RosterStatus.NODE);
+    assertThat(rows.statusOf(node)).isEqualTo(RosterStatus.NODE);
     assertThat(rows.waiting()).isEmpty();
-    assertThat(rows.standing(mallory)).isEqualTo(RosterStatus.MEMBER);
+    assertThat(rows.statusOf(mallory)).isEqualTo(RosterStatus.MEMBER);
     roster.accepted(roster.add(ada, mallory, Role.ADMIN, Terms.NONE));
   }
 

@@ -92,7 +92,7 @@ class VoidOpsAttackTest {
   }
 
   @Test
-  void a_backdated_leave_does_not_drag_void_ops_into_the_list() {
+  void a_backdated_leave_does_not_drag_unauthorized_ops_into_the_list() {
     MemberOp added = group.accepted(group.add(ada, mallory, MEMBER, NONE));
     MemberOp early = group.remove(mallory, mallory, MEMBER, List.of());
     List<MemberOp> chain = chain(mallory, added.key());

@@ -43,7 +43,7 @@ class FellowMemberAttackTest {
   }
 
   @Test
-  void adding_the_victim_to_a_group_makes_nobody_a_fellow_member() {
+  void adding_the_victim_to_a_group_makes_nobody_a_co_member() {
     inboxes.group(alice, bob);
     Hash trap = inboxes.group(mallory, alice, bob);
 
@@ -58,7 +58,7 @@ class FellowMemberAttackTest {
   }
 
   @Test
-  void a_group_from_a_fellow_member_makes_no_further_fellow_members() {
+  void a_group_from_a_co_member_makes_no_further_co_members() {
     inboxes.group(alice, bob);
     inboxes.group(bob, alice, mallory);
     Hash trap = inboxes.group(mallory, alice);
@@ -132,7 +132,7 @@ class FellowMemberAttackTest {
   }
 
   @Test
-  void a_new_role_from_a_fellow_member_does_not_change_who_added_the_user() {
+  void a_new_role_from_a_co_member_does_not_change_who_added_the_user() {
     inboxes.group(alice, bob);
     Hash trap = inboxes.group(mallory, alice);
     inboxes.add(mallory, trap, bob, Role.ADMIN);
@@ -143,7 +143,7 @@ class FellowMemberAttackTest {
   }
 
   @Test
-  void many_groups_and_messages_of_strangers_hide_no_fellow_member() {
+  void many_groups_and_messages_of_strangers_hide_no_co_member() {
     // Addresses are random, so those of strangers lie between those of the members.
     Address[] members =
         IntStream.range(0, 10).mapToObj(i -> user(100 + 7 * i)).toArray(Address[]::new);

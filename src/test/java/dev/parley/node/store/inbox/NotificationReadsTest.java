@@ -60,7 +60,7 @@ class NotificationReadsTest {
   }
 
   @Test
-  void a_fellow_member_notifies_once_the_group_is_accepted() {
+  void a_co_member_notifies_once_the_group_is_accepted() {
     Hash group = inboxes.group(carol, alice, bob);
     Notification news = inboxes.writes(bob, alice);
     assertThat(inboxes.notifies(alice, news)).isFalse();
@@ -83,7 +83,7 @@ class NotificationReadsTest {
   }
 
   @Test
-  void a_group_to_which_a_fellow_member_added_the_user_notifies() {
+  void a_group_to_which_a_co_member_added_the_user_notifies() {
     inboxes.group(alice, bob);
     Hash group = inboxes.group(bob, alice, carol);
 

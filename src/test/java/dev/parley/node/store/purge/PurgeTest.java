@@ -107,7 +107,7 @@ class PurgeTest {
   }
 
   @Test
-  void chats_takes_a_group_for_good_but_never_the_roster() {
+  void chats_covers_a_group_permanently_but_never_the_roster() {
     MemberOp group = club.receive(create(BEN));
     MemberOp add = club.receive(op(BEN, OpType.ADD, CLEO, Role.MEMBER, group));
     Message message = club.receive(toGroup(CLEO, group.chat(), ChatKind.GROUP, "hi", club.tick()));
@@ -222,7 +222,7 @@ class PurgeTest {
   }
 
   @Test
-  void a_key_whose_add_becomes_void_is_a_stranger_again() {
+  void a_key_whose_add_becomes_unauthorized_is_a_stranger_again() {
     MemberOp junior = club.receive(club.op(ADA, OpType.ADD, user(7), Role.ADMIN, Terms.NONE));
     MemberOp purge = club.op(ADA, OpType.PURGE, ADA, Role.MEMBER, STRANGERS);
     club.receive(club.op(user(7), OpType.ADD, STRANGER, Role.MEMBER, Terms.NONE));

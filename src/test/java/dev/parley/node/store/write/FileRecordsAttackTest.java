@@ -166,7 +166,7 @@ class FileRecordsAttackTest {
     store.replica(stamped(file(mallory, 0, Pieces.MAX_SIZE)));
     store.replica(stamped(file(mallory, 1, 1)));
     List<FileRecord> madeUp =
-        IntStream.range(2, 2 + ClientQuotas.MAX_BYTES_A_DAY / RECORD + 10)
+        IntStream.range(2, 2 + ClientQuotas.MAX_BYTES_PER_DAY / RECORD + 10)
             .mapToObj(i -> Records.file(mallory, ben, i, 0, NOW))
             .toList();
     assertThat(store.apply(madeUp, Source.LOCAL))

@@ -68,7 +68,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void a_write_that_waited_too_long_for_its_stamp_is_refused() {
+  void a_write_that_waited_too_long_for_its_timestamp_is_refused() {
     store.nowMs += Limits.MAX_HLC_DISTANCE_MS + 1;
     assertThat(store.local(identity(1, NOW)).refusal()).isEqualTo(Refusal.STALE);
     assertThat(store.reads.answer(new Query.IdentityOf(alice)))
@@ -82,7 +82,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void a_repeat_is_known_with_the_stored_stamp() {
+  void a_repeat_is_known_with_the_stored_timestamp() {
     Outcome first = store.local(identity(1, NOW));
     store.nowMs += 1_000;
     assertThat(store.local(identity(1, NOW))).isEqualTo(Outcome.known(first.key(), first.hlc()));
@@ -104,7 +104,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void of_two_replica_identities_the_later_signed_one_stays_whatever_their_stamps() {
+  void of_two_replica_identities_the_later_signed_one_stays_whatever_their_timestamps() {
     Identity early = identity(1, NOW).stamped(Hlc.of(NOW + 9_000, 0));
     Identity late = identity(2, NOW + 1).stamped(Hlc.of(NOW, 0));
     assertThat(store.replica(early).status()).isEqualTo(Status.STORED);
@@ -114,7 +114,7 @@ class IdentityWritesTest {
   }
 
   @Test
-  void of_two_copies_of_one_identity_the_lower_stamp_stays() {
+  void of_two_copies_of_one_identity_the_lower_timestamp_stays() {
     Identity low = identity(1, NOW).stamped(Hlc.of(NOW, 0));
     Identity high = identity(1, NOW).stamped(Hlc.of(NOW, 1));
     store.apply(List.of(high, low, high), Source.REPLICA);

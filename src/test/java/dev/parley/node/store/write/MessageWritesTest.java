@@ -59,7 +59,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_local_message_is_stamped_by_the_clock_and_readable() {
+  void a_local_message_is_timestamped_by_the_clock_and_readable() {
     Outcome outcome = store.local(hello());
     assertThat(outcome.status()).isEqualTo(Status.STORED);
     assertThat(outcome.hlc()).isEqualTo(Hlc.of(NOW, 0));
@@ -68,7 +68,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_replica_message_keeps_the_stamp_of_its_origin() {
+  void a_replica_message_keeps_the_timestamp_of_its_origin() {
     Message message = hello().stamped(Hlc.of(NOW - 500, 7));
     assertThat(store.replica(message)).isEqualTo(Outcome.stored(message.key(), message.hlc()));
     assertThat(store.dialog(alice, bob)).singleElement().returns(message.hlc(), Message::hlc);
@@ -86,7 +86,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_repeated_local_message_is_known_with_the_stamp_it_got_first() {
+  void a_repeated_local_message_is_known_with_the_timestamp_it_got_first() {
     Outcome first = store.local(hello());
     store.nowMs += 5_000;
     assertThat(store.local(hello())).isEqualTo(Outcome.known(first.key(), first.hlc()));
@@ -101,7 +101,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_later_stamped_copy_is_known_with_the_stored_stamp() {
+  void a_later_timestamped_copy_is_known_with_the_stored_timestamp() {
     Message message = hello().stamped(Hlc.of(NOW, 0));
     store.replica(message);
     Map<String, String> before = store.dump();
@@ -111,7 +111,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_lower_stamped_copy_replaces_the_stored_one_in_every_index() {
+  void a_lower_timestamped_copy_replaces_the_stored_one_in_every_index() {
     Message lower = hello().stamped(Hlc.of(NOW - 2_000, 0));
     store.replica(hello().stamped(Hlc.of(NOW + 2_000, 0)));
     assertThat(store.replica(lower).status()).isEqualTo(Status.STORED);
@@ -119,7 +119,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void of_two_copies_with_one_stamp_the_one_with_the_lower_signature_stays() {
+  void of_two_copies_with_one_timestamp_the_one_with_the_lower_signature_stays() {
     Message one = signed(1);
     Message other = signed(2);
     store.replica(one);
@@ -129,7 +129,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void of_two_copies_with_one_stamp_the_first_is_replaced_if_its_signature_is_higher() {
+  void of_two_copies_with_one_timestamp_the_first_is_replaced_if_its_signature_is_higher() {
     Message one = signed(1);
     Message other = signed(2);
     boolean oneIsLower = ConflictOrder.ORDER.compare(one, other) < 0;
@@ -264,7 +264,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void a_replica_message_that_was_stamped_far_from_its_signed_time_is_refused() {
+  void a_replica_message_that_was_timestamped_far_from_its_signed_time_is_refused() {
     long far = NOW - Limits.MAX_HLC_DISTANCE_MS - 1;
     assertThat(store.replica(hello().stamped(Hlc.of(far, 0))).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
@@ -288,7 +288,7 @@ class MessageWritesTest {
   }
 
   @Test
-  void local_stamps_come_after_every_replica_stamp_that_was_taken() {
+  void local_timestamps_come_after_every_replica_timestamp_that_was_taken() {
     long ahead = Hlc.of(NOW + 5_000, 9);
     store.replica(Records.dialog(bob, alice, "ahead", NOW).stamped(ahead));
     assertThat(store.local(hello()).hlc()).isGreaterThan(ahead);

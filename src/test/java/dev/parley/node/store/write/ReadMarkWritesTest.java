@@ -81,7 +81,7 @@ class ReadMarkWritesTest {
   }
 
   @Test
-  void a_lower_replica_position_does_not_win_by_a_later_stamp() {
+  void a_lower_replica_position_does_not_win_by_a_later_timestamp() {
     store.replica(mark(dialog, 5).stamped(Hlc.of(NOW, 0)));
     store.replica(mark(dialog, 4).stamped(Hlc.of(NOW + 5, 0)));
     assertThat(position()).isEqualTo(5);
@@ -94,7 +94,7 @@ class ReadMarkWritesTest {
   }
 
   @Test
-  void of_two_replica_marks_of_one_position_the_lower_stamp_stays_in_either_order() {
+  void of_two_replica_marks_of_one_position_the_lower_timestamp_stays_in_either_order() {
     long low = Hlc.of(NOW, 0);
     store.replica(mark(dialog, 5).stamped(low + 1));
     assertThat(store.replica(mark(dialog, 5).stamped(low)).status()).isEqualTo(Status.STORED);
