@@ -3,4 +3,3 @@
 package dev.parley.base;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.cli;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -4,7 +4,6 @@ import dev.parley.base.Stable;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** An error response of the node. */

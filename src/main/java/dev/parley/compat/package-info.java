@@ -6,4 +6,3 @@
 package dev.parley.compat;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package dev.parley.crypto;
 
 import org.jspecify.annotations.NullMarked;
-

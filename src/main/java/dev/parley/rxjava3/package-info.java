@@ -6,4 +6,3 @@
 package dev.parley.rxjava3;
 
 import org.jspecify.annotations.NullMarked;
-

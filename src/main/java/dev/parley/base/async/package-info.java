@@ -5,4 +5,3 @@
 package dev.parley.base.async;
 
 import org.jspecify.annotations.NullMarked;
-

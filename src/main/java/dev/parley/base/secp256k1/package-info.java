@@ -5,4 +5,3 @@
 package dev.parley.base.secp256k1;
 
 import org.jspecify.annotations.NullMarked;
-

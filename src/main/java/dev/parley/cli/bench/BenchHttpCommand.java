@@ -1,8 +1,8 @@
 package dev.parley.cli.bench;
 
 import dev.parley.cli.load.BenchReport;
-import dev.parley.cli.load.LoadPlan.Mode;
 import dev.parley.cli.load.LoadPlan;
+import dev.parley.cli.load.LoadPlan.Mode;
 import dev.parley.cli.load.LoadReport;
 import dev.parley.cli.load.LoadRun;
 import dev.parley.cli.load.LoadTarget;

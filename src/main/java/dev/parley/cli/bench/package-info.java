@@ -3,4 +3,3 @@
 package dev.parley.cli.bench;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.cli.bot;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.cli.chat;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -5,4 +5,3 @@
 package dev.parley.cli.demos;
 
 import org.jspecify.annotations.NullMarked;
-

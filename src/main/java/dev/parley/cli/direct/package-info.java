@@ -3,4 +3,3 @@
 package dev.parley.cli.direct;
 
 import org.jspecify.annotations.NullMarked;
-

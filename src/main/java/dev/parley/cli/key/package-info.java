@@ -3,4 +3,3 @@
 package dev.parley.cli.key;
 
 import org.jspecify.annotations.NullMarked;
-

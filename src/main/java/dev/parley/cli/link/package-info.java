@@ -3,4 +3,3 @@
 package dev.parley.cli.link;
 
 import org.jspecify.annotations.NullMarked;
-

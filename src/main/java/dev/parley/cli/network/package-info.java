@@ -6,4 +6,3 @@
 package dev.parley.cli.network;
 
 import org.jspecify.annotations.NullMarked;
-

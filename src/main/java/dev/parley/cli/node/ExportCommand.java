@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.cli.shell.Argument;
@@ -30,7 +32,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** {@code parley export}: writes all records of a data directory as JSON lines. */
 public final class ExportCommand extends Command implements Callable<Integer> {

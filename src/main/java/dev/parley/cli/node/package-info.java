@@ -3,4 +3,3 @@
 package dev.parley.cli.node;
 
 import org.jspecify.annotations.NullMarked;
-

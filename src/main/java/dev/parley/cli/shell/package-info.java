@@ -3,4 +3,3 @@
 package dev.parley.cli.shell;
 
 import org.jspecify.annotations.NullMarked;
-

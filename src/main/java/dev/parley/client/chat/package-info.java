@@ -6,4 +6,3 @@
 package dev.parley.client.chat;
 
 import org.jspecify.annotations.NullMarked;
-

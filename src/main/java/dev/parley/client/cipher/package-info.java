@@ -3,4 +3,3 @@
 package dev.parley.client.cipher;
 
 import org.jspecify.annotations.NullMarked;
-

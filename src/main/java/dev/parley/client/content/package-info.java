@@ -6,4 +6,3 @@
 package dev.parley.client.content;
 
 import org.jspecify.annotations.NullMarked;
-

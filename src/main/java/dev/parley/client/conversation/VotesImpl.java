@@ -6,11 +6,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BinaryOperator;
-import org.jspecify.annotations.NullMarked;
 
 /** Implements {@link Votes}. */
 record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {

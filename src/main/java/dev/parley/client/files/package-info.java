@@ -5,4 +5,3 @@
 package dev.parley.client.files;
 
 import org.jspecify.annotations.NullMarked;
-

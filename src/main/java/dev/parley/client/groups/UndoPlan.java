@@ -1,5 +1,7 @@
 package dev.parley.client.groups;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.UntrustedResponseException;
 import dev.parley.client.groups.GroupClientImpl.Undo;
 import dev.parley.client.http.SignedRequests;
@@ -24,7 +26,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's

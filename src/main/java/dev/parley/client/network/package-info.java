@@ -3,4 +3,3 @@
 package dev.parley.client.network;
 
 import org.jspecify.annotations.NullMarked;
-

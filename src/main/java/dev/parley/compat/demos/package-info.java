@@ -3,4 +3,3 @@
 package dev.parley.compat.demos;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.compat.direct;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.libp2p.multistream;
 
 import org.jspecify.annotations.NullMarked;
-

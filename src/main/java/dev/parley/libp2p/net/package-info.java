@@ -3,4 +3,3 @@
 package dev.parley.libp2p.net;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.files.FileCheck;
 import dev.parley.node.files.FileDirectory;
@@ -16,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Copies the attachments, which a node may be writing and deleting. It copies only pieces that

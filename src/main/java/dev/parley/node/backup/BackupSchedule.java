@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Sizes;
 import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.config.FailureText;
@@ -19,7 +21,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Makes a backup whenever the newest one is older than the interval, so the schedule survives

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
-import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.bus.Warning;
+import dev.parley.node.bus.Warning.Code;
 import dev.parley.node.http.tls.Certificates;
 import dev.parley.node.http.tls.CertifiedKey;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.parley.node.export;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.export.ExportReader.Line;
@@ -17,7 +19,6 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {

@@ -1,5 +1,8 @@
 package dev.parley.node.files;
 
+import static dev.parley.node.bus.files.FileRequest.LIST;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.files.FileState;
@@ -24,8 +27,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static dev.parley.node.bus.files.FileRequest.LIST;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Reads and writes the bytes of files. All methods block on disk I/O, and any thread may call them.

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface Liveness {
 
   /** Returns the file if it is live. Blocks on disk I/O. */
-@Nullable LiveFile find(FileRef ref);
+  @Nullable LiveFile find(FileRef ref);
 
   /**
    * Whether a file that is not live may be deleted. That is not so while records may be missing, or

@@ -5,4 +5,3 @@
 package dev.parley.node.files;
 
 import org.jspecify.annotations.NullMarked;
-

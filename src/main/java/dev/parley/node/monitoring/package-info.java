@@ -3,4 +3,3 @@
 package dev.parley.node.monitoring;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.peers;
 
 import org.jspecify.annotations.NullMarked;
-

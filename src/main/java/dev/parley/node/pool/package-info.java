@@ -3,4 +3,3 @@
 package dev.parley.node.pool;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -5,4 +5,3 @@
 package dev.parley.node.push;
 
 import org.jspecify.annotations.NullMarked;
-

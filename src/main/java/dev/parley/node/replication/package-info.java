@@ -6,4 +6,3 @@
 package dev.parley.node.replication;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package dev.parley.node.site;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.protocol.signal;
 
 import org.jspecify.annotations.NullMarked;
-

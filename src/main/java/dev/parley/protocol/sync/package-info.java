@@ -3,4 +3,3 @@
 package dev.parley.protocol.sync;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.compat.demos.bus;
 
 import org.jspecify.annotations.NullMarked;
-

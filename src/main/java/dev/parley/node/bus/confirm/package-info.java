@@ -3,4 +3,3 @@
 package dev.parley.node.bus.confirm;
 
 import org.jspecify.annotations.NullMarked;
-

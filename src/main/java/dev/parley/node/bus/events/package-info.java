@@ -3,4 +3,3 @@
 package dev.parley.node.bus.events;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.bus.files;
 
 import org.jspecify.annotations.NullMarked;
-

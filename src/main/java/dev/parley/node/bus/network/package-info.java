@@ -3,4 +3,3 @@
 package dev.parley.node.bus.network;
 
 import org.jspecify.annotations.NullMarked;
-

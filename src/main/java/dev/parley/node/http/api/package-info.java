@@ -3,4 +3,3 @@
 package dev.parley.node.http.api;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.http.events;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,8 +1,10 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.Destination;
 import dev.parley.node.bus.Invitation.Offer;
-import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.Refusal;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The endpoint {@code POST /join}. The writer decides whether a link is live. This class keeps the

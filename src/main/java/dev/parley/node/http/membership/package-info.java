@@ -5,4 +5,3 @@
 package dev.parley.node.http.membership;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.http.operator;
 
 import org.jspecify.annotations.NullMarked;
-

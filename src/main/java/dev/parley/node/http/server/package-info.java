@@ -3,4 +3,3 @@
 package dev.parley.node.http.server;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.http.tls;
 
 import org.jspecify.annotations.NullMarked;
-

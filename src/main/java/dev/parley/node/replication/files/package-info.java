@@ -3,4 +3,3 @@
 package dev.parley.node.replication.files;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,5 +1,7 @@
 package dev.parley.node.store.db;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import dev.parley.node.store.db.HighWaterMark.Mark;
 import java.io.IOException;
@@ -31,7 +33,6 @@ import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /** An open RocksDB database. Any thread may read; only the writer's thread writes. */
 public final class Database implements AutoCloseable {

@@ -6,4 +6,3 @@
 package dev.parley.node.store.db;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -6,4 +6,3 @@
 package dev.parley.node.store.events;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRow;
@@ -21,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Authorizes a membership op that a member or admin submits to this node. The op is accepted only
@@ -134,7 +135,10 @@ final class GroupPermissions {
         op.makesAdmin()
             || op.isRevoking() && target.isAdmin()
             || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
-    if (needsAllHeads && !undo && ancestors != null && !requireNonNull(ancestors.unseen()).isEmpty()) {
+    if (needsAllHeads
+        && !undo
+        && ancestors != null
+        && !requireNonNull(ancestors.unseen()).isEmpty()) {
       return Refusal.STALE_PREV;
     }
     Seniority power = null;

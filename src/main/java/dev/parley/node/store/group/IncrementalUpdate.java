@@ -1,11 +1,13 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
-import dev.parley.node.store.rows.OpPosition.Part;
 import dev.parley.node.store.rows.OpPosition;
+import dev.parley.node.store.rows.OpPosition.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -24,7 +26,6 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Updates the rows of a group incrementally for one new op, reading only the few rows that it

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.OpPosition;
 import dev.parley.protocol.Hash;
@@ -13,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The ancestors of a new op, stored as a difference from the ancestors of the group's heads. The op

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and its
@@ -229,7 +230,8 @@ public final class ReuploadPermissions {
     if (!GroupOp.of(op).isGivingUp() || named.isEmpty()) {
       return false;
     }
-    OpAncestors ancestors = new OpAncestors(rows, chat, requireNonNull(rows.row(chat)).heads(), named);
+    OpAncestors ancestors =
+        new OpAncestors(rows, chat, requireNonNull(rows.row(chat)).heads(), named);
     return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
@@ -14,7 +16,6 @@ import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.records.MemberOp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether the node accepts the ops of a change of key from its own clients, and whether it

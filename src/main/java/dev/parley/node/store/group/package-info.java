@@ -3,4 +3,3 @@
 package dev.parley.node.store.group;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package dev.parley.node.store.inbox;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,5 +1,7 @@
 package dev.parley.node.store.purge;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -22,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Applies the authorized purges to the store: deletes the records that they cover, and restores

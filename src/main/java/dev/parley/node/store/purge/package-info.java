@@ -6,4 +6,3 @@
 package dev.parley.node.store.purge;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.purge.PurgeFilter;
@@ -10,7 +12,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
 import java.util.ArrayList;
 import java.util.List;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Reads encoded records by key, in the given order, up to a number of bytes but at least one. It

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Decides which messages of a chat are visible. In a dialog, all are. In a group, the author must

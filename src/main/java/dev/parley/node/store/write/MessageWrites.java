@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
@@ -27,7 +29,6 @@ import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Deduplicates, authorizes and stores messages, on the writer's thread.

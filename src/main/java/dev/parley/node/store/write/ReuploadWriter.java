@@ -151,7 +151,8 @@ final class ReuploadWriter {
   /**
    * @param ancestors receives the held ops that must be stored before it
    */
-  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors) throws RocksDBException {
+  private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors)
+      throws RocksDBException {
     Refusal refusal = members.lag(op.chat());
     if (refusal != null) {
       return refusal;

@@ -3,4 +3,3 @@
 package dev.parley.node.sync.wire;
 
 import org.jspecify.annotations.NullMarked;
-
