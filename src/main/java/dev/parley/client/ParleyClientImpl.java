@@ -210,7 +210,7 @@ public final class ParleyClientImpl implements ParleyClient {
 
   private Receipt stored(JsonObject answer, Message message) {
     Receipt receipt = ResponseReader.receipt(answer, "msg_id", message);
-    onStored.accept(message.stamped(receipt.hlc()));
+    onStored.accept(message.withHlc(receipt.hlc()));
     return receipt;
   }
 

@@ -49,7 +49,7 @@ final class SampleMessages {
 
   /** One as it is stored. */
   Message stamped() {
-    return unstamped().stamped(Hlc.of(ts, 1));
+    return unstamped().withHlc(Hlc.of(ts, 1));
   }
 
   Signed signed(Address from) {

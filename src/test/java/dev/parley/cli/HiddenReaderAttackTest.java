@@ -111,7 +111,7 @@ class HiddenReaderAttackTest {
             .record(ts, signed -> change.toOp(group, kind, prev, signed));
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),
-        new Submission(List.of(op.stamped(Hlc.of(ts, 0))), Submission.Source.REPLICA, false));
+        new Submission(List.of(op.withHlc(Hlc.of(ts, 0))), Submission.Source.REPLICA, false));
     await()
         .until(
             () -> await(ada.encrypted().readGroup(group)),

@@ -135,7 +135,7 @@ final class LargestRecords {
 
   /** With a stamp at the signed time. */
   static byte[] encode(SignedRecord record, int counter) {
-    return RecordCodec.encode(record.stamped(Hlc.of(record.signed().originTs(), counter)));
+    return RecordCodec.encode(record.withHlc(Hlc.of(record.signed().originTs(), counter)));
   }
 
   private <R extends SignedRecord> R sign(Function<Signed, R> content) {

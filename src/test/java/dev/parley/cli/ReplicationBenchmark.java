@@ -399,7 +399,7 @@ final class ReplicationBenchmark {
     String text = "%08d".formatted(number).repeat(32);
     return author
         .record(ts, signed -> Message.dialog(to, 0, text, Bytes.EMPTY, signed))
-        .stamped(Hlc.of(ts, number % 16));
+        .withHlc(Hlc.of(ts, number % 16));
   }
 
   static void delete(Path directory) throws IOException {

@@ -122,13 +122,13 @@ public final class ScriptedNode {
   public Identity identity(SigningKey author, int content) {
     Bytes blob = Bytes.of(new byte[] {(byte) content});
     Identity identity = record(author, signed -> Identity.of(blob, signed));
-    return identity.stamped(stamp(identity));
+    return identity.withHlc(stamp(identity));
   }
 
   /** A message that was sent to this node. */
   public Message message(SigningKey author, Address peer, String text) {
     Message message = record(author, signed -> Message.dialog(peer, 0, text, Bytes.EMPTY, signed));
-    return message.stamped(stamp(message));
+    return message.withHlc(stamp(message));
   }
 
   /** One client that listens. */

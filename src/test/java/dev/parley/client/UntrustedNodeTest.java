@@ -83,7 +83,7 @@ class UntrustedNodeTest {
     Message unstamped =
         new RequestSigner(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(reader.address(), 0, text, Bytes.EMPTY, signed));
-    return unstamped.stamped(Hlc.of(TS, 0));
+    return unstamped.withHlc(Hlc.of(TS, 0));
   }
 
   private MessagePage read(JsonObject... messages) {
@@ -115,7 +115,7 @@ class UntrustedNodeTest {
     Message other =
         new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(author.address(), 0, "y", Bytes.EMPTY, signed))
-            .stamped(Hlc.of(TS, 0));
+            .withHlc(Hlc.of(TS, 0));
     JsonObject forged = RecordJson.message(message("y"));
     forged.put("sig", other.signed().signature().toHex());
     assertRejected(forged, "sig is not a valid signature of the author");
@@ -135,13 +135,13 @@ class UntrustedNodeTest {
     Message elsewhere =
         new RequestSigner(author, SigningString.PLAIN, NODE)
             .record(TS, signed -> Message.dialog(third, 0, "x", Bytes.EMPTY, signed))
-            .stamped(Hlc.of(TS, 0));
+            .withHlc(Hlc.of(TS, 0));
     assertRejected(RecordJson.message(elsewhere), "another chat's");
   }
 
   @Test
   void a_stamp_far_from_the_signed_time_is_rejected() {
-    Message old = message("x").stamped(Hlc.of(TS + 41_000, 0));
+    Message old = message("x").withHlc(Hlc.of(TS + 41_000, 0));
     assertRejected(RecordJson.message(old), "hlc");
   }
 
@@ -162,7 +162,7 @@ class UntrustedNodeTest {
     Identity mine =
         new RequestSigner(reader, SigningString.PLAIN, NODE)
             .record(TS, signed -> Identity.of(Bytes.of(new byte[] {1}), signed))
-            .stamped(Hlc.of(TS, 0));
+            .withHlc(Hlc.of(TS, 0));
     answer = RecordJson.identity(mine);
     assertThat(failure(client.identity(author.address())))
         .isInstanceOf(UntrustedResponseException.class)

@@ -14,7 +14,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.Group;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.membership.Membership;
-import dev.parley.protocol.membership.Membership.Standing;
+import dev.parley.protocol.membership.Membership.RoleChange;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.RecordCodec;
@@ -148,14 +148,14 @@ class GroupVectorsTest {
     return found;
   }
 
-  private static Map<Address, List<Standing>> standings(GroupState state) {
-    Map<Address, List<Standing>> standings = new HashMap<>();
-    state.users().forEach((user, membership) -> standings.put(user, membership.standings()));
+  private static Map<Address, List<RoleChange>> standings(GroupState state) {
+    Map<Address, List<RoleChange>> standings = new HashMap<>();
+    state.users().forEach((user, membership) -> standings.put(user, membership.roleChanges()));
     return standings;
   }
 
-  private static Map<Address, List<Standing>> standings(JsonNode users) {
-    Map<Address, List<Standing>> standings = new HashMap<>();
+  private static Map<Address, List<RoleChange>> standings(JsonNode users) {
+    Map<Address, List<RoleChange>> standings = new HashMap<>();
     for (Map.Entry<String, JsonNode> user : users.properties()) {
       standings.put(
           Address.parse(user.getKey()),
@@ -164,9 +164,9 @@ class GroupVectorsTest {
     return standings;
   }
 
-  private static Standing standing(JsonNode entry) {
+  private static RoleChange standing(JsonNode entry) {
     String role = entry.get(1).asText();
-    return new Standing(
+    return new RoleChange(
         entry.get(0).asLong(),
         role.equals("none") ? null : role.equals("admin") ? Role.ADMIN : Role.MEMBER);
   }

@@ -123,7 +123,7 @@ class SignaturesTest {
         Identity.of(blob, new Signed(key.address(), 1_000, node, PLAIN, signature, 5));
 
     assertThat(signatures.verify(record)).isTrue();
-    assertThat(signatures.verify(record.stamped(6))).as("the stamp is not signed").isTrue();
+    assertThat(signatures.verify(record.withHlc(6))).as("the stamp is not signed").isTrue();
     assertThat(signatures.verify(Identity.of(Bytes.EMPTY, record.signed()))).isFalse();
     assertThat(signatures.verify(Identity.of(blob, unsigned))).isFalse();
   }

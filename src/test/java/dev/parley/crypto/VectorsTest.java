@@ -147,7 +147,7 @@ class VectorsTest {
   @ParameterizedTest
   @MethodSource("file_records")
   void the_record_of_a_file_has_one_encoding(JsonNode vector) {
-    SignedRecord record = record(vector).stamped(vector.get("hlc").asLong());
+    SignedRecord record = record(vector).withHlc(vector.get("hlc").asLong());
 
     assertThat(RecordCodec.encode(record)).isEqualTo(hex(vector.get("cbor")));
     assertThat(RecordCodec.decode(Domain.FILES, hex(vector.get("cbor")))).isEqualTo(record);

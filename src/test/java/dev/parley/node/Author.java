@@ -100,7 +100,7 @@ public final class Author {
   /** The record as a node stamps it at the time that its author signed. */
   @SuppressWarnings("unchecked")
   public static <R extends SignedRecord> R stamped(R record) {
-    return (R) record.stamped(Hlc.of(record.signed().originTs(), 0));
+    return (R) record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 
   /** A message with the authorship and signature of another one, and words that were not signed. */

@@ -34,7 +34,7 @@ public final class Flood {
       records.add(
           new RequestSigner(SigningKey.random(), SigningString.PLAIN, node.peerId())
               .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
-              .stamped(Hlc.of(ts, i)));
+              .withHlc(Hlc.of(ts, i)));
     }
     Submission submission = new Submission(records, Source.REPLICA, false);
     return vertx.eventBus().request(Addresses.of(node.peerId()).writer(), submission);

@@ -91,7 +91,7 @@ class MutualRemovalAttackTest {
     hostile.hold(
         List.of(
             Author.stamped(revenge),
-            Author.stamped(byCarol).stamped(byCarol.signed().originTs() - 30_000 << 16),
+            Author.stamped(byCarol).withHlc(byCarol.signed().originTs() - 30_000 << 16),
             Author.stamped(
                 carol.add(group, eve.address(), Role.ADMIN, network.nowMs() - 60_000, last))));
     network.cluster().network().heal();

@@ -110,7 +110,7 @@ class NetworkStorageTest {
               signed ->
                   Message.dialog(signed.author(), 0, "x".repeat(60_000), Bytes.EMPTY, signed));
       Submission submission =
-          new Submission(List.of(junk.stamped(Hlc.of(ts, i))), Source.REPLICA, false);
+          new Submission(List.of(junk.withHlc(Hlc.of(ts, i))), Source.REPLICA, false);
       await(vertx.eventBus().request(Addresses.of(network.first().peerId()).writer(), submission));
     }
     assertThat(await(admin.storage(50)).strangers()).isGreaterThan(1_200_000);
@@ -126,7 +126,7 @@ class NetworkStorageTest {
         new RequestSigner(network.root(), SigningString.PLAIN, network.first().peerId())
             .record(ts, signed -> Message.dialog(signed.author(), 0, "old", Bytes.EMPTY, signed));
     Submission submission =
-        new Submission(List.of(old.stamped(Hlc.of(ts, 0))), Source.REPLICA, false);
+        new Submission(List.of(old.withHlc(Hlc.of(ts, 0))), Source.REPLICA, false);
     await(vertx.eventBus().request(Addresses.of(network.first().peerId()).writer(), submission));
 
     Parley second = network.start("second");
@@ -141,7 +141,7 @@ class NetworkStorageTest {
     Address missed = network.addPerson(Role.MEMBER).address();
     Address later = network.addPerson(Role.MEMBER).address();
     Parley joined = network.addNode("second");
-    await().until(() -> standing(joined, later) == RosterStatus.MEMBER);
+    await().until(() -> rosterStatus(joined, later) == RosterStatus.MEMBER);
     network.stop("second");
     await(network.client(network.first(), network.root()).groups().create(ChatKind.GROUP, "more"));
     await(admin.remove(missed));
@@ -150,10 +150,10 @@ class NetworkStorageTest {
         network.start(
             "second",
             options -> options.withStore(Copy.with(options.store(), "minFreeDiskBytes", 1L << 60)));
-    await().until(() -> standing(full, missed) == RosterStatus.FORMER);
+    await().until(() -> rosterStatus(full, missed) == RosterStatus.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));
-    await().until(() -> standing(network.first(), later) == RosterStatus.FORMER);
+    await().until(() -> rosterStatus(network.first(), later) == RosterStatus.FORMER);
   }
 
   private void configure(Term term, long value) {
@@ -166,8 +166,8 @@ class NetworkStorageTest {
     await(from.send(to, Draft.text(text), WriteConcern.COMMITTED));
   }
 
-  private RosterStatus standing(Parley node, Address key) {
-    return await(reader(node).standings(List.of(key))).get(0);
+  private RosterStatus rosterStatus(Parley node, Address key) {
+    return await(reader(node).rosterStatuses(List.of(key))).get(0);
   }
 
   private ReaderClient reader(Parley node) {

@@ -97,7 +97,7 @@ class RemovedAdminAttackTest {
   @Test
   void a_restamped_removal_does_not_restore_the_member() {
     long ts = removal.signed().originTs();
-    accomplice.hold(List.of(removal.stamped(ts - 30_000 << 16)));
+    accomplice.hold(List.of(removal.withHlc(ts - 30_000 << 16)));
     network.run(60_000);
     assertNothingChanged();
   }

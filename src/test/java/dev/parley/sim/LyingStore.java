@@ -139,7 +139,7 @@ final class LyingStore implements RecordStore {
   /** Stamps are not signed, so a lie of some seconds is as good as the truth. */
   SignedRecord restamped(SignedRecord record) {
     long millis = random.nextInt(2 * FURTHEST_STAMP_MILLIS) - FURTHEST_STAMP_MILLIS;
-    return record.stamped(Math.max(1, record.hlc() + (millis << 16)));
+    return record.withHlc(Math.max(1, record.hlc() + (millis << 16)));
   }
 
   @Override

@@ -208,7 +208,7 @@ final class MachineStore implements RecordStore {
       int to = from + job.records().size();
       List<Outcome> outcomes = List.copyOf(applied.outcomes().subList(from, to));
       if (source != Source.REPLICA && isPromised(job.records().get(0), outcomes.get(0))) {
-        unsynced.add(job.records().get(0).stamped(outcomes.get(0).hlc()));
+        unsynced.add(job.records().get(0).withHlc(outcomes.get(0).hlc()));
       }
       answers.add(() -> job.answer().complete(outcomes));
       from = to;

@@ -70,7 +70,7 @@ final class Memberships {
         && user.grants().stream().anyMatch(grant -> !grant.isOpen())
         && user.grants().stream()
             .filter(Grant::isOpen)
-            .allMatch(grant -> state.limitedOps().contains(grant.place().op()));
+            .allMatch(grant -> state.limitedOps().contains(grant.seniority().op()));
   }
 
   private static String shown(InlineStore store, Hash chat, GroupState state) {

@@ -107,19 +107,21 @@ final class RosterOracle {
       }
     }
     List<Address> keys = ops.stream().map(MemberOp::target).distinct().toList();
-    List<RosterStatus> standings = standings(machine, keys);
+    List<RosterStatus> rosterStatuses = rosterStatuses(machine, keys);
     for (int i = 0; i < keys.size(); i++) {
-      if (known.contains(keys.get(i)) == (standings.get(i) == RosterStatus.STRANGER)) {
-        chronicle.broken(machine + " takes " + keys.get(i) + " for a " + standings.get(i));
+      if (known.contains(keys.get(i)) == (rosterStatuses.get(i) == RosterStatus.STRANGER)) {
+        chronicle.broken(machine + " takes " + keys.get(i) + " for a " + rosterStatuses.get(i));
       }
     }
-    if (!standings.equals(standings(other, keys)) || !shown(machine).equals(shown(other))) {
+    if (!rosterStatuses.equals(rosterStatuses(other, keys))
+        || !shown(machine).equals(shown(other))) {
       chronicle.broken(machine + " shows another roster than " + other);
     }
   }
 
-  private static List<RosterStatus> standings(SimMachine machine, List<Address> keys) {
-    return ((RosterStatus.Page) machine.store().answer(new Query.StandingsOf(keys))).standings();
+  private static List<RosterStatus> rosterStatuses(SimMachine machine, List<Address> keys) {
+    return ((RosterStatus.Page) machine.store().answer(new Query.RosterStatusesOf(keys)))
+        .rosterStatuses();
   }
 
   /** Without the versions, which each node counts for itself. */

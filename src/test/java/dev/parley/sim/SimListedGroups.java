@@ -176,7 +176,7 @@ final class SimListedGroups {
       members.keySet().retainAll(ops.get(roster.id()).stream().map(MemberOp::target).toList());
       members.forEach(
           (user, its) -> {
-            boolean isSenior = its.isAdmin() && its.seniorGrant().place().depth() == 1;
+            boolean isSenior = its.isAdmin() && its.seniorGrant().seniority().depth() == 1;
             if (!people.containsKey(user) || people.get(user).isAdmin() != isSenior) {
               world.chronicle.broken(
                   "%s is %s in the listed group %s, against the roster"

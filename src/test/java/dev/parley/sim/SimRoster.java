@@ -180,6 +180,6 @@ final class SimRoster {
 
   /** The record with the stamp that its node would have given it at once. */
   static SignedRecord stamped(SignedRecord record) {
-    return record.stamped(Hlc.of(record.signed().originTs(), 0));
+    return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 }

@@ -255,7 +255,7 @@ final class ChatWriter {
     Sent sent = reader.sync.inGroup(to, () -> await(request.apply(signed::set)));
     // The message is sent, whatever happens here. The device finds it again when it compares.
     ChatReader.tryToFetch(
-        () -> reader.sync.sent(to, requireNonNull(signed.get()).stamped(sent.receipt().hlc())));
+        () -> reader.sync.sent(to, requireNonNull(signed.get()).withHlc(sent.receipt().hlc())));
     return sent;
   }
 

@@ -77,7 +77,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       // The node's upkeep is no news, but all members must see whom it lets in.
       boolean admits =
           target.grants().stream()
-              .anyMatch(add -> add.place().op().equals(op.key()) && !state.isIneffectiveJoin(add));
+              .anyMatch(
+                  add -> add.seniority().op().equals(op.key()) && !state.isIneffectiveJoin(add));
       Address actor =
           state.requireGroup().isListed()
               ? op.target()

@@ -180,13 +180,14 @@ public final class KeyChangeClient {
     // An admin who has left can sign ops that count, until a senior one signs any op.
     boolean endsPower =
         old.grants().stream()
-            .anyMatch(grant -> grant.power() && power.place().isOlderThan(grant.place()));
+            .anyMatch(
+                grant -> grant.hasAuthority() && power.seniority().isOlderThan(grant.seniority()));
     return steps.isEmpty() && endsPower ? List.of(Change.configure(Terms.NONE)) : steps;
   }
 
   private static boolean mayRemove(Grant power, Membership target) {
     return target.isMember()
         && (!target.isAdmin()
-            || power.place().isOlderThan(requireNonNull(target.seniorGrant()).place()));
+            || power.seniority().isOlderThan(requireNonNull(target.seniorGrant()).seniority()));
   }
 }

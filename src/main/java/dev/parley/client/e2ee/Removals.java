@@ -51,7 +51,7 @@ final class Removals {
   static List<MemberOp> firstRevokers(List<MemberOp> ops, GroupState state) {
     Set<Hash> ids = new HashSet<>();
     for (Membership membership : state.users().values()) {
-      membership.grants().forEach(add -> ids.add(state.revokers().get(add.place().op())));
+      membership.grants().forEach(add -> ids.add(state.revokers().get(add.seniority().op())));
     }
     // The users may lack the creator of a listed group.
     ops.stream()

@@ -43,7 +43,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
     Map<Hash, Integer> depths = new HashMap<>();
     for (int i = 0; i < graph.size(); i++) {
-      depths.put(graph.op(i).id(), graph.place(i).depth());
+      depths.put(graph.op(i).id(), graph.seniority(i).depth());
     }
     return new ResolvedOps(ops, GroupState.of(graph), depths);
   }
@@ -138,12 +138,13 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
         ops.stream()
             .anyMatch(old -> old.author().equals(op.author()) && GroupOp.of(old).isSteppingDown());
     // Any op of a senior can end the power of a junior who has resigned.
-    Seniority rank = requireNonNull(author.seniorGrant()).place();
+    Seniority rank = requireNonNull(author.seniorGrant()).seniority();
     return !hasResigned
         && state.users().values().stream()
             .flatMap(user -> user.grants().stream())
             .noneMatch(
-                grant -> grant.power() && !grant.isOpen() && rank.isOlderThan(grant.place()));
+                grant ->
+                    grant.hasAuthority() && !grant.isOpen() && rank.isOlderThan(grant.seniority()));
   }
 
   private GroupState stateAfter(GroupOp op, Seniority place) {
@@ -176,7 +177,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     List<Grant> grants = new ArrayList<>(state.membership(op.target()).grants());
     if (op.isAdd()) {
       grants.add(Grant.of(place, op, op.hlc()));
-      grants.sort(Comparator.comparing(Grant::place));
+      grants.sort(Comparator.comparing(Grant::seniority));
     } else if (grants.isEmpty()) {
       return state.users();
     } else {
@@ -191,7 +192,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     LimitedAdd added = LimitedAdd.of(op, state.requireGroup().kind(), place, op.hlc());
     Map<Hash, LimitedAdd> links = new LinkedHashMap<>();
     Stream.concat(state.limited().values().stream(), Stream.ofNullable(added))
-        .sorted(Comparator.comparing(LimitedAdd::place))
+        .sorted(Comparator.comparing(LimitedAdd::seniority))
         .map(link -> link.isRemovedBy(op) ? link.revokedAt(op.hlc(), true) : link)
         .map(link -> isLimited && link.permits(op) ? link.usedAt(op.hlc()) : link)
         .forEachOrdered(link -> links.put(link.id(), link));

@@ -104,7 +104,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
             .filter(user -> state.membership(user).isAdmin())
             .sorted(
                 Comparator.comparing(
-                    user -> requireNonNull(state.membership(user).seniorGrant()).place()))
+                    user -> requireNonNull(state.membership(user).seniorGrant()).seniority()))
             .toList();
     Map<Address, Integer> ranks = new HashMap<>();
     admins.forEach(admin -> ranks.put(admin, ranks.size() + 1));
@@ -119,7 +119,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
       Address user, Map<Address, Address> makers, int rank, @Nullable ReadPosition read) {
     Membership its = state.membership(user);
     Grant origin = requireNonNull(its.origin());
-    boolean isJoin = state.limitedOps().contains(origin.place().op());
+    boolean isJoin = state.limitedOps().contains(origin.seniority().op());
     if (state.requireGroup().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
       // Neither the open link nor the node is somebody who has invited the user.
       return new MemberImpl(user, requireNonNull(its.role()), its.since(), user, null, rank, read);

@@ -218,7 +218,7 @@ public final class ResponseReader {
   public static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     return IntStream.range(0, sent.size())
-        .mapToObj(i -> sent.get(i).stamped(receipt(results.get(i), "op_id", sent.get(i)).hlc()))
+        .mapToObj(i -> sent.get(i).withHlc(receipt(results.get(i), "op_id", sent.get(i)).hlc()))
         .map(ResponseReader::withValidHlc)
         .toList();
   }
@@ -228,7 +228,7 @@ public final class ResponseReader {
     long ts = op.signed().originTs();
     return Math.abs(Hlc.physicalMs(op.hlc()) - ts) <= Limits.MAX_HLC_DISTANCE_MS
         ? op
-        : op.stamped(Hlc.of(ts, 0));
+        : op.withHlc(Hlc.of(ts, 0));
   }
 
   /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */

@@ -101,8 +101,8 @@ public final class Housekeeping {
   public static boolean hasDepartedSenior(GroupState state) {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())
-        .filter(Grant::power)
-        .min(Comparator.comparing(Grant::place))
+        .filter(Grant::hasAuthority)
+        .min(Comparator.comparing(Grant::seniority))
         .filter(senior -> !senior.isOpen())
         .isPresent();
   }
@@ -209,14 +209,17 @@ public final class Housekeeping {
   }
 
   private Stream<Task> adminTasks() {
-    Seniority own = requireNonNull(state.membership(client.address()).seniorGrant()).place();
+    Seniority own = requireNonNull(state.membership(client.address()).seniorGrant()).seniority();
     return state.users().keySet().stream()
         .flatMap(
             user ->
                 state.membership(user).grants().stream()
                     .filter(
-                        grant -> grant.power() && !grant.isOpen() && own.isOlderThan(grant.place()))
-                    .flatMap(grant -> endPower(user, state.revokers().get(grant.place().op()))))
+                        grant ->
+                            grant.hasAuthority()
+                                && !grant.isOpen()
+                                && own.isOlderThan(grant.seniority()))
+                    .flatMap(grant -> endPower(user, state.revokers().get(grant.seniority().op()))))
         .distinct();
   }
 

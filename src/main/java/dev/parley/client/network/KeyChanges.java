@@ -166,7 +166,7 @@ public final class KeyChanges {
     return !isRetired(key)
         && !isRemoved(key)
         && state.membership(key).grants().stream()
-            .allMatch(grant -> requests.contains(grant.place().op()));
+            .allMatch(grant -> requests.contains(grant.seniority().op()));
   }
 
   /** Whether a key is or was a node of the network. */
@@ -176,7 +176,7 @@ public final class KeyChanges {
   }
 
   private boolean isJoin(Grant grant) {
-    return state.limitedOps().contains(grant.place().op());
+    return state.limitedOps().contains(grant.seniority().op());
   }
 
   /** Whether a key has been a member. */
@@ -193,7 +193,7 @@ public final class KeyChanges {
   boolean wasAdmin(Address key) {
     return state.membership(key).grants().stream()
         .filter(grant -> !isJoin(grant))
-        .max(Comparator.comparing(Grant::place))
+        .max(Comparator.comparing(Grant::seniority))
         .filter(Grant::isAdmin)
         .isPresent();
   }
@@ -258,7 +258,9 @@ public final class KeyChanges {
     return by.joined().stream()
         .filter(
             key ->
-                firstGrant(key).filter(first -> by.joins().contains(first.place().op())).isPresent()
+                firstGrant(key)
+                        .filter(first -> by.joins().contains(first.seniority().op()))
+                        .isPresent()
                     || agreeing(old).anyMatch(key::equals));
   }
 

@@ -110,7 +110,7 @@ final class LinkCreator {
         .filter(op -> op.terms().has(Term.APPROVAL))
         .flatMap(op -> Stream.ofNullable(roster.limited().get(op.key())))
         .filter(add -> address(withApproval(network, add.expires())).equals(add.key()))
-        .sorted(Comparator.comparing(LimitedAdd::place).reversed())
+        .sorted(Comparator.comparing(LimitedAdd::seniority).reversed())
         .toList();
   }
 

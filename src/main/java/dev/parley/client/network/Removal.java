@@ -233,7 +233,7 @@ final class Removal {
     ops.forEach(op -> byId.put(op.key(), op));
     Predicate<Grant> isByInviter =
         grant -> {
-          MemberOp add = requireNonNull(byId.get(grant.place().op()));
+          MemberOp add = requireNonNull(byId.get(grant.seniority().op()));
           return inviters.contains(add.author())
               || roster.limitedOps().contains(add.key())
                   && !Collections.disjoint(

@@ -158,7 +158,7 @@ public final class StoredMessage {
     if (best == this && again.posted.hlc() == posted.hlc()) {
       return this;
     }
-    Message stamped = best.read.message().stamped(again.posted.hlc());
+    Message stamped = best.read.message().withHlc(again.posted.hlc());
     return new StoredMessage(
         new ReadMessage(stamped, stamped, best.read.protection()),
         posted.receivedAt(),

@@ -100,7 +100,7 @@ final class LostJoins {
     return Stream.concat(
             known.membership(self).grants().stream()
                 .filter(Grant::isOpen)
-                .map(grant -> grant.place().op()),
+                .map(grant -> grant.seniority().op()),
             ops.stream()
                 .filter(op -> op.type() == OpType.ADD && op.target().equals(self))
                 .map(MemberOp::key)

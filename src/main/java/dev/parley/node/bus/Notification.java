@@ -19,7 +19,7 @@ public record Notification(
    *
    * @param starter who started the chat; null if the user has accepted it
    */
-  public record Notice(Notification news, @Nullable Address starter) {}
+  public record Notice(Notification notification, @Nullable Address starter) {}
 
   /** The response to {@link Query.ShouldNotify}. */
   public record Notices(List<Notice> all) {}

@@ -25,7 +25,7 @@ public sealed interface Query
         Query.ListedGroupOf,
         Query.UpkeepOf,
         Query.CurrentRoster,
-        Query.StandingsOf,
+        Query.RosterStatusesOf,
         Query.StoredBy,
         Query.ConfirmedTime,
         Query.LargestAuthors,
@@ -82,7 +82,7 @@ public sealed interface Query
    * Filters a user's events to those that should trigger a push. The reply is {@link
    * Notification.Notices}.
    */
-  record ShouldNotify(Address user, List<Notification> news) implements Query {}
+  record ShouldNotify(Address user, List<Notification> notifications) implements Query {}
 
   /**
    * The members of a group by address. The reply is {@link MembersPage}. Fails with {@link
@@ -144,7 +144,7 @@ public sealed interface Query
   record CurrentRoster() implements Query {}
 
   /** Looks up the roster status of these keys. The reply is {@link RosterStatus.Page}. */
-  record StandingsOf(List<Address> keys) implements Query {}
+  record RosterStatusesOf(List<Address> keys) implements Query {}
 
   /** Whether a key was a person of the roster and is none now. The reply is a {@link Boolean}. */
   record IsFormerPerson(Address key) implements Query {}

@@ -121,9 +121,9 @@ public final class ReaderClient {
   }
 
   /** Returns the roster status of each key, in the same order. */
-  public Future<List<RosterStatus>> standings(List<Address> keys) {
-    return this.<RosterStatus.Page>ask(new Query.StandingsOf(keys))
-        .map(RosterStatus.Page::standings);
+  public Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
+    return this.<RosterStatus.Page>ask(new Query.RosterStatusesOf(keys))
+        .map(RosterStatus.Page::rosterStatuses);
   }
 
   /** How many bytes a user stores, in records of all kinds and from all nodes. */

@@ -25,7 +25,7 @@ public sealed interface RosterQuery extends Query {
    * ancestors. The order is topological, with each op as late as its first dependent allows. Ids
    * outside the trunk are ignored.
    */
-  record Past(List<Hash> of, List<Hash> without) implements RosterQuery {}
+  record Ancestors(List<Hash> of, List<Hash> without) implements RosterQuery {}
 
   /** The ops by which admins first revoked the adds of a node; no later ones. */
   record RemovalsOf(Address node) implements RosterQuery {}

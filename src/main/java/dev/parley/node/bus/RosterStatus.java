@@ -21,8 +21,8 @@ public enum RosterStatus {
   /** The key has no authorized add. */
   STRANGER;
 
-  /** The response to {@link Query.StandingsOf}, in the order of its addresses. */
-  public record Page(List<RosterStatus> standings) {}
+  /** The response to {@link Query.RosterStatusesOf}, in the order of its addresses. */
+  public record Page(List<RosterStatus> rosterStatuses) {}
 
   public boolean isPerson() {
     return this == ADMIN || this == MEMBER;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of the roster of a private network. The writer publishes it after each change. It does
- * not list the people, who may be many: {@link Query.StandingsOf} looks them up.
+ * not list the people, who may be many: {@link Query.RosterStatusesOf} looks them up.
  *
  * @param id the network id; null if the node is not private
  * @param version grows with each change, also across restarts

@@ -20,7 +20,7 @@ public record Storage(long total, long strangers, List<Author> authors) {
   public static final long ORDINARY_JOIN_BYTES = 1_000_000;
 
   /** An author, and the bytes of all records that the author has signed. */
-  public record Author(Address address, long bytes, RosterStatus standing) {}
+  public record Author(Address address, long bytes, RosterStatus rosterStatus) {}
 
   /** A group, with the values from which its id and its creator can be checked. */
   public record Group(Hash chat, ChatKind kind, Bytes nonce) {}

@@ -30,17 +30,17 @@ final class Admissions {
   /** Adds a user to the roster. Calls are serialized, so that two for one user create one op. */
   Future<Void> admit(Address user) {
     last =
-        last.transform(earlier -> reader.standings(List.of(user)))
+        last.transform(earlier -> reader.rosterStatuses(List.of(user)))
             .compose(found -> addUnlessIn(user, found.get(0)));
     return last;
   }
 
   /** Another add would make an admin an ordinary member. */
-  private Future<Void> addUnlessIn(Address user, RosterStatus standing) {
-    if (standing.isPerson()) {
+  private Future<Void> addUnlessIn(Address user, RosterStatus rosterStatus) {
+    if (rosterStatus.isPerson()) {
       return Future.succeededFuture();
     }
-    if (standing == RosterStatus.NODE) {
+    if (rosterStatus == RosterStatus.NODE) {
       throw new IllegalArgumentException(user + " is a node of the network, not a user");
     }
     return OpWriter.ofRoot(node, network)

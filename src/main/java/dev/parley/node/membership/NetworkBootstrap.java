@@ -63,7 +63,7 @@ public final class NetworkBootstrap {
     }
     return new NetworkFile(
         new NodeMembership(Access.PRIVATE, create.chat(), List.of()),
-        IntStream.range(0, ops.size()).mapToObj(i -> ops.get(i).stamped(Hlc.of(nowMs, i))).toList(),
+        IntStream.range(0, ops.size()).mapToObj(i -> ops.get(i).withHlc(Hlc.of(nowMs, i))).toList(),
         null,
         Stage.AWAITING_ADMIN);
   }

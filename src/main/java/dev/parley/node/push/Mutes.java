@@ -72,8 +72,8 @@ final class Mutes {
     return entries.capacity() / ENTRY_BYTES;
   }
 
-  boolean silences(Notification news, long nowMs) {
-    return has(news.chat(), nowMs) || has(news.author(), nowMs);
+  boolean silences(Notification notification, long nowMs) {
+    return has(notification.chat(), nowMs) || has(notification.author(), nowMs);
   }
 
   boolean has(Bytes chatOrUser, long nowMs) {

@@ -30,22 +30,23 @@ final class PendingNotification {
   /**
    * @param hasWaited whether the user has had the time to read it
    */
-  void add(Notification news, boolean hasWaited) {
-    chats.merge(news.chat(), news, (old, next) -> old.hlc() > next.hlc() ? old : next);
+  void add(Notification notification, boolean hasWaited) {
+    chats.merge(
+        notification.chat(), notification, (old, next) -> old.hlc() > next.hlc() ? old : next);
     if (hasWaited) {
-      waited.add(news.chat());
+      waited.add(notification.chat());
     }
   }
 
-  boolean hasWaited(Notification news) {
-    return waited.contains(news.chat());
+  boolean hasWaited(Notification notification) {
+    return waited.contains(notification.chat());
   }
 
   boolean isFull() {
     return chats.size() >= MAX_CHATS;
   }
 
-  List<Notification> news() {
+  List<Notification> notifications() {
     return List.copyOf(chats.values());
   }
 }

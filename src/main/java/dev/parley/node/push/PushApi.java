@@ -66,21 +66,21 @@ public final class PushApi {
     }
     json.endArray().name("news").array();
     Mutes mutes = push.subscriptions().mutes(user);
-    for (Notification news : push.subscriptions().news(user).list()) {
-      if (!mutes.silences(news, clock.millis())) {
-        write(news, json);
+    for (Notification notification : push.subscriptions().recentNotifications(user).list()) {
+      if (!mutes.silences(notification, clock.millis())) {
+        write(notification, json);
       }
     }
     call.answer(200, json.endArray().end());
   }
 
-  private static void write(Notification news, JsonWriter json) {
-    json.object().field("chat_id", news.chat()).name("hlc").decimal(news.hlc());
-    if (news.inDialog()) {
-      json.field("peer", news.author());
+  private static void write(Notification notification, JsonWriter json) {
+    json.object().field("chat_id", notification.chat()).name("hlc").decimal(notification.hlc());
+    if (notification.inDialog()) {
+      json.field("peer", notification.author());
     }
-    if (!news.invites()) {
-      json.field("msg_id", requireNonNull(news.id()));
+    if (!notification.invites()) {
+      json.field("msg_id", requireNonNull(notification.id()));
     }
     json.end();
   }

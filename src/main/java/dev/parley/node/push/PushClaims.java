@@ -48,10 +48,10 @@ final class PushClaims {
    */
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
-    static Key of(Address user, Notification news) {
-      return news.invites()
-          ? new Key(user, news.chat(), news.hlc())
-          : new Key(user, requireNonNull(news.id()), 0);
+    static Key of(Address user, Notification notification) {
+      return notification.invites()
+          ? new Key(user, notification.chat(), notification.hlc())
+          : new Key(user, requireNonNull(notification.id()), 0);
     }
   }
 
@@ -73,8 +73,8 @@ final class PushClaims {
   /**
    * @param hasWaited whether the user has had the time to read the message
    */
-  Future<Verdict> claim(Address user, Notification news, boolean hasWaited) {
-    Key key = Key.of(user, news);
+  Future<Verdict> claim(Address user, Notification notification, boolean hasWaited) {
+    Key key = Key.of(user, notification);
     Claim earlier = pool == Pool.NONE ? Claim.SENT : begin(key);
     if (earlier != null) {
       // The node that has sent a push also repeats it after an edit.
@@ -83,14 +83,14 @@ final class PushClaims {
     JsonObject request =
         new JsonObject()
             .put("node", id)
-            .put("late", isLate(news))
+            .put("late", isLate(notification))
             .put("user", user.toString())
             .put("waited", hasWaited)
-            .put("chat", news.chat().toHex())
-            .put("dialog", news.inDialog())
-            .put("author", news.author().toString())
-            .put("id", news.invites() ? null : requireNonNull(news.id()).toHex())
-            .put("hlc", news.hlc());
+            .put("chat", notification.chat().toHex())
+            .put("dialog", notification.inDialog())
+            .put("author", notification.author().toString())
+            .put("id", notification.invites() ? null : requireNonNull(notification.id()).toHex())
+            .put("hlc", notification.hlc());
     return pool.broadcast(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
   }
 
@@ -116,7 +116,7 @@ final class PushClaims {
       return new JsonObject().put("online", true);
     }
     String message = request.getString("id");
-    Notification news =
+    Notification notification =
         new Notification(
             Hash.parse(request.getString("chat")),
             request.getBoolean("dialog"),
@@ -124,15 +124,15 @@ final class PushClaims {
             message == null ? null : Hash.parse(message),
             request.getLong("hlc"));
     // The browser may ask this node what the push was about.
-    subscriptions.news(user).add(news);
-    return objects(Key.of(user, news), isLate(news), request)
+    subscriptions.recentNotifications(user).add(notification);
+    return objects(Key.of(user, notification), isLate(notification), request)
         ? new JsonObject().put("taken", true)
         : new JsonObject();
   }
 
   /** Whether the event predates this node's start, and so arrived by catching up. */
-  private boolean isLate(Notification news) {
-    return Hlc.physicalMs(news.hlc()) < startedMs;
+  private boolean isLate(Notification notification) {
+    return Hlc.physicalMs(notification.hlc()) < startedMs;
   }
 
   /**

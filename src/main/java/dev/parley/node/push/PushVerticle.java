@@ -64,7 +64,7 @@ public final class PushVerticle extends VerticleBase {
    * A notification that is delayed until {@code dueMs}, because its user is online and may read the
    * message first.
    */
-  private record Delayed(Address user, Notification news, long dueMs) {}
+  private record Delayed(Address user, Notification notification, long dueMs) {}
 
   private final WebPush push;
   private final SharedSubscriptions shared;
@@ -183,7 +183,7 @@ public final class PushVerticle extends VerticleBase {
     }
     if (event.record().author().equals(user)) {
       if (event.record() instanceof ReadMark read) {
-        push.subscriptions().news(user).markRead(read.chat(), read.position());
+        push.subscriptions().recentNotifications(user).markRead(read.chat(), read.position());
       }
     } else if (event.record() instanceof Message message) {
       if (!message.directive().isAddressed()) {
@@ -200,23 +200,23 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void takeMessage(Address user, Message message) {
-    Notification news = notificationOf(user, message);
+    Notification notification = notificationOf(user, message);
     // Sync can bring old messages.
-    if (news == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
+    if (notification == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
       return;
     }
     if (isThere.test(user)) {
-      delay(user, news);
+      delay(user, notification);
     } else {
-      consider(user, news, false);
+      consider(user, notification, false);
     }
   }
 
-  private void delay(Address user, Notification news) {
+  private void delay(Address user, Notification notification) {
     if (delayed.size() == MAX_DELAYED) {
       endOldestDelay();
     }
-    delayed.add(new Delayed(user, news, monotonicMs() + push.options().delay().toMillis()));
+    delayed.add(new Delayed(user, notification, monotonicMs() + push.options().delay().toMillis()));
     ticks.within(TICK_MS);
   }
 
@@ -230,7 +230,7 @@ public final class PushVerticle extends VerticleBase {
       return new Notification(
           message.chat(), inDialog, message.author(), message.key(), message.hlc());
     }
-    Notification shown = push.subscriptions().news(user).in(message.chat());
+    Notification shown = push.subscriptions().recentNotifications(user).in(message.chat());
     return shown != null && !shown.invites() && shown.author().equals(message.author())
         ? shown
         : null;
@@ -238,15 +238,15 @@ public final class PushVerticle extends VerticleBase {
 
   private void endOldestDelay() {
     Delayed oldest = delayed.remove();
-    consider(oldest.user(), oldest.news(), true);
+    consider(oldest.user(), oldest.notification(), true);
   }
 
-  private void consider(Address user, Notification news, boolean hasWaited) {
-    if (push.subscriptions().mutes(user).silences(news, clock.millis())) {
+  private void consider(Address user, Notification notification, boolean hasWaited) {
+    if (push.subscriptions().mutes(user).silences(notification, clock.millis())) {
       return;
     }
     PendingNotification batch = pending.computeIfAbsent(user, PendingNotification::new);
-    batch.add(news, hasWaited);
+    batch.add(notification, hasWaited);
     if (batch.isFull()) {
       pending.remove(user);
     }
@@ -256,31 +256,31 @@ public final class PushVerticle extends VerticleBase {
   private Future<?> decide(PendingNotification batch) {
     pending.remove(batch.user, batch);
     return reader
-        .shouldNotify(new Query.ShouldNotify(batch.user, batch.news()))
+        .shouldNotify(new Query.ShouldNotify(batch.user, batch.notifications()))
         .compose(
             notices -> Future.all(notices.all().stream().map(one -> claim(batch, one)).toList()));
   }
 
   private Future<?> claim(PendingNotification batch, Notification.Notice notice) {
     Address user = batch.user;
-    Notification news = notice.news();
+    Notification notification = notice.notification();
     Address starter = notice.starter();
     if (starter != null && push.subscriptions().mutes(user).has(starter, clock.millis())) {
       return Future.succeededFuture();
     }
     return claims
-        .claim(user, news, batch.hasWaited(news))
-        .onSuccess(verdict -> notify(user, news, verdict));
+        .claim(user, notification, batch.hasWaited(notification))
+        .onSuccess(verdict -> notify(user, notification, verdict));
   }
 
-  private void notify(Address user, Notification news, PushClaims.Verdict verdict) {
+  private void notify(Address user, Notification notification, PushClaims.Verdict verdict) {
     if (verdict == PushClaims.Verdict.ONLINE) {
-      if (!news.invites()) {
-        delay(user, news);
+      if (!notification.invites()) {
+        delay(user, notification);
       }
       return;
     }
-    push.subscriptions().news(user).add(news);
+    push.subscriptions().recentNotifications(user).add(notification);
     if (verdict == PushClaims.Verdict.SEND && !trySend(user)) {
       throttled.add(user);
       ticks.within(TICK_MS);

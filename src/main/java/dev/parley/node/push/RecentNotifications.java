@@ -16,21 +16,25 @@ final class RecentNotifications {
 
   private final List<Notification> all = new ArrayList<>();
 
-  synchronized void add(Notification news) {
-    Notification old = in(news.chat());
+  synchronized void add(Notification notification) {
+    Notification old = in(notification.chat());
     all.remove(old);
-    all.add(0, old != null && old.hlc() > news.hlc() ? old : news);
+    all.add(0, old != null && old.hlc() > notification.hlc() ? old : notification);
     if (all.size() > MAX_CHATS) {
       all.remove(MAX_CHATS);
     }
   }
 
   synchronized @Nullable Notification in(Hash chat) {
-    return all.stream().filter(news -> news.chat().equals(chat)).findAny().orElse(null);
+    return all.stream()
+        .filter(notification -> notification.chat().equals(chat))
+        .findAny()
+        .orElse(null);
   }
 
   synchronized void markRead(Hash chat, long position) {
-    all.removeIf(news -> news.chat().equals(chat) && news.hlc() <= position);
+    all.removeIf(
+        notification -> notification.chat().equals(chat) && notification.hlc() <= position);
   }
 
   /** Returns the notifications, most recently pushed first. */

@@ -76,7 +76,7 @@ public final class Subscriptions {
 
   private static final class Owner {
     final Map<String, Browser> browsers = new HashMap<>();
-    final RecentNotifications news = new RecentNotifications();
+    final RecentNotifications recentNotifications = new RecentNotifications();
     Mutes mutes = Mutes.NONE;
 
     Browser newest() {
@@ -259,9 +259,9 @@ public final class Subscriptions {
   }
 
   /** Returns a user's recent notifications, which are retained only for subscribed users. */
-  synchronized RecentNotifications news(Address user) {
+  synchronized RecentNotifications recentNotifications(Address user) {
     Owner owner = owners.get(user);
-    return owner == null ? new RecentNotifications() : owner.news;
+    return owner == null ? new RecentNotifications() : owner.recentNotifications;
   }
 
   synchronized void removeOld(long nowMs) {

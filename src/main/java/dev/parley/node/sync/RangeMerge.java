@@ -152,7 +152,7 @@ final class RangeMerge {
       RecordPosition position, @Nullable HashedCopy one, @Nullable HashedCopy other) {
     boolean same = one == null ? other == null : other != null && one.hash().equals(other.hash());
     // Copies with different HLC timestamps are found twice, and reported at the earlier position.
-    boolean first = position.hlc() <= Math.min(stamp(one), stamp(other));
+    boolean first = position.hlc() <= Math.min(timestamp(one), timestamp(other));
     return !same && first && !isChanging(one) && !isChanging(other);
   }
 
@@ -162,7 +162,7 @@ final class RangeMerge {
         && !span.contains(Range.position(found.copy().hlc(), new byte[Hash.LENGTH]));
   }
 
-  private static long stamp(@Nullable HashedCopy found) {
+  private static long timestamp(@Nullable HashedCopy found) {
     return found == null ? Long.MAX_VALUE : found.copy().hlc();
   }
 

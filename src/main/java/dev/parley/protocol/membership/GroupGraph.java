@@ -21,14 +21,14 @@ public final class GroupGraph {
   private final List<GroupOp> ops = new ArrayList<>();
   private final List<GroupOp> waiting = new ArrayList<>();
   private final Map<Hash, Integer> indexes = new HashMap<>();
-  private final Seniority[] places;
+  private final Seniority[] seniorities;
   private final int[][] prev;
 
   /** Builds the graph from the ops of one group, in any order and without duplicates. */
   public GroupGraph(Collection<GroupOp> unordered) {
     TopologicalSort sorter = new TopologicalSort(unordered);
     Integer[] order = sorter.inOrder();
-    places = new Seniority[order.length];
+    seniorities = new Seniority[order.length];
     prev = new int[order.length][];
     int[] position = new int[unordered.size()];
     for (int i = 0; i < order.length; i++) {
@@ -36,14 +36,14 @@ public final class GroupGraph {
       position[from] = i;
       ops.add(sorter.ops[from]);
       indexes.put(sorter.ops[from].id(), i);
-      places[i] = sorter.places[from];
+      seniorities[i] = sorter.seniorities[from];
       prev[i] = sorter.prev[from];
       for (int p = 0; p < prev[i].length; p++) {
         prev[i][p] = position[prev[i][p]];
       }
     }
     for (int i = 0; i < sorter.ops.length; i++) {
-      if (sorter.places[i] == null) {
+      if (sorter.seniorities[i] == null) {
         waiting.add(sorter.ops[i]);
       }
     }
@@ -74,8 +74,8 @@ public final class GroupGraph {
     return all;
   }
 
-  public Seniority place(int index) {
-    return places[index];
+  public Seniority seniority(int index) {
+    return seniorities[index];
   }
 
   /** When an op takes effect. */
@@ -97,7 +97,7 @@ public final class GroupGraph {
   private static final class TopologicalSort {
 
     final GroupOp[] ops;
-    final Seniority[] places;
+    final Seniority[] seniorities;
     final int[][] prev;
     private final int[] placed;
 
@@ -108,7 +108,7 @@ public final class GroupGraph {
 
     TopologicalSort(Collection<GroupOp> unordered) {
       ops = unordered.toArray(GroupOp[]::new);
-      places = new Seniority[ops.length];
+      seniorities = new Seniority[ops.length];
       prev = new int[ops.length][];
       placed = new int[ops.length];
       missing = new int[ops.length];
@@ -156,15 +156,15 @@ public final class GroupGraph {
     private void place(int index) {
       int depth = 0;
       for (int p : prev[index]) {
-        depth = Math.max(depth, places[p].depth() + 1);
+        depth = Math.max(depth, seniorities[p].depth() + 1);
       }
-      places[index] = new Seniority(depth, ops[index].id());
+      seniorities[index] = new Seniority(depth, ops[index].id());
       placed[count++] = index;
     }
 
     Integer[] inOrder() {
       Integer[] order = Arrays.stream(placed, 0, count).boxed().toArray(Integer[]::new);
-      Arrays.sort(order, (one, other) -> places[one].compareTo(places[other]));
+      Arrays.sort(order, (one, other) -> seniorities[one].compareTo(seniorities[other]));
       return order;
     }
   }

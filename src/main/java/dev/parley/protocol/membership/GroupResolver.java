@@ -52,7 +52,7 @@ final class GroupResolver {
   private final Map<Address, List<Integer>> byTarget = new HashMap<>();
 
   /** For each op, the oldest Add that authorizes it, or {@link #NONE}. */
-  private final int[] power;
+  private final int[] authorizingAdd;
 
   /** The Adds that have a terminator. */
   private final BitSet ended = new BitSet();
@@ -63,10 +63,10 @@ final class GroupResolver {
   GroupResolver(GroupGraph graph) {
     this.graph = graph;
     size = graph.size();
-    power = new int[size];
+    authorizingAdd = new int[size];
     known = new byte[size];
     ancestorSets = new AncestorSets(graph);
-    Arrays.fill(power, NONE);
+    Arrays.fill(authorizingAdd, NONE);
     int creates = 0;
     while (creates < size && graph.op(creates).isCreate()) {
       creates++;
@@ -79,7 +79,7 @@ final class GroupResolver {
   }
 
   GroupState resolve() {
-    power[CREATE] = CREATE;
+    authorizingAdd[CREATE] = CREATE;
     for (int op = 0; op < size; op++) {
       if (Thread.currentThread().isInterrupted()) {
         throw new CancellationException("interrupted while resolving a group");
@@ -103,7 +103,7 @@ final class GroupResolver {
     int titled = titled();
     return new GroupState(
         Group.of(graph.op(CREATE), graph.op(titled).title()),
-        graph.place(titled),
+        graph.seniority(titled),
         heads(byAdmins),
         authorizedIds,
         ids(limited.authorized()),
@@ -116,7 +116,7 @@ final class GroupResolver {
 
   /** Whether the op is an authorized op of an admin. */
   private boolean isAuthorized(int op) {
-    return power[op] != NONE;
+    return authorizingAdd[op] != NONE;
   }
 
   // Authorization of the admins' ops.
@@ -144,7 +144,7 @@ final class GroupResolver {
       ended.set(add);
     }
     for (int op : own) {
-      power[op] = isAuthorized(op) ? power[op] : add;
+      authorizingAdd[op] = isAuthorized(op) ? authorizingAdd[op] : add;
     }
   }
 
@@ -236,7 +236,9 @@ final class GroupResolver {
     }
     int index = revoker.index();
     boolean overrules =
-        index != Revocations.OUTSIDE && isAuthorized(index) && (!ofAdmin || power[index] < add);
+        index != Revocations.OUTSIDE
+            && isAuthorized(index)
+            && (!ofAdmin || authorizingAdd[index] < add);
     if (overrules) {
       ended.set(add);
     }
@@ -276,7 +278,7 @@ final class GroupResolver {
   private Map<Address, Membership> users(BitSet authorized, Map<Integer, Revoker> revoked) {
     Map<Address, List<Grant>> grants = new HashMap<>();
     for (int add : authorized.stream().filter(op -> graph.op(op).isAdd()).toArray()) {
-      Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
+      Grant grant = Grant.of(graph.seniority(add), graph.op(add), graph.time(add));
       Revoker revoker = revoked.get(add);
       if (revoker != null) {
         grant = grant.revokedBy(revoker.op());

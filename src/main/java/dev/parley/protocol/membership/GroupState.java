@@ -145,7 +145,7 @@ public record GroupState(
     Map<Address, Membership> people = new HashMap<>(users);
     people
         .values()
-        .removeIf(its -> its.grants().stream().anyMatch(add -> add.place().depth() == 0));
+        .removeIf(its -> its.grants().stream().anyMatch(add -> add.seniority().depth() == 0));
     return new GroupState(
         group, titled, heads, authorized, limitedOps, revokers, leaves, bans, people, limited);
   }
@@ -166,7 +166,7 @@ public record GroupState(
    * its author can backdate it.
    */
   public boolean isIneffectiveJoin(Grant grant) {
-    return limitedOps.contains(grant.place().op())
+    return limitedOps.contains(grant.seniority().op())
         && grant.removed()
         && grant.from() == grant.until();
   }

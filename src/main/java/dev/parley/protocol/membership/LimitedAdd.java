@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastUsed the time of the latest of them, 0 if there is none
  */
 public record LimitedAdd(
-    Seniority place,
+    Seniority seniority,
     Address key,
     Role role,
     Address author,
@@ -47,7 +47,7 @@ public record LimitedAdd(
    * Returns the initial state for an op; null unless it is an Add in a limited role that this kind
    * of chat supports.
    */
-  public static @Nullable LimitedAdd of(GroupOp op, ChatKind chat, Seniority place, long from) {
+  public static @Nullable LimitedAdd of(GroupOp op, ChatKind chat, Seniority seniority, long from) {
     boolean isRoster = chat == ChatKind.NETWORK;
     boolean isLimited = op.role() == Role.INVITATION || isRoster && op.role() == Role.NODE;
     if (op.type() != OpType.ADD || !isLimited) {
@@ -56,7 +56,7 @@ public record LimitedAdd(
     Terms terms = op.role() == Role.INVITATION ? op.terms() : Terms.NONE;
     Terms ofRoster = isRoster ? terms : Terms.NONE;
     return new LimitedAdd(
-        place,
+        seniority,
         op.target(),
         op.role(),
         op.author(),
@@ -73,7 +73,7 @@ public record LimitedAdd(
   }
 
   public Hash id() {
-    return place.op();
+    return seniority.op();
   }
 
   public boolean isOpen() {
@@ -139,7 +139,7 @@ public record LimitedAdd(
 
   private LimitedAdd with(long until, boolean ended, int used, long lastUsed) {
     return new LimitedAdd(
-        place, key, role, author, inviter, expires, uses, forNodes, group, from, until, ended, used,
-        lastUsed);
+        seniority, key, role, author, inviter, expires, uses, forNodes, group, from, until, ended,
+        used, lastUsed);
   }
 }

@@ -81,7 +81,7 @@ final class LimitedResolver {
     if (isPermitted) {
       permitted.computeIfAbsent(named[0], add -> new ArrayList<>(1)).add(op);
     }
-    LimitedAdd add = LimitedAdd.of(it, graph.op(0).kind(), graph.place(op), graph.time(op));
+    LimitedAdd add = LimitedAdd.of(it, graph.op(0).kind(), graph.seniority(op), graph.time(op));
     if (add != null && (isPermitted || byAdmins.get(op))) {
       adds.put(op, add);
       Stream.concat(Stream.of(add.key()), add.makers().stream())

@@ -21,7 +21,7 @@ public record Membership(List<Grant> grants) {
   public static final Membership NONE = new Membership(List.of());
 
   /** A user's role from a given time on. */
-  public record Standing(long from, @Nullable Role role) {}
+  public record RoleChange(long from, @Nullable Role role) {}
 
   public Membership {
     grants = List.copyOf(grants);
@@ -102,25 +102,25 @@ public record Membership(List<Grant> grants) {
   /** The time at which the unbroken membership began, 0 for a non-member. */
   public long since() {
     long since = 0;
-    for (Standing standing : standings()) {
-      if (standing.role() == null) {
+    for (RoleChange roleChange : roleChanges()) {
+      if (roleChange.role() == null) {
         since = 0;
       } else if (since == 0) {
-        since = standing.from();
+        since = roleChange.from();
       }
     }
     return since;
   }
 
   /** The history of the user's role. Before the first entry the user was not a member. */
-  public List<Standing> standings() {
+  public List<RoleChange> roleChanges() {
     TreeMap<Long, int[]> changes = new TreeMap<>();
     for (Grant grant : grants) {
       changes.computeIfAbsent(grant.from(), time -> new int[2])[grant.role().ordinal()]++;
       changes.computeIfAbsent(grant.until(), time -> new int[2])[grant.role().ordinal()]--;
     }
     changes.remove(Grant.OPEN);
-    List<Standing> standings = new ArrayList<>();
+    List<RoleChange> roleChanges = new ArrayList<>();
     Role before = null;
     int[] holding = new int[2];
     for (Map.Entry<Long, int[]> change : changes.entrySet()) {
@@ -128,18 +128,18 @@ public record Membership(List<Grant> grants) {
       holding[1] += change.getValue()[1];
       Role role = holding[1] > 0 ? Role.ADMIN : holding[0] > 0 ? Role.MEMBER : null;
       if (role != before) {
-        standings.add(new Standing(change.getKey(), role));
+        roleChanges.add(new RoleChange(change.getKey(), role));
         before = role;
       }
     }
-    return standings;
+    return roleChanges;
   }
 
   /** The role at a given time, null for a non-member. */
   public @Nullable Role roleAt(long time) {
     Role then = null;
-    for (Standing standing : standings()) {
-      then = standing.from() <= time ? standing.role() : then;
+    for (RoleChange roleChange : roleChanges()) {
+      then = roleChange.from() <= time ? roleChange.role() : then;
     }
     return then;
   }

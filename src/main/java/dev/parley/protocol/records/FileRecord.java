@@ -77,7 +77,7 @@ public record FileRecord(
   }
 
   @Override
-  public FileRecord stamped(long hlc) {
+  public FileRecord withHlc(long hlc) {
     return new FileRecord(chat, kind, peer, fileId, size, signed.withHlc(hlc), digest, key);
   }
 }

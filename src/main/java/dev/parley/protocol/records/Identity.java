@@ -67,7 +67,7 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
   }
 
   @Override
-  public Identity stamped(long hlc) {
+  public Identity withHlc(long hlc) {
     return new Identity(blob, signed.withHlc(hlc), digest, key);
   }
 }

@@ -180,7 +180,7 @@ public record MemberOp(
   }
 
   @Override
-  public MemberOp stamped(long hlc) {
+  public MemberOp withHlc(long hlc) {
     return signed(signed.withHlc(hlc));
   }
 

@@ -275,7 +275,7 @@ public final class Message implements SignedRecord, SignedMessage {
   }
 
   @Override
-  public Message stamped(long hlc) {
+  public Message withHlc(long hlc) {
     return new Message(
         chat, kind, peer, type, text, control, directive, signed.withHlc(hlc), digest, id);
   }

@@ -44,7 +44,7 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
   }
 
   @Override
-  public ReadMark stamped(long hlc) {
+  public ReadMark withHlc(long hlc) {
     return new ReadMark(chat, position, signed.withHlc(hlc), digest, key);
   }
 }

@@ -35,8 +35,8 @@ public record Signed(
     }
   }
 
-  public Signed withHlc(long stamp) {
-    return new Signed(author, originTs, origin, version, signature, stamp);
+  public Signed withHlc(long timestamp) {
+    return new Signed(author, originTs, origin, version, signature, timestamp);
   }
 
   /** Returns the signature, where the record is known to be signed already. */

@@ -28,7 +28,7 @@ public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMa
   int contentBytes();
 
   /** A copy with the HLC timestamp that its origin assigns. */
-  SignedRecord stamped(long hlc);
+  SignedRecord withHlc(long hlc);
 
   /** The HLC timestamp, 0 before the origin has assigned one. */
   default long hlc() {

@@ -67,7 +67,7 @@ class CompactTest {
     new Random(seed).nextBytes(noise);
     long ts = System.currentTimeMillis() - daysAgo * Hlc.DAY_MS;
     String text = Base64.getEncoder().encodeToString(noise);
-    return Records.dialog(Records.user(0), Records.user(1), text, ts).stamped(Hlc.of(ts, 0));
+    return Records.dialog(Records.user(0), Records.user(1), text, ts).withHlc(Hlc.of(ts, 0));
   }
 
   private void assertCompacts() {

@@ -165,7 +165,7 @@ class ImportAttackTest {
     Message old = samples.message("old", 1);
     long now = System.currentTimeMillis();
     List<Message> records =
-        List.of(old.stamped(Hlc.of(now, 0)), samples.message("soon", now + Hlc.DAY_MS));
+        List.of(old.withHlc(Hlc.of(now, 0)), samples.message("soon", now + Hlc.DAY_MS));
 
     assertThat(fails(lines(null, records)).err())
         .contains("line 2: hlc is too far", "line 3: its time is ahead");

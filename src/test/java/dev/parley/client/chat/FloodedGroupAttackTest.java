@@ -55,7 +55,7 @@ class FloodedGroupAttackTest {
   private MemberOp forge(SigningKey author, long ts, List<Hash> prev, Change change) {
     return new RequestSigner(author, SigningString.PLAIN, chatters.node.peerId())
         .record(ts, signed -> change.toOp(group, ChatKind.GROUP, prev, signed))
-        .stamped(Hlc.of(ts, 0));
+        .withHlc(Hlc.of(ts, 0));
   }
 
   private static Address numbered(int number) {

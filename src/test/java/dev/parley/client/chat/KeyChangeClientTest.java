@@ -193,7 +193,7 @@ class KeyChangeClientTest {
 
   private boolean hasPower(Hash chat, ChatClientImpl user) {
     return GroupState.of(await(ben.groups().ops(chat))).membership(user.address()).grants().stream()
-        .anyMatch(Grant::power);
+        .anyMatch(Grant::hasAuthority);
   }
 
   @Test

@@ -76,7 +76,7 @@ public final class OpenChatBenchmark {
               signed ->
                   Message.dialog(
                       reader.address, draft.type(), draft.text(), draft.control(), signed))
-          .stamped(Hlc.of(ts, 0));
+          .withHlc(Hlc.of(ts, 0));
     }
 
     /** Returns the milliseconds of CPU time. */

@@ -58,7 +58,7 @@ class ReactionFloodAttackTest {
                                     draft.text(),
                                     draft.control(),
                                     signed))
-                        .stamped(Hlc.of(start + i, 0));
+                        .withHlc(Hlc.of(start + i, 0));
                   })
               .toList());
       chatters.clock.advance(Duration.ofSeconds(20));

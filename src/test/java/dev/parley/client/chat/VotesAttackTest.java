@@ -46,7 +46,7 @@ class VotesAttackTest {
     add(signed(ADA, shown().get(0).vote(List.of(0)).toDraft(), NOW + 2));
     assertThat(counts()).containsExactly("Pizza? [1, 0]");
 
-    add(heldBack.stamped(Hlc.of(NOW, 100)));
+    add(heldBack.withHlc(Hlc.of(NOW, 100)));
 
     assertThat(counts()).containsExactlyInAnyOrder("Pizza? [1, 0]", "Sell the boats? [0, 0]");
   }

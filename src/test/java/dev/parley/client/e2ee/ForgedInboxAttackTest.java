@@ -205,7 +205,7 @@ class ForgedInboxAttackTest {
   private JsonObject signed(TestDevice by, Function<Signed, Message> content) {
     long ts = clock.millis();
     RequestSigner author = new RequestSigner(by.key(), SigningString.PLAIN, honest.peerId());
-    return RecordJson.message(author.record(ts, content).stamped(Hlc.of(ts, 0)));
+    return RecordJson.message(author.record(ts, content).withHlc(Hlc.of(ts, 0)));
   }
 
   private void forge(Consumer<JsonObject> firstLine) {

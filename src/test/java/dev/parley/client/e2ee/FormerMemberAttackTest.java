@@ -144,7 +144,7 @@ class FormerMemberAttackTest {
                         signed ->
                             Change.remove(xaver.address(), Role.MEMBER)
                                 .toOp(group, ChatKind.GROUP, prev, signed)))
-            .stamped(Hlc.of(CLOCK.millis() + 5_000, 0));
+            .withHlc(Hlc.of(CLOCK.millis() + 5_000, 0));
     ops.add(leave);
     ChatKey planted =
         ChatKey.random(

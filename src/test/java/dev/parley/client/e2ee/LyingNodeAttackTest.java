@@ -290,7 +290,7 @@ class LyingNodeAttackTest {
     Message foreign =
         new RequestSigner(mallory.key(), SigningString.PLAIN, honest.peerId())
             .record(ts, it -> Message.group(chat, kind, 0, "false", Bytes.EMPTY, it))
-            .stamped(Hlc.of(ts, 0));
+            .withHlc(Hlc.of(ts, 0));
     node.change(
         with.path() + "/messages",
         page -> {

@@ -134,7 +134,7 @@ class HousekeepingAttackTest {
                         signed ->
                             Change.remove(ben.address(), Role.MEMBER)
                                 .toOp(group, ChatKind.GROUP, prev, signed)))
-            .stamped(Hlc.of(nowMs, 0));
+            .withHlc(Hlc.of(nowMs, 0));
     club.network.ask(
         Addresses.of(club.network.first().peerId()).writer(),
         new Submission(List.of(leave), Submission.Source.REPLICA, false));

@@ -117,7 +117,7 @@ class ListedGroupsClientTest {
     replicate(
         new ListedGroupOps(club.network.first().peerId())
             .join(group, ChatKind.GROUP, link, user, nowMs)
-            .stamped(Hlc.of(nowMs, 0)));
+            .withHlc(Hlc.of(nowMs, 0)));
   }
 
   private ChatClientImpl asksToJoin() {
@@ -191,7 +191,7 @@ class ListedGroupsClientTest {
     replicate(
         new RequestSigner(stranger, SigningString.PLAIN, club.network.first().peerId())
             .record(nowMs, signed -> Identity.of(blob, signed))
-            .stamped(Hlc.of(nowMs, 0)));
+            .withHlc(Hlc.of(nowMs, 0)));
     assertThat(await(club.root().identity(stranger.address()))).isPresent();
 
     ChatClientImpl writer = club.person("Carl", Role.MEMBER);
@@ -230,7 +230,7 @@ class ListedGroupsClientTest {
     List<MemberOp> ops = signer.create(SigningKey.random(), draft, ben.address(), nowMs);
     Hash fake = ops.get(0).chat();
 
-    ops.forEach(op -> replicate(op.stamped(Hlc.of(nowMs, 0))));
+    ops.forEach(op -> replicate(op.withHlc(Hlc.of(nowMs, 0))));
 
     assertThat(members(ben, fake)).containsOnlyKeys(ben.address());
     assertThat(await(ben.fromCoMembers(List.of(new Recipient.Group(fake))))).isEmpty();

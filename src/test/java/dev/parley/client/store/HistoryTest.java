@@ -79,7 +79,7 @@ class HistoryTest {
     ann.add(storage, bob, listed);
     assertThat(storage.inventory().among(listed.chat(), positions)).hasSize(1);
 
-    Message later = listed.read().message().stamped(listed.posted().hlc() + 1);
+    Message later = listed.read().message().withHlc(listed.posted().hlc() + 1);
     ReadMessage read = new ReadMessage(later, later, listed.read().protection());
     ann.add(storage, bob, StoredMessage.of(read, NOW));
 

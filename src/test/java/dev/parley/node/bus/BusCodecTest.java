@@ -54,7 +54,8 @@ class BusCodecTest {
     Outcome known = Outcome.known(random.hash(), random.number());
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
-    Notification news = new Notification(random.hash(), true, random.address(), random.hash(), 7);
+    Notification notification =
+        new Notification(random.hash(), true, random.address(), random.hash(), 7);
     LiveFile uploaded =
         new LiveFile(
             new FileRef(random.address(), random.hash()), 7, random.message().signed().origin(), 8);
@@ -101,10 +102,12 @@ class BusCodecTest {
         new Query.Members(random.address(), random.hash(), 50, null),
         new Query.ShouldNotify(
             random.address(),
-            List.of(news, new Notification(random.hash(), false, random.address(), null, 7))),
+            List.of(
+                notification, new Notification(random.hash(), false, random.address(), null, 7))),
         new Notification.Notices(
             List.of(
-                new Notification.Notice(news, null), new Notification.Notice(news, news.author()))),
+                new Notification.Notice(notification, null),
+                new Notification.Notice(notification, notification.author()))),
         new Submission(records, Source.DEVICE, false, records.get(0).author()),
         new Compare(
             List.of(
@@ -147,7 +150,7 @@ class BusCodecTest {
         new RosterQuery.JoinsOfNewAdmins(),
         new RosterQuery.AddOfFirstAdmin(),
         new RosterQuery.InTrunk(List.of(random.hash())),
-        new RosterQuery.Past(List.of(random.hash()), List.of(random.hash())),
+        new RosterQuery.Ancestors(List.of(random.hash()), List.of(random.hash())),
         new RosterQuery.RemovalsOf(random.address()),
         new RosterQuery.Ops(List.of(random.hash())),
         new MessagesPage(

@@ -53,7 +53,7 @@ public final class SampleRecords {
         create,
         add(create, friend, Role.MEMBER, Terms.NONE),
         add(create, Records.user(2), Role.INVITATION, terms),
-        wallet.record(ts, signed -> Identity.of(control, signed)).stamped(Hlc.of(ts, 0)),
+        wallet.record(ts, signed -> Identity.of(control, signed)).withHlc(Hlc.of(ts, 0)),
         sign(signed -> ReadMark.of(hello.chat(), hello.hlc(), signed)),
         sign(signed -> FileRecord.dialog(friend, hello.key(), Pieces.MAX_SIZE, signed)),
         sign(signed -> FileRecord.group(group, ChatKind.GROUP, group, 0, signed)),
@@ -110,7 +110,7 @@ public final class SampleRecords {
 
   public Message message(String text, long time) {
     return sign(time, signed -> Message.dialog(friend, 0, text, Bytes.EMPTY, signed))
-        .stamped(Hlc.of(time, 0));
+        .withHlc(Hlc.of(time, 0));
   }
 
   public List<SignedRecord> messages(int count) {
@@ -123,7 +123,7 @@ public final class SampleRecords {
 
   @SuppressWarnings("unchecked") // A stamped copy has the type of its original.
   private <R extends SignedRecord> R sign(Function<Signed, R> content) {
-    return (R) sign(++ts, content).stamped(Hlc.of(ts, 0));
+    return (R) sign(++ts, content).withHlc(Hlc.of(ts, 0));
   }
 
   private <R extends SignedRecord> R sign(long time, Function<Signed, R> content) {

@@ -43,7 +43,7 @@ class PurgedRecordAttackTest {
               List.of(create.key()),
               Terms.NONE.with(Term.RECORDS, purged.key()),
               Records.signed(ROOT, now));
-      attack.victim.hold(List.of(create.stamped(Hlc.of(now, 0)), purge.stamped(Hlc.of(now, 1))));
+      attack.victim.hold(List.of(create.withHlc(Hlc.of(now, 0)), purge.withHlc(Hlc.of(now, 1))));
 
       attack.tell(purged);
 

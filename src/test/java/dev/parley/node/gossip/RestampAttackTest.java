@@ -46,9 +46,9 @@ class RestampAttackTest {
     Message message = attack.message("hello");
     attack.tell(message);
     attack.tell(moved(message, 5_000));
-    assertThat(stamp()).isEqualTo(message.hlc());
+    assertThat(timestamp()).isEqualTo(message.hlc());
     attack.tell(moved(message, -5_000));
-    assertThat(stamp()).isEqualTo(moved(message, -5_000).hlc());
+    assertThat(timestamp()).isEqualTo(moved(message, -5_000).hlc());
     assertThat(attack.heldByVictim()).isEqualTo(1);
   }
 
@@ -69,7 +69,7 @@ class RestampAttackTest {
         attack
             .alice
             .identity("old", attack.network.nowMs() - 60_000)
-            .stamped(Hlc.of(attack.network.nowMs() - 21_000, 0)));
+            .withHlc(Hlc.of(attack.network.nowMs() - 21_000, 0)));
     assertThat(attack.victim.export(Domain.IDENTITY)).hasSize(1);
     assertThat(attack.victim.export(Domain.IDENTITY).get(0).toHex())
         .contains(HexFormat.of().formatHex("new".getBytes()));
@@ -79,17 +79,17 @@ class RestampAttackTest {
   void a_replaced_identity_does_not_come_back_with_a_higher_timestamp() {
     long now = attack.network.nowMs();
     attack.victim.write(attack.alice.identity("new", now));
-    attack.tell(attack.alice.identity("old", now - 6_000).stamped(Hlc.of(now + 9_000, 0)));
+    attack.tell(attack.alice.identity("old", now - 6_000).withHlc(Hlc.of(now + 9_000, 0)));
     assertThat(attack.victim.export(Domain.IDENTITY).get(0).toHex())
         .contains(HexFormat.of().formatHex("new".getBytes()));
   }
 
-  private long stamp() {
+  private long timestamp() {
     byte[] held = attack.victim.export(Domain.MESSAGES).get(0).view();
     return RecordCodec.decode(Domain.MESSAGES, held).hlc();
   }
 
   private static Message moved(Message message, long millis) {
-    return message.stamped(Hlc.of(message.signed().originTs() + millis, 0));
+    return message.withHlc(Hlc.of(message.signed().originTs() + millis, 0));
   }
 }

@@ -101,7 +101,7 @@ class ManyKeysAttackTest {
     Address to = operator.address();
     long yesterday = mallory.ts - Hlc.DAY_MS;
     FileRecord old = Records.file(mallory.address(), to, 1, 150_000, yesterday);
-    node.store(List.of(old.stamped(Hlc.of(yesterday, 0))), Source.REPLICA);
+    node.store(List.of(old.withHlc(Hlc.of(yesterday, 0))), Source.REPLICA);
 
     assertThat(mallory.announce(to, old.fileId(), 150_000).status()).isEqualTo(202);
     assertThat(mallory.announce(to, old.fileId(), 150_000).code()).isEqualTo("rate_limited");

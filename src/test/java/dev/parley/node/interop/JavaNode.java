@@ -98,7 +98,7 @@ final class JavaNode implements AutoCloseable {
       SigningKey author, long ts, Function<Signed, ? extends SignedRecord> content) {
     return new RequestSigner(author, SigningString.PLAIN, parley.peerId())
         .record(ts, content::apply)
-        .stamped(Hlc.of(ts, 0));
+        .withHlc(Hlc.of(ts, 0));
   }
 
   /** Puts records into the store as they are. */

@@ -74,7 +74,7 @@ class CraftedMessagesTest {
   void a_replica_message_does_not_overwrite_a_colliding_local_one_in_the_same_batch()
       throws Exception {
     List<Message> met = Records.colliding(alice, bob, HLC);
-    store.writes.apply(met.get(0).stamped(0), Source.LOCAL);
+    store.writes.apply(met.get(0).withHlc(0), Source.LOCAL);
     store.writes.apply(met.get(1), Source.REPLICA);
     store.writes.write();
     assertThat(store.dialog(alice, bob)).hasSize(2);
@@ -95,7 +95,7 @@ class CraftedMessagesTest {
     met.forEach(store::replica);
     long lower = Hlc.of(NOW - 1, 0);
     for (Message message : met) {
-      assertThat(store.replica(message.stamped(lower)).status()).isEqualTo(Status.STORED);
+      assertThat(store.replica(message.withHlc(lower)).status()).isEqualTo(Status.STORED);
     }
     assertThat(store.dialog(alice, bob)).extracting(Message::hlc).containsExactly(lower, lower);
     assertThat(store.verify()).isEmpty();
@@ -105,8 +105,8 @@ class CraftedMessagesTest {
   @ValueSource(booleans = {true, false})
   void pages_neither_repeat_nor_skip_messages_with_colliding_keys(boolean ascending) {
     List<Message> all = new ArrayList<>(Records.colliding(alice, bob, HLC));
-    all.add(Records.dialog(bob, alice, "before", NOW).stamped(HLC - 1));
-    all.add(Records.dialog(bob, alice, "after", NOW).stamped(HLC + 1));
+    all.add(Records.dialog(bob, alice, "before", NOW).withHlc(HLC - 1));
+    all.add(Records.dialog(bob, alice, "after", NOW).withHlc(HLC + 1));
     all.forEach(store::replica);
     List<Hash> read = new ArrayList<>();
     Bytes cursor = null;
@@ -137,8 +137,8 @@ class CraftedMessagesTest {
   @Test
   void a_stranger_cannot_keep_a_dialog_out_of_the_inbox() {
     store.replica(intruding(HLC + 5));
-    store.replica(Records.dialog(alice, bob, "earlier", NOW).stamped(HLC));
-    store.replica(Records.dialog(alice, bob, "later", NOW).stamped(HLC + 9));
+    store.replica(Records.dialog(alice, bob, "earlier", NOW).withHlc(HLC));
+    store.replica(Records.dialog(alice, bob, "later", NOW).withHlc(HLC + 9));
     assertThat(store.inbox(bob)).hasSize(1);
     assertThat(store.inbox(alice)).hasSize(1);
     assertThat(store.verify()).isEmpty();
@@ -146,7 +146,7 @@ class CraftedMessagesTest {
 
   @Test
   void many_messages_of_strangers_do_not_hide_a_dialog() {
-    store.replica(Records.dialog(alice, bob, "ours", NOW).stamped(HLC));
+    store.replica(Records.dialog(alice, bob, "ours", NOW).withHlc(HLC));
     for (int i = 1; i <= 150; i++) {
       store.replica(intruding(HLC + i));
     }
@@ -160,12 +160,12 @@ class CraftedMessagesTest {
     store.local(Records.create(alice, 1, ChatKind.CHANNEL, "title", NOW));
     Hash channel = Records.group(alice, 1, ChatKind.CHANNEL);
     store.replica(
-        Records.toGroup(alice, channel, ChatKind.GROUP, "not a post", NOW).stamped(HLC + 5));
+        Records.toGroup(alice, channel, ChatKind.GROUP, "not a post", NOW).withHlc(HLC + 5));
     assertThat(store.group(alice, channel)).isEmpty();
   }
 
   /** To a group, it says; but under the id of a dialog. */
   private Message intruding(long hlc) {
-    return Records.toGroup(mallory, dialog, ChatKind.GROUP, "psst " + hlc, NOW).stamped(hlc);
+    return Records.toGroup(mallory, dialog, ChatKind.GROUP, "psst " + hlc, NOW).withHlc(hlc);
   }
 }

@@ -72,7 +72,7 @@ class DamagedDatabaseTest {
 
   private static SignedRecord message(int number) {
     return Records.dialog(user(number % 50), user(50), "message " + number, NOW + number)
-        .stamped(Hlc.of(NOW + number, 0));
+        .withHlc(Hlc.of(NOW + number, 0));
   }
 
   private static Store open(Path directory) {
@@ -255,7 +255,7 @@ class DamagedDatabaseTest {
       try (InlineStore store = open(directory).inline()) {
         assertThatThrownBy(() -> count(store.database())).isInstanceOf(StoreException.class);
         int number = MESSAGES + start;
-        store.apply(List.of(message(number).stamped(Hlc.of(NOW + number, 0))), Source.REPLICA);
+        store.apply(List.of(message(number).withHlc(Hlc.of(NOW + number, 0))), Source.REPLICA);
       }
     }
     try (Store store = open(directory)) {

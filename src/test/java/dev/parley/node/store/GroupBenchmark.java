@@ -182,7 +182,7 @@ final class GroupBenchmark {
   }
 
   private static MemberOp stamped(MemberOp op) {
-    return op.stamped(Hlc.of(op.signed().originTs(), 0));
+    return op.withHlc(Hlc.of(op.signed().originTs(), 0));
   }
 
   private static long cpuNanos() {

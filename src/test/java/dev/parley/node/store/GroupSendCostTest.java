@@ -66,11 +66,11 @@ class GroupSendCostTest {
 
   private void fill(TestStore store, int members) {
     List<SignedRecord> ops = new ArrayList<>();
-    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).stamped(Hlc.of(NOW - 100, 0)));
+    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW - 100, 0)));
     for (int i = 1; i <= members; i++) {
       ops.add(
           Records.op(alice, group, OpType.ADD, member(i), Role.MEMBER, ChatKind.GROUP, NOW)
-              .stamped(Hlc.of(NOW - 50, i)));
+              .withHlc(Hlc.of(NOW - 50, i)));
     }
     store.apply(ops, Source.REPLICA);
   }

@@ -124,7 +124,7 @@ class GroupTakeoverAttackTest {
   void a_thousand_concurrent_ops_become_unauthorized_when_their_author_is_removed() {
     List<MemberOp> flood = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
-      flood.add(add(carol, user(1_000 + i), Role.MEMBER, last).stamped(Hlc.of(ts, 0)));
+      flood.add(add(carol, user(1_000 + i), Role.MEMBER, last).withHlc(Hlc.of(ts, 0)));
     }
     Collections.shuffle(flood, new Random(1));
     store.apply(flood, Source.REPLICA);
@@ -158,7 +158,7 @@ class GroupTakeoverAttackTest {
   }
 
   private MemberOp stored(MemberOp op) {
-    MemberOp stamped = op.stamped(Hlc.of(op.signed().originTs(), 0));
+    MemberOp stamped = op.withHlc(Hlc.of(op.signed().originTs(), 0));
     store.replica(stamped);
     return stamped;
   }

@@ -49,7 +49,7 @@ public final class History {
           number == WITH_RESPONSES
               ? Records.createWithResponses(user(number), number, ts)
               : Records.create(user(number), number, kind(number), "t" + number, ts);
-      records.add(create.stamped(near(ts)));
+      records.add(create.withHlc(near(ts)));
     }
     while (records.size() < count) {
       records.add(random.nextInt(12) == 0 ? copy() : one());
@@ -74,30 +74,30 @@ public final class History {
       int type = random.nextInt(4) == 0 ? 1 + random.nextInt(200) : 0;
       Message message =
           Message.dialog(other, type, "d" + ts, Bytes.EMPTY, Records.signed(author, ts));
-      return Records.varied(message, random, records).stamped(near(ts));
+      return Records.varied(message, random, records).withHlc(near(ts));
     } else if (form < 14) {
       // Now and then of the wrong kind, or to a dialog as if it were a group.
       Hash chat = random.nextInt(10) == 0 ? Ids.dmChat(author, other) : group(number);
       ChatKind kind = random.nextInt(10) == 0 ? ChatKind.CHANNEL : kind(number);
       Message message = Records.toGroup(author, chat, kind, "g" + ts, ts);
-      return Records.varied(message, random, records).stamped(near(ts));
+      return Records.varied(message, random, records).withHlc(near(ts));
     } else if (form < 17) {
       Hash chat = random.nextBoolean() ? group(number) : Ids.dmChat(author, other);
       long position = Math.min(near(time()), Hlc.of(ts, 0));
-      return ReadMark.of(chat, position, Records.signed(author, ts)).stamped(near(ts));
+      return ReadMark.of(chat, position, Records.signed(author, ts)).withHlc(near(ts));
     }
     OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;
     Address admin = random.nextInt(4) == 0 ? author : user(number);
     Role role = Role.of(random.nextInt(2));
     Hash[] prev = Records.named(random, records, group(number));
     return Records.op(admin, group(number), type, other, role, kind(number), ts, prev)
-        .stamped(near(ts));
+        .withHlc(near(ts));
   }
 
   /** A record that was stamped once more, as by a node that got the same request. */
   private SignedRecord copy() {
     SignedRecord record = records.get(random.nextInt(records.size()));
-    return record.stamped(near(record.signed().originTs()));
+    return record.withHlc(near(record.signed().originTs()));
   }
 
   private long time() {

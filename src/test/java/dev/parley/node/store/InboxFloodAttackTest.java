@@ -176,7 +176,7 @@ class InboxFloodAttackTest {
         1_000,
         i ->
             Records.toGroup(mallory, group, ChatKind.GROUP, "junk " + i, NOW)
-                .stamped(Hlc.of(NOW + 5_000, i)));
+                .withHlc(Hlc.of(NOW + 5_000, i)));
     assertThat(store.inbox(alice))
         .singleElement()
         .returns(1, Conversation::unread)
@@ -231,7 +231,7 @@ class InboxFloodAttackTest {
       List<SignedRecord> chunk = new ArrayList<>();
       for (int i = from; i < Math.min(count, from + CHUNK); i++) {
         SignedRecord next = record.apply(i);
-        chunk.add(next.hlc() == 0 ? next.stamped(store.clock.tick()) : next);
+        chunk.add(next.hlc() == 0 ? next.withHlc(store.clock.tick()) : next);
       }
       store.apply(chunk, Source.REPLICA);
     }

@@ -165,7 +165,7 @@ class LiveFilesTest {
       long ts = NOW + random.nextInt(3);
       records.add(
           Records.file(user(random.nextInt(2)), ben, random.nextInt(20), random.nextInt(5), ts)
-              .stamped(Hlc.of(ts, random.nextInt(3))));
+              .withHlc(Hlc.of(ts, random.nextInt(3))));
     }
     store.apply(records, Source.REPLICA);
 
@@ -196,6 +196,6 @@ class LiveFilesTest {
   }
 
   private static FileRecord stamped(FileRecord record) {
-    return record.stamped(Hlc.of(record.signed().originTs(), 0));
+    return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 }

@@ -170,11 +170,11 @@ class ManyOpsAttackTest {
     for (int i = 0; i < 10_000; i++) {
       MemberOp create = Records.create(Records.user(100 + i), 1, ChatKind.GROUP, "", store.nowMs);
       // An earlier stamp causes a replay.
-      ops.add(create.stamped(Hlc.of(store.nowMs, 1)));
-      ops.add(create.stamped(Hlc.of(store.nowMs, 0)));
+      ops.add(create.withHlc(Hlc.of(store.nowMs, 1)));
+      ops.add(create.withHlc(Hlc.of(store.nowMs, 0)));
     }
     MemberOp further = Records.create(ben, 1, ChatKind.GROUP, "", store.nowMs);
-    ops.add(further.stamped(Hlc.of(store.nowMs, 0)));
+    ops.add(further.withHlc(Hlc.of(store.nowMs, 0)));
     ops.add(roster.remove(ben, mallory, Role.MEMBER, List.of()));
 
     List<Outcome> outcomes = store.apply(ops, Submission.Source.REPLICA);

@@ -113,7 +113,7 @@ class MessageDaysTest {
   @Test
   void files_stay_as_long_as_messages_unless_they_have_days_of_their_own() throws RocksDBException {
     found();
-    store.replica(Records.file(root, user(2), 1, 1_040, NOW).stamped(Hlc.of(NOW, 0)));
+    store.replica(Records.file(root, user(2), 1, 1_040, NOW).withHlc(Hlc.of(NOW, 0)));
     pass(35 * DAY_MS);
     assertThat(store.writes.expire(9)).isZero();
     assertThat(store.trees.of(Domain.FILES).count()).isOne();
@@ -129,7 +129,7 @@ class MessageDaysTest {
   void files_have_their_own_days_and_their_own_week() throws RocksDBException {
     found();
     long ts = NOW - 10 * DAY_MS;
-    store.replica(Records.file(root, user(2), 1, 1_040, ts).stamped(Hlc.of(ts, 0)));
+    store.replica(Records.file(root, user(2), 1, 1_040, ts).withHlc(Hlc.of(ts, 0)));
     store.replica(message(10));
     configure(Term.FILE_DAYS, 3);
     pass(6 * DAY_MS);
@@ -200,7 +200,7 @@ class MessageDaysTest {
   }
 
   private void found() {
-    store.replica(create.stamped(Hlc.of(NOW, 0)));
+    store.replica(create.withHlc(Hlc.of(NOW, 0)));
   }
 
   private void configure(long days) {
@@ -225,7 +225,7 @@ class MessageDaysTest {
 
   private Message message(int daysOld) {
     long ts = store.nowMs - daysOld * DAY_MS;
-    return Records.dialog(root, user(2), "old", ts).stamped(Hlc.of(ts, 0));
+    return Records.dialog(root, user(2), "old", ts).withHlc(Hlc.of(ts, 0));
   }
 
   private Message grant(int daysOld) {

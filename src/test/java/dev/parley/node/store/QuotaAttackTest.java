@@ -240,6 +240,6 @@ class QuotaAttackTest {
   }
 
   private Message stamped(Message message) {
-    return message.stamped(Hlc.of(store.nowMs, 0));
+    return message.withHlc(Hlc.of(store.nowMs, 0));
   }
 }

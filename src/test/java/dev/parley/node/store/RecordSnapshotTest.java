@@ -46,7 +46,7 @@ class RecordSnapshotTest {
   private void write(int number) {
     long ts = Records.NOW + number;
     Message message = Records.dialog(Records.user(0), Records.user(1), "" + number, ts);
-    store.apply(List.of(message.stamped(Hlc.of(ts, 0))), Source.REPLICA);
+    store.apply(List.of(message.withHlc(Hlc.of(ts, 0))), Source.REPLICA);
   }
 
   private void writeTables() {

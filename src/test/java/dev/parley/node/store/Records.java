@@ -200,12 +200,12 @@ public final class Records {
   public static List<SignedRecord> random(long seed, int count) {
     Random random = new Random(seed);
     List<SignedRecord> records = new ArrayList<>();
-    records.add(create(user(0), 0, ChatKind.GROUP, "t0", NOW).stamped(stamp(random)));
+    records.add(create(user(0), 0, ChatKind.GROUP, "t0", NOW).withHlc(timestamp(random)));
     MemberOp channel =
         seed % 2 == 0
             ? create(user(1), 1, ChatKind.CHANNEL, "t1", NOW)
             : createWithResponses(user(1), 1, NOW);
-    records.add(channel.stamped(stamp(random)));
+    records.add(channel.withHlc(timestamp(random)));
     while (records.size() < count) {
       if (random.nextInt(10) == 0) {
         records.add(restamped(records.get(random.nextInt(records.size())), random));
@@ -229,9 +229,9 @@ public final class Records {
     for (int i = 0; ; i++) {
       Message message = dialog(from, to, "c" + i, Hlc.physicalMs(hlc));
       Message other =
-          byStart.put(ByteBuffer.wrap(message.key().view()).getInt(), message.stamped(hlc));
+          byStart.put(ByteBuffer.wrap(message.key().view()).getInt(), message.withHlc(hlc));
       if (other != null) {
-        return List.of(other, message.stamped(hlc));
+        return List.of(other, message.withHlc(hlc));
       }
     }
   }
@@ -246,28 +246,28 @@ public final class Records {
     return switch (random.nextInt(7)) {
       case 0 ->
           varied(dialog(author, other, "m" + random.nextInt(50), ts), random, before)
-              .stamped(stamp(random));
+              .withHlc(timestamp(random));
       case 1 ->
           varied(toGroup(author, chat, kind, "g" + random.nextInt(50), ts), random, before)
-              .stamped(stamp(random));
+              .withHlc(timestamp(random));
       case 2 ->
           Identity.of(Bytes.of(new byte[] {(byte) random.nextInt(3)}), signed(author, ts))
-              .stamped(stamp(random));
+              .withHlc(timestamp(random));
       case 3 ->
           ReadMark.of(
                   random.nextBoolean() ? chat : Ids.dmChat(author, other),
                   random.nextInt(5),
                   signed(author, ts))
-              .stamped(stamp(random));
+              .withHlc(timestamp(random));
       case 4 ->
           FileRecord.group(
                   chat, kind, fileId(random.nextInt(9)), random.nextInt(4), signed(author, ts))
-              .stamped(stamp(random));
+              .withHlc(timestamp(random));
       default -> {
         OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;
         Role role = Role.of(random.nextInt(2));
         Hash[] prev = named(random, before, chat);
-        yield op(author, chat, type, other, role, kind, ts, prev).stamped(stamp(random));
+        yield op(author, chat, type, other, role, kind, ts, prev).withHlc(timestamp(random));
       }
     };
   }
@@ -287,10 +287,10 @@ public final class Records {
   }
 
   private static SignedRecord restamped(SignedRecord record, Random random) {
-    return record.stamped(stamp(random));
+    return record.withHlc(timestamp(random));
   }
 
-  private static long stamp(Random random) {
+  private static long timestamp(Random random) {
     return Hlc.of(NOW + random.nextInt(20), random.nextInt(3));
   }
 }

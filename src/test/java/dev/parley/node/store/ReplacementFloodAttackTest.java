@@ -56,7 +56,7 @@ class ReplacementFloodAttackTest {
 
     assertThat(store.local(identity(ben)).refusal()).isNull();
     assertThat(store.local(readMark()).refusal()).isNull();
-    assertThat(store.replica(identity(mallory).stamped(Hlc.of(store.nowMs, 0))).refusal()).isNull();
+    assertThat(store.replica(identity(mallory).withHlc(Hlc.of(store.nowMs, 0))).refusal()).isNull();
     store.nowMs += Hlc.DAY_MS;
     assertThat(countAccepted(100, () -> identity(mallory))).isBetween(50L, 60L);
   }

@@ -75,7 +75,7 @@ class SlowGroupAttackTest {
     for (int from = 0; from < ops.size(); from += 100) {
       MemberOp[] some =
           ops.subList(from, Math.min(ops.size(), from + 100)).stream()
-              .map(op -> op.stamped(Hlc.of(NOW, 0)))
+              .map(op -> op.withHlc(Hlc.of(NOW, 0)))
               .toArray(MemberOp[]::new);
       running.submit(Source.REPLICA, false, some);
       assertThat(

@@ -84,7 +84,7 @@ class ComparisonTest {
   void two_copies_of_one_record_are_one_difference_though_their_timestamps_are_days_apart() {
     Message message = message(NOW - 2 * DAY);
     ann.add(message);
-    bob.add(message.stamped(Hlc.of(NOW - HOUR, 3)));
+    bob.add(message.withHlc(Hlc.of(NOW - HOUR, 3)));
     both(message(NOW - 2 * DAY));
     compare();
     assertThat(keys()).containsExactly(message.key());

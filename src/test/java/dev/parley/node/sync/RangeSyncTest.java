@@ -129,7 +129,7 @@ class RangeSyncTest {
   @Test
   void both_sides_keep_the_same_of_two_copies() {
     Message message = message(NOW - 3_600_000);
-    ann.add(message.stamped(message.hlc() + 5));
+    ann.add(message.withHlc(message.hlc() + 5));
     bob.add(message);
     sync();
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(1);
@@ -203,7 +203,7 @@ class RangeSyncTest {
   }
 
   private static FileRecord file(long ms) {
-    return Records.file(Records.user(1), Records.user(2), 1, 1_040, ms).stamped(Hlc.of(ms, 0));
+    return Records.file(Records.user(1), Records.user(2), 1, 1_040, ms).withHlc(Hlc.of(ms, 0));
   }
 
   @Test

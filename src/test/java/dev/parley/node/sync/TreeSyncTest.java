@@ -57,7 +57,7 @@ class TreeSyncTest {
   @Test
   void both_sides_keep_the_same_of_two_copies() {
     Message message = next();
-    ann.add(message.stamped(message.hlc() + 5));
+    ann.add(message.withHlc(message.hlc() + 5));
     bob.add(message);
     sync();
     assertThat(ann.export(Domain.MESSAGES)).isEqualTo(bob.export(Domain.MESSAGES)).hasSize(1);

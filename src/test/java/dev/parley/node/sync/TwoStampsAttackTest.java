@@ -145,8 +145,8 @@ class TwoStampsAttackTest {
   private static List<SignedRecord> stamps(SignedRecord record) {
     long ts = record.signed().originTs();
     return List.of(
-        record.stamped(Hlc.of(ts + 1, 0)),
-        record.stamped(Hlc.of(ts - 1, 0)),
-        record.stamped(Hlc.of(ts, 5)));
+        record.withHlc(Hlc.of(ts + 1, 0)),
+        record.withHlc(Hlc.of(ts - 1, 0)),
+        record.withHlc(Hlc.of(ts, 5)));
   }
 }

@@ -168,7 +168,7 @@ class GroupHistoriesTest {
   private static void ignoresStamps(GroupWorld world, GroupState state) {
     List<MemberOp> earlier = new ArrayList<>();
     for (MemberOp op : world.ops()) {
-      earlier.add(op.stamped(op.hlc() - (world.pick(List.of(0L, 1L, 20L, 40L)) << 16)));
+      earlier.add(op.withHlc(op.hlc() - (world.pick(List.of(0L, 1L, 20L, 40L)) << 16)));
     }
     GroupState moved = GroupState.of(earlier);
     assertThat(moved.heads()).isEqualTo(state.heads());
@@ -184,16 +184,16 @@ class GroupHistoriesTest {
   }
 
   private static boolean hasPower(Membership membership) {
-    return membership.grants().stream().anyMatch(Grant::power);
+    return membership.grants().stream().anyMatch(Grant::hasAuthority);
   }
 
   private static boolean hasPowerBefore(GroupState state, Address user, Seniority rank) {
     return state.membership(user).grants().stream()
-        .anyMatch(grant -> grant.power() && grant.place().isOlderThan(rank));
+        .anyMatch(grant -> grant.hasAuthority() && grant.seniority().isOlderThan(rank));
   }
 
   private static Seniority rank(GroupState state, Address admin) {
-    return state.membership(admin).seniorGrant().place();
+    return state.membership(admin).seniorGrant().seniority();
   }
 
   private static TreeMap<Address, Membership> withoutWhoGaveUp(

@@ -66,8 +66,8 @@ public final class GroupOracle {
     List<String> limited = new ArrayList<>();
     for (MemberOp op : ops.stream().filter(op -> counts(op) || isLimitedOp(op)).toList()) {
       if (isAdd(op)) {
-        boolean power = makesAdmin(op) && ends(op).isEmpty();
-        adds.add(describe(op.target(), op.key(), op.hlc(), until(op), power));
+        boolean hasAuthority = makesAdmin(op) && ends(op).isEmpty();
+        adds.add(describe(op.target(), op.key(), op.hlc(), until(op), hasAuthority));
       } else if (isLimitedAdd(op)) {
         long used =
             ops.stream().filter(it -> isLimitedOp(it) && it.prev().contains(op.key())).count();
@@ -96,7 +96,7 @@ public final class GroupOracle {
     state
         .users()
         .forEach((user, it) -> it.grants().forEach(grant -> adds.add(new Add(user, grant))));
-    adds.sort(Comparator.comparing(add -> add.grant().place()));
+    adds.sort(Comparator.comparing(add -> add.grant().seniority()));
     Set<String> heads = new TreeSet<>(state.heads().stream().map(Hash::toString).toList());
     return state.group().title()
         + heads
@@ -105,10 +105,10 @@ public final class GroupOracle {
                 add ->
                     describe(
                         add.user(),
-                        add.grant().place().op(),
+                        add.grant().seniority().op(),
                         add.grant().from(),
                         add.grant().until(),
-                        add.grant().power()))
+                        add.grant().hasAuthority()))
             .toList()
         + state.limited().values().stream()
             .map(
@@ -118,8 +118,9 @@ public final class GroupOracle {
             .toList();
   }
 
-  private static String describe(Address user, Hash op, long from, long until, boolean power) {
-    return "%s by %s %d-%d %s".formatted(user, op, from, until, power);
+  private static String describe(
+      Address user, Hash op, long from, long until, boolean hasAuthority) {
+    return "%s by %s %d-%d %s".formatted(user, op, from, until, hasAuthority);
   }
 
   @SuppressWarnings("unchecked")

@@ -68,7 +68,7 @@ class AdmissionTest {
         .isEqualTo(Admission.RESTAMPED);
   }
 
-  private Admission admission(Domain domain, long signedMs, long stampMs, long cutoffMs) {
+  private Admission admission(Domain domain, long signedMs, long timestampMs, long cutoffMs) {
     Signed some = random.signed();
     Signed signed =
         new Signed(
@@ -77,7 +77,7 @@ class AdmissionTest {
             some.origin(),
             some.version(),
             some.signature(),
-            Hlc.of(stampMs, 9));
+            Hlc.of(timestampMs, 9));
     SignedRecord record =
         switch (domain) {
           case MESSAGES ->

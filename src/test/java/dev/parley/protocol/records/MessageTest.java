@@ -112,8 +112,8 @@ class MessageTest {
   void the_timestamp_is_not_part_of_the_id() {
     Message message = send(0, "hi", Bytes.EMPTY);
 
-    assertThat(message.stamped(99).key()).isEqualTo(message.key());
-    assertThat(message.stamped(99).hlc()).isEqualTo(99);
+    assertThat(message.withHlc(99).key()).isEqualTo(message.key());
+    assertThat(message.withHlc(99).hlc()).isEqualTo(99);
   }
 
   @Test

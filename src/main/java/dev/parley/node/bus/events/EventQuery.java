@@ -72,9 +72,9 @@ public sealed interface EventQuery
   /**
    * A position in a node's arrival log.
    *
-   * @param stampMs no record up to there has a later HLC timestamp
+   * @param timestampMs no record up to there has a later HLC timestamp
    */
-  record Position(@Nullable String cursor, long stampMs) {
+  record Position(@Nullable String cursor, long timestampMs) {
     public static final Position NONE = new Position(null, 0);
   }
 

@@ -58,7 +58,7 @@ public final class ReplicationWaiter {
    */
   Future<@Nullable SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
     return outcome.status() == Outcome.Status.STORED
-        ? Future.succeededFuture(written.stamped(outcome.hlc()))
+        ? Future.succeededFuture(written.withHlc(outcome.hlc()))
         : reader.record(written.domain(), outcome.key());
   }
 

@@ -138,11 +138,12 @@ public final class UsersApi {
     call.then(
         identitiesOf(keys),
         found -> {
-          List<Identity> news =
+          List<Identity> updated =
               found.stream().map(Identity.class::cast).filter(body::isNew).toList();
-          JsonWriter json = new JsonWriter(64 + news.stream().mapToInt(UsersApi::jsonBytes).sum());
+          JsonWriter json =
+              new JsonWriter(64 + updated.stream().mapToInt(UsersApi::jsonBytes).sum());
           json.object().name("identities").array();
-          news.forEach(identity -> RecordJsonWriter.identity(json, identity));
+          updated.forEach(identity -> RecordJsonWriter.identity(json, identity));
           call.answer(200, json.endArray().end());
         });
   }

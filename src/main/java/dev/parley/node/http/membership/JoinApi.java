@@ -117,30 +117,30 @@ public final class JoinApi {
      */
     private void checkRosterStatus() {
       call.then(
-          reader.standings(List.of(newcomer)),
+          reader.rosterStatuses(List.of(newcomer)),
           found -> {
-            RosterStatus standing = found.get(0);
-            if (standing.isPerson()) {
+            RosterStatus rosterStatus = found.get(0);
+            if (rosterStatus.isPerson()) {
               call.then(
                   body.roster() == null ? Future.succeededFuture() : listener.joined(),
                   told -> joinGroup());
             } else if (body.group() == null
-                && (standing == RosterStatus.NODE || standing == RosterStatus.WAITING)) {
+                && (rosterStatus == RosterStatus.NODE || rosterStatus == RosterStatus.WAITING)) {
               answer();
-            } else if (standing == RosterStatus.WAITING) {
+            } else if (rosterStatus == RosterStatus.WAITING) {
               throw PrivateAccessControl.waiting();
             } else {
-              refuseOutsider(standing);
+              refuseOutsider(rosterStatus);
             }
           });
     }
 
-    private void refuseOutsider(RosterStatus standing) {
+    private void refuseOutsider(RosterStatus rosterStatus) {
       if (body.roster() != null) {
         HttpError error =
             HttpError.because(
                 ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
-        throw standing == RosterStatus.FORMER ? error.withReason("removed") : error;
+        throw rosterStatus == RosterStatus.FORMER ? error.withReason("removed") : error;
       }
       Invitation link = requireNonNull(offer.group()).invitation();
       LinkRefusal ended = LinkRefusal.of(link.state().refusal());

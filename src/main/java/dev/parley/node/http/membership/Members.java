@@ -80,16 +80,16 @@ public final class Members {
   Future<Set<Address>> outsiders(ReaderClient reader, List<Address> users) {
     long version = roster().version();
     return reader
-        .standings(users)
+        .rosterStatuses(users)
         .compose(
-            standings -> {
+            rosterStatuses -> {
               if (version < roster().lastRemoval()) {
                 // The lookup raced with a removal and may be stale, so repeat it.
                 return outsiders(reader, users);
               }
               Set<Address> outsiders = new HashSet<>();
               for (int i = 0; i < users.size(); i++) {
-                if (standings.get(i).isPerson()) {
+                if (rosterStatuses.get(i).isPerson()) {
                   found.put(users.get(i), version);
                 } else {
                   outsiders.add(users.get(i));

@@ -62,13 +62,14 @@ public final class NetworkApi {
     Address user = call.credentials().user();
     Future<RosterSummary> roster = reader.roster();
     Future<Consumer<JsonWriter>> list = roster.compose(nodes::of);
-    Future<List<RosterStatus>> standing = reader.standings(List.of(user));
+    Future<List<RosterStatus>> rosterStatus = reader.rosterStatuses(List.of(user));
     Future<Long> stored = reader.storedBy(user);
     call.then(
-        Future.all(list, standing, stored),
+        Future.all(list, rosterStatus, stored),
         all -> {
           JsonWriter json = json(roster.result());
-          json.field("role", standing.result().get(0) == RosterStatus.ADMIN ? "admin" : "member");
+          json.field(
+              "role", rosterStatus.result().get(0) == RosterStatus.ADMIN ? "admin" : "member");
           list.result().accept(json.field("stored", stored.result()));
           call.answer(200, json.end());
         });

@@ -109,7 +109,7 @@ public final class PrivateAccessControl implements AccessControl {
   /** The admins of the network operate all its nodes. */
   private void admitAdmin(HttpCall call, Consumer<HttpCall> endpoint) {
     call.then(
-        reader.standings(List.of(call.credentials().user())),
+        reader.rosterStatuses(List.of(call.credentials().user())),
         found -> {
           if (!found.get(0).isPerson()) {
             refuseOutsider(call);
@@ -177,7 +177,7 @@ public final class PrivateAccessControl implements AccessControl {
   /** Lets a user who awaits approval publish a name, so that admins see who is asking. */
   private void admitIfWaiting(HttpCall call, Consumer<HttpCall> endpoint) {
     call.then(
-        reader.standings(List.of(call.credentials().user())),
+        reader.rosterStatuses(List.of(call.credentials().user())),
         found -> {
           if (found.get(0) != RosterStatus.WAITING) {
             refuseOutsider(call);

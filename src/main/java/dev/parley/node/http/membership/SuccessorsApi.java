@@ -121,7 +121,7 @@ public final class SuccessorsApi implements Successors {
     call.query();
     Address old = predecessor(call);
     Address user = call.credentials().user();
-    Future<RosterStatus> standing =
+    Future<RosterStatus> rosterStatus =
         ops(new RosterQuery.LeavesOf(old))
             .compose(
                 leaves ->
@@ -132,7 +132,7 @@ public final class SuccessorsApi implements Successors {
                         .map(leave -> admit(leave).compose(admitted -> rosterStatusOf(user)))
                         .orElseGet(() -> Future.succeededFuture(RosterStatus.STRANGER)));
     call.then(
-        standing,
+        rosterStatus,
         now -> {
           if (!now.isPerson()) {
             throw PrivateAccessControl.notInvited();
@@ -150,7 +150,7 @@ public final class SuccessorsApi implements Successors {
   }
 
   private Future<RosterStatus> rosterStatusOf(Address user) {
-    return reader.standings(List.of(user)).map(found -> found.get(0));
+    return reader.rosterStatuses(List.of(user)).map(found -> found.get(0));
   }
 
   @Override
@@ -158,8 +158,8 @@ public final class SuccessorsApi implements Successors {
     Address successor = requireNonNull(GroupOp.of(leave).successor());
     return rosterStatusOf(successor)
         .compose(
-            standing ->
-                standing.isPerson()
+            rosterStatus ->
+                rosterStatus.isPerson()
                     ? Future.succeededFuture()
                     : reader.roster().compose(roster -> invite(roster, leave, successor)));
   }

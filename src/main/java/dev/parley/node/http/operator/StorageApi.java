@@ -67,9 +67,9 @@ public final class StorageApi {
 
   private void ifAdmin(HttpCall call, Runnable answer) {
     call.then(
-        reader.standings(List.of(call.credentials().user())),
-        standings -> {
-          if (standings.get(0) != RosterStatus.ADMIN) {
+        reader.rosterStatuses(List.of(call.credentials().user())),
+        rosterStatuses -> {
+          if (rosterStatuses.get(0) != RosterStatus.ADMIN) {
             throw HttpError.because(ErrorCode.NOT_ADMIN, "this is for the network's admins");
           }
           answer.run();
@@ -104,7 +104,7 @@ public final class StorageApi {
       return null;
     }
     return Stream.of(RosterStatus.values())
-        .filter(standing -> standing.toString().equals(name))
+        .filter(rosterStatus -> rosterStatus.toString().equals(name))
         .findFirst()
         .orElseThrow(
             () -> HttpError.invalid("standing", "must be admin, member, node, former or stranger"));
@@ -124,7 +124,7 @@ public final class StorageApi {
     json.name("authors").array();
     for (Storage.Author author : storage.authors()) {
       json.object().field("address", author.address()).field("bytes", author.bytes());
-      json.field("standing", author.standing().toString()).end();
+      json.field("standing", author.rosterStatus().toString()).end();
     }
     json.endArray().name("peers").array();
     state.contacts().stream()

@@ -98,12 +98,12 @@ final class GuestOps {
   private Future<List<MemberOp>> ofAdmins() {
     List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
     return store
-        .standings(authors)
+        .rosterStatuses(authors)
         .map(
-            standings -> {
+            rosterStatuses -> {
               Set<Address> admins = new HashSet<>();
               IntStream.range(0, authors.size())
-                  .filter(i -> standings.get(i) == RosterStatus.ADMIN)
+                  .filter(i -> rosterStatuses.get(i) == RosterStatus.ADMIN)
                   .forEach(i -> admins.add(authors.get(i)));
               return waiting.values().stream()
                   .filter(op -> op.type() == OpType.CREATE || admins.contains(op.author()))
@@ -125,7 +125,7 @@ final class GuestOps {
         .compose(
             offer ->
                 store
-                    .standings(List.of(guest))
+                    .rosterStatuses(List.of(guest))
                     .map(found -> found.get(0) == RosterStatus.STRANGER && permits(offer, join)))
         .map(allowed -> allowed ? List.of(join) : List.of());
   }

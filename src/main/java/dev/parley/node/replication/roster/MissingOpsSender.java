@@ -60,7 +60,7 @@ final class MissingOpsSender {
 
   private Future<List<Hash>> missing(List<Hash> tips, int rounds) {
     return store
-        .ops(new RosterQuery.Past(tips, List.copyOf(had)))
+        .ops(new RosterQuery.Ancestors(tips, List.copyOf(had)))
         .compose(
             ops ->
                 ops.isEmpty() || rounds == 0

@@ -77,7 +77,7 @@ public final class PrivatePeers implements AdmissionPolicy {
     identities = new NodeIdentities(context, own);
     dialer = new NodeDialer(host);
     bytes = verifier.peerBytes();
-    bytes.countStrangers(store::standings);
+    bytes.countStrangers(store::rosterStatuses);
     host.reception(this);
     host.handle(JoinContext.PROTOCOL, STREAMS, this::serve);
     host.addListener(dialer);

@@ -94,7 +94,7 @@ final class RosterNodes {
   private Future<Void> lookUpStatuses() {
     List<Address> keys = Stream.concat(Stream.of(self), introducers.stream()).toList();
     return store
-        .standings(keys)
+        .rosterStatuses(keys)
         .andThen(
             done -> {
               if (done.succeeded()) {
@@ -104,11 +104,11 @@ final class RosterNodes {
         .mapEmpty();
   }
 
-  private void found(List<Address> keys, List<RosterStatus> standings) {
-    hasAdd |= isKnown(self, standings.get(0));
+  private void found(List<Address> keys, List<RosterStatus> rosterStatuses) {
+    hasAdd |= isKnown(self, rosterStatuses.get(0));
     isNew = isNew == null ? Boolean.valueOf(!hasAdd) : isNew;
     for (int i = 1; i < keys.size(); i++) {
-      if (isKnown(keys.get(i), standings.get(i))) {
+      if (isKnown(keys.get(i), rosterStatuses.get(i))) {
         introducers.remove(keys.get(i));
       }
     }
@@ -123,10 +123,10 @@ final class RosterNodes {
    * The store may answer that a key is a node before the roster with that node arrives here. Until
    * then the key is not known, or it would look like a removed node.
    */
-  private boolean isKnown(@Nullable Address key, RosterStatus standing) {
-    return standing == RosterStatus.NODE
+  private boolean isKnown(@Nullable Address key, RosterStatus rosterStatus) {
+    return rosterStatus == RosterStatus.NODE
         ? adds.containsKey(key)
-        : standing != RosterStatus.STRANGER;
+        : rosterStatus != RosterStatus.STRANGER;
   }
 
   /** Notes that this node has received the roster of another node. */

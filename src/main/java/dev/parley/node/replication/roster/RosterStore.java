@@ -45,9 +45,9 @@ public interface RosterStore {
     };
   }
 
-  default Future<List<RosterStatus>> standings(List<Address> keys) {
-    return this.<RosterStatus.Page>query(new Query.StandingsOf(keys))
-        .map(RosterStatus.Page::standings);
+  default Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
+    return this.<RosterStatus.Page>query(new Query.RosterStatusesOf(keys))
+        .map(RosterStatus.Page::rosterStatuses);
   }
 
   default Future<List<Hash>> ops(RosterQuery query) {

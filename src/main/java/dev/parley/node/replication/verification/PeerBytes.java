@@ -74,7 +74,7 @@ public final class PeerBytes {
   private final LongSupplier nowMs;
   private final Map<String, Day> days = new BoundedMap<>(MAX_PEERS);
   private final Map<Sender, Long> unchecked = new LinkedHashMap<>();
-  private @Nullable Function<List<Address>, Future<List<RosterStatus>>> standings;
+  private @Nullable Function<List<Address>, Future<List<RosterStatus>>> rosterStatuses;
   private boolean checking;
 
   PeerBytes(LongSupplier nowMs) {
@@ -82,14 +82,14 @@ public final class PeerBytes {
   }
 
   /** From now on, keeps the authors of new records for {@link #checkAuthors}. */
-  public void countStrangers(Function<List<Address>, Future<List<RosterStatus>>> standings) {
-    this.standings = standings;
+  public void countStrangers(Function<List<Address>, Future<List<RosterStatus>>> rosterStatuses) {
+    this.rosterStatuses = rosterStatuses;
   }
 
   void add(String peer, SignedRecord record, long bytes) {
     Day day = days.computeIfAbsent(peer, first -> new Day());
     day.bytes[day.slot(hour())] += bytes;
-    if (standings != null && unchecked.size() < MAX_AUTHORS) {
+    if (rosterStatuses != null && unchecked.size() < MAX_AUTHORS) {
       boolean isJoin =
           record instanceof MemberOp op && op.type() == OpType.ADD && op.role() == Role.MEMBER;
       unchecked.merge(new Sender(peer, record.author(), isJoin), bytes, Long::sum);
@@ -103,7 +103,7 @@ public final class PeerBytes {
     }
     checking = true;
     List<Sender> senders = unchecked.keySet().stream().limit(AUTHORS_AT_ONCE).toList();
-    requireNonNull(standings)
+    requireNonNull(rosterStatuses)
         .apply(senders.stream().map(Sender::author).toList())
         .onComplete(found -> checked(senders, found), failure -> checking = false);
   }

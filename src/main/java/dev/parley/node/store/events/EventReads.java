@@ -72,7 +72,7 @@ final class EventReads {
     return switch (arrival.domain()) {
       case MESSAGES -> message(arrival, entry);
       case MEMBERS -> {
-        MemberOp op = groups.op(Hash.of(entry.place()), arrival.key());
+        MemberOp op = groups.op(Hash.of(entry.keyPrefix()), arrival.key());
         yield op == null
             ? null
             : new Event(arrival.cursor(), op, op.kind(), null, null, arrival.isRestamping());
@@ -176,7 +176,7 @@ final class EventReads {
   }
 
   private @Nullable Event read(Arrival arrival, IndexEntry entry) {
-    byte[] encoded = database.get(Column.READS, entry.place());
+    byte[] encoded = database.get(Column.READS, entry.keyPrefix());
     if (encoded == null) {
       return null;
     }
@@ -203,7 +203,7 @@ final class EventReads {
   }
 
   private @Nullable Event identity(Arrival arrival, IndexEntry entry) {
-    byte[] encoded = database.get(Column.IDENTITY, entry.place());
+    byte[] encoded = database.get(Column.IDENTITY, entry.keyPrefix());
     if (encoded == null) {
       return null;
     }
@@ -218,8 +218,8 @@ final class EventReads {
    * The admins need the name of somebody who waits for approval.
    */
   private boolean isInNetwork(Address key) {
-    RosterStatus standing = roster.statusOf(key);
+    RosterStatus rosterStatus = roster.statusOf(key);
     return roster.id() == null
-        || standing != RosterStatus.STRANGER && standing != RosterStatus.FORMER;
+        || rosterStatus != RosterStatus.STRANGER && rosterStatus != RosterStatus.FORMER;
   }
 }

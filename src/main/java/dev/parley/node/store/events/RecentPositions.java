@@ -36,13 +36,13 @@ final class RecentPositions {
   void sample() {
     Arrival last = ArrivalLog.last(database);
     // Read the clock after the log, so that it has observed the timestamp of every arrival so far.
-    long stampMs = Hlc.physicalMs(clock.last());
+    long timestampMs = Hlc.physicalMs(clock.last());
     String cursor = last == null ? null : cursors.mixed(last.cursor());
     if (cursor == null
         || !samples.isEmpty() && requireNonNull(samples.peekFirst().cursor()).equals(cursor)) {
       return;
     }
-    samples.addFirst(new EventQuery.Position(cursor, stampMs));
+    samples.addFirst(new EventQuery.Position(cursor, timestampMs));
     if (samples.size() > MAX_SAMPLES) {
       samples.removeLast();
     }
@@ -52,7 +52,7 @@ final class RecentPositions {
   EventQuery.Position olderThan(long ageMs) {
     long limitMs = clock.nowMs() - ageMs;
     return samples.stream()
-        .filter(sample -> sample.stampMs() < limitMs)
+        .filter(sample -> sample.timestampMs() < limitMs)
         .findFirst()
         .orElse(EventQuery.Position.NONE);
   }

@@ -86,13 +86,13 @@ final class GroupArrivals {
   /** The messages that this change makes visible, oldest first. */
   private List<Hash> early(Database database, Hash chat, Group group) {
     List<Hash> early = new ArrayList<>();
-    byte[] place = MessageKeys.group(chat);
+    byte[] keyPrefix = MessageKeys.group(chat);
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility before = Visibility.of(database, group, chat)) {
-      rows.seekForPrev(MessageKeys.end(place));
+      rows.seekForPrev(MessageKeys.end(keyPrefix));
       for (int i = 0; i < MAX_EARLY && rows.isValid(); i++, rows.prev()) {
         byte[] key = rows.key();
-        if (!Keys.startsWith(key, place)) {
+        if (!Keys.startsWith(key, keyPrefix)) {
           break;
         }
         byte[] value = rows.value();

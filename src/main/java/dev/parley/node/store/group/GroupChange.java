@@ -71,8 +71,8 @@ final class GroupChange {
     others.putAll(more);
   }
 
-  void place(Hash op, OpPosition place) {
-    others.put(Bytes.of(GroupKeys.place(chat, op)), place.encode());
+  void putPosition(Hash op, OpPosition opPosition) {
+    others.put(Bytes.of(GroupKeys.opPosition(chat, op)), opPosition.encode());
   }
 
   /** Lists an op for clients, after those that were listed before. */

@@ -141,15 +141,15 @@ final class GroupPermissions {
         && !requireNonNull(ancestors.unseen()).isEmpty()) {
       return Refusal.STALE_PREV;
     }
-    Seniority power = null;
+    Seniority authority = null;
     if (!op.isSteppingDown()) {
-      power = author.membership() == null ? author.rank() : seenAuthority(author.membership());
-      if (power == null) {
+      authority = author.membership() == null ? author.rank() : seenAuthority(author.membership());
+      if (authority == null) {
         return Refusal.STALE_PREV;
       }
     }
     boolean removesPerson = op.type() == OpType.REMOVE && !op.role().isLimited();
-    boolean undoesAdmin = undo && power != null && outranks(power, target);
+    boolean undoesAdmin = undo && authority != null && outranks(authority, target);
     if (removesPerson && !target.isMember() && !undoesAdmin) {
       return Refusal.NOT_FOUND;
     }
@@ -159,11 +159,11 @@ final class GroupPermissions {
     for (Grant grant : open(target.membership())) {
       // An undo invalidates the op by which the admin has stepped down.
       if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
-        if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
+        if (grant.isAdmin() && authority != null && !authority.isOlderThan(grant.seniority())) {
           return Refusal.NOT_ADMIN;
         }
         if (!(undoesAdmin && hasUnseenGrantor(grant))) {
-          require(grant.place().op());
+          require(grant.seniority().op());
         }
       }
     }
@@ -181,7 +181,7 @@ final class GroupPermissions {
   private boolean hasUnseenGrantor(Grant grant) {
     Membership giver = rows.member(chat, grant.by()).membership();
     return giver == null
-        || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.place().op()))
+        || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.seniority().op()))
             && rows.limited(chat, grant.by()).limit(MAX_UNSEEN).noneMatch(add -> isSeen(add.id()));
   }
 
@@ -192,7 +192,7 @@ final class GroupPermissions {
   /**
    * Whether the op can terminate an admin grant of its target, even if the target has stepped down.
    */
-  private boolean outranks(Seniority power, MemberRow target) {
+  private boolean outranks(Seniority authority, MemberRow target) {
     // Assume so if the target's grants overflow its row, or an admin could evade removal with many
     // Adds.
     return target.membership() == null
@@ -200,8 +200,8 @@ final class GroupPermissions {
             .anyMatch(
                 grant ->
                     grant.isAdmin()
-                        && power.isOlderThan(grant.place())
-                        && isSeen(grant.place().op()));
+                        && authority.isOlderThan(grant.seniority())
+                        && isSeen(grant.seniority().op()));
   }
 
   /**
@@ -257,8 +257,8 @@ final class GroupPermissions {
   private @Nullable Seniority seenAuthority(Membership author) {
     return open(author).stream()
         .filter(Grant::isAdmin)
-        .map(Grant::place)
-        .filter(place -> isSeen(place.op()))
+        .map(Grant::seniority)
+        .filter(seniority -> isSeen(seniority.op()))
         .findFirst()
         .orElse(null);
   }

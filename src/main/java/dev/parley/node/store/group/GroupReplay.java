@@ -127,7 +127,11 @@ public final class GroupReplay {
       byAdmins.set(index, !isLimited);
       wanted.putAll(
           GroupRows.rowsOf(
-              chat, state.requireGroup().kind(), graph.op(index), graph.place(index), isLimited));
+              chat,
+              state.requireGroup().kind(),
+              graph.op(index),
+              graph.seniority(index),
+              isLimited));
     }
     BitSet covered = graph.withAncestors(byAdmins);
     Map<Hash, OpPosition> trunk = new LinkedHashMap<>();
@@ -135,23 +139,23 @@ public final class GroupReplay {
       Part part = covered.get(i) ? Part.COVERED : Part.LOOSE;
       trunk.put(
           graph.op(i).id(),
-          new OpPosition(graph.place(i).depth(), graph.time(i), part, graph.op(i).prev()));
+          new OpPosition(graph.seniority(i).depth(), graph.time(i), part, graph.op(i).prev()));
     }
-    trunk.forEach(this::place);
+    trunk.forEach(this::putPosition);
     for (Hash id : new TreeSet<>(state.leaves())) {
       if (!trunk.containsKey(id)) {
         outside.add(id);
         GroupOp leave = GroupOp.of(requireNonNull(rows.op(chat, id)));
         List<OpPosition> named =
             leave.prev().stream().map(trunk::get).filter(Objects::nonNull).toList();
-        place(id, OpPosition.after(named, leave, Part.LEAVE));
+        putPosition(id, OpPosition.after(named, leave, Part.LEAVE));
       }
     }
     deriveWaiting();
   }
 
-  private void place(Hash op, OpPosition place) {
-    wanted.put(Bytes.of(GroupKeys.place(chat, op)), place.encode());
+  private void putPosition(Hash op, OpPosition opPosition) {
+    wanted.put(Bytes.of(GroupKeys.opPosition(chat, op)), opPosition.encode());
     unlisted.add(op);
   }
 
@@ -161,7 +165,7 @@ public final class GroupReplay {
     graph.waiting().forEach(op -> waiting.put(op.id(), op));
     Map<Hash, Hash> awaited = new HashMap<>();
     for (GroupOp op : graph.waiting()) {
-      if (state.membership(op.author()).grants().stream().noneMatch(Grant::power)) {
+      if (state.membership(op.author()).grants().stream().noneMatch(Grant::hasAuthority)) {
         continue;
       }
       List<Hash> path = new ArrayList<>();
@@ -186,7 +190,7 @@ public final class GroupReplay {
       changes.add(new Change(Column.CHATS_META, chat.view(), group));
     }
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
-    deleteObsolete(GroupKeys.PLACE, end);
+    deleteObsolete(GroupKeys.OP_POSITION, end);
     deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.BAN + 1)));
     if (deletionBytes < 0) {
       changes.add(new Change(Column.REPLAYS, chat.view(), new byte[0]));
@@ -257,33 +261,33 @@ public final class GroupReplay {
   private boolean hasAdminLeftOutsideTrunk() {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())
-        .filter(grant -> grant.power() && !grant.isOpen())
-        .anyMatch(grant -> outside.contains(state.revokers().get(grant.place().op())));
+        .filter(grant -> grant.hasAuthority() && !grant.isOpen())
+        .anyMatch(grant -> outside.contains(state.revokers().get(grant.seniority().op())));
   }
 
   /** If there are too many heads, chooses those of the most senior authors, deepest first. */
   private List<Hash> offered(Set<Hash> heads) {
-    record Head(Seniority author, Seniority place) {}
+    record Head(Seniority author, Seniority seniority) {}
     List<Head> all = new ArrayList<>();
     for (int i = 0; i < graph.size(); i++) {
       if (heads.contains(graph.op(i).id())) {
-        all.add(new Head(power(graph.op(i).author()), graph.place(i)));
+        all.add(new Head(authority(graph.op(i).author()), graph.seniority(i)));
       }
     }
     return all.stream()
         .sorted(
             Comparator.comparing(Head::author)
-                .thenComparing(Head::place, Comparator.reverseOrder()))
+                .thenComparing(Head::seniority, Comparator.reverseOrder()))
         .limit(Limits.PREV_OPS)
-        .map(head -> head.place().op())
+        .map(head -> head.seniority().op())
         .sorted()
         .toList();
   }
 
-  private Seniority power(Address author) {
+  private Seniority authority(Address author) {
     return state.membership(author).grants().stream()
         .filter(Grant::isAdmin)
-        .map(Grant::place)
+        .map(Grant::seniority)
         .findFirst()
         .orElseThrow();
   }

@@ -57,7 +57,7 @@ final class IncrementalUpdate {
   private final GroupOp op;
   private @Nullable GroupRow group;
   @LateInit private OpAncestors ancestors;
-  @LateInit private OpPosition place;
+  @LateInit private OpPosition opPosition;
   private boolean empowers;
 
   IncrementalUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
@@ -73,7 +73,7 @@ final class IncrementalUpdate {
     if (op.isCreate()) {
       return create();
     }
-    OpPosition known = rows.place(chat, op.id());
+    OpPosition known = rows.opPosition(chat, op.id());
     if (group == null || known != null && known.isInTrunk()) {
       return true;
     }
@@ -87,9 +87,9 @@ final class IncrementalUpdate {
       if (known != null || isInDoubt(author.membership())) {
         return false;
       }
-      Grant power = authorityOf(requireNonNull(author.membership()));
-      if (power != null) {
-        return adminsOp(power);
+      Grant authority = authorityOf(requireNonNull(author.membership()));
+      if (authority != null) {
+        return adminsOp(authority);
       }
     }
     // Anybody can sign thousands of ops without effect. They end here, and get no row.
@@ -107,20 +107,20 @@ final class IncrementalUpdate {
       // Of several Creates, the one with the lowest id wins.
       return op.id().compareTo(group.created()) >= 0;
     }
-    place = OpPosition.after(List.of(), op, Part.COVERED);
+    opPosition = OpPosition.after(List.of(), op, Part.COVERED);
     Group created = Group.of(op, op.title());
     group = new GroupRow(created, op.id(), seniority(), List.of(op.id()), 0, false);
     return count(group, false);
   }
 
   private Seniority seniority() {
-    return place.seniority(op.id());
+    return opPosition.seniority(op.id());
   }
 
   /** Adds an authorized op to the trunk, gives its target the role, and writes all changes. */
   private boolean count(GroupRow next, boolean isLimitedOp) throws RocksDBException {
     ChatKind kind = existingGroup().group().kind();
-    LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), place.time());
+    LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), opPosition.time());
     if (isNamedByLeave(op) || op.isAdd() && change.membership(op.target()) == null) {
       return false;
     }
@@ -134,13 +134,13 @@ final class IncrementalUpdate {
       change.limited(limited);
     } else if (op.isAdd()) {
       List<Grant> grants = new ArrayList<>(requireNonNull(change.membership(op.target())).grants());
-      grants.add(Grant.of(seniority(), op, place.time()));
-      grants.sort(Comparator.comparing(Grant::place));
+      grants.add(Grant.of(seniority(), op, opPosition.time()));
+      grants.sort(Comparator.comparing(Grant::seniority));
       change.membership(op.target(), grants);
     }
     empowers = limited != null || op.makesAdmin();
     change.rows(GroupRows.rowsOf(chat, kind, op, seniority(), isLimitedOp));
-    change.place(op.id(), place);
+    change.putPosition(op.id(), opPosition);
     change.list(op);
     change.write(next, op.id());
     return true;
@@ -164,8 +164,8 @@ final class IncrementalUpdate {
   }
 
   private boolean limitedOp(LimitedAdd permit) throws RocksDBException {
-    place = OpPosition.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
-    change.limited(permit.usedAt(place.time()));
+    opPosition = OpPosition.after(List.of(rows.opPosition(chat, permit.id())), op, Part.LOOSE);
+    change.limited(permit.usedAt(opPosition.time()));
     return count(existingGroup(), true);
   }
 
@@ -182,14 +182,14 @@ final class IncrementalUpdate {
       return named.isEmpty();
     }
     ancestors = new OpAncestors(rows, chat, existingGroup().heads(), named);
-    place = ancestors.placeOf(op, Part.LEAVE);
+    opPosition = ancestors.placeOf(op, Part.LEAVE);
     List<Grant> grants =
         membership.grants().stream()
-            .filter(grant -> op.canRevoke(grant) && place.time() <= grant.until())
+            .filter(grant -> op.canRevoke(grant) && opPosition.time() <= grant.until())
             .toList();
     List<LimitedAdd> adds =
         rows.limited(chat, op.author())
-            .filter(add -> add.isRemovedBy(op) && place.time() <= add.until())
+            .filter(add -> add.isRemovedBy(op) && opPosition.time() <= add.until())
             .limit(MAX_CHANGED + 1)
             .toList();
     List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
@@ -198,7 +198,7 @@ final class IncrementalUpdate {
     // If a role is revoked already, another op may lose its place in the list.
     if (adds.size() > MAX_CHANGED
         || !seesAll && ancestors.unseen() == null
-        || seenGrants.stream().anyMatch(grant -> grant.power() || !grant.isOpen())
+        || seenGrants.stream().anyMatch(grant -> grant.hasAuthority() || !grant.isOpen())
         || seenAdds.stream().anyMatch(add -> !add.isOpen())) {
       return false;
     }
@@ -211,15 +211,15 @@ final class IncrementalUpdate {
     } else if (seenAdds.isEmpty()) {
       return true;
     }
-    seenAdds.forEach(add -> change.limited(add.revokedAt(place.time(), false)));
-    change.place(op.id(), place);
+    seenAdds.forEach(add -> change.limited(add.revokedAt(opPosition.time(), false)));
+    change.putPosition(op.id(), opPosition);
     change.list(op);
     change.write(existingGroup(), op.id());
     return true;
   }
 
   private boolean isInTrunk(Hash id) {
-    OpPosition its = rows.place(chat, id);
+    OpPosition its = rows.opPosition(chat, id);
     return its != null && its.isInTrunk();
   }
 
@@ -234,7 +234,8 @@ final class IncrementalUpdate {
       return true;
     }
     // The author may have left by an op that is not an ancestor of this one.
-    boolean hasLeft = author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
+    boolean hasLeft =
+        author.grants().stream().anyMatch(grant -> grant.hasAuthority() && !grant.isOpen());
     return hasLeft && !ancestors.unseen().isEmpty()
         || ancestors.outside().stream().anyMatch(this::mayCount);
   }
@@ -247,28 +248,28 @@ final class IncrementalUpdate {
   /** Returns the oldest grant that authorizes the op; null if the op is unauthorized. */
   private @Nullable Grant authorityOf(Membership author) {
     return author.grants().stream()
-        .filter(grant -> grant.power() && grant.isOpen() && isSeen(grant))
+        .filter(grant -> grant.hasAuthority() && grant.isOpen() && isSeen(grant))
         .findFirst()
         .orElse(null);
   }
 
   private boolean isSeen(Grant grant) {
-    return ancestors.contains(grant.place().op());
+    return ancestors.contains(grant.seniority().op());
   }
 
-  private boolean adminsOp(Grant power) throws RocksDBException {
-    place = ancestors.placeOf(op, Part.COVERED);
+  private boolean adminsOp(Grant authority) throws RocksDBException {
+    opPosition = ancestors.placeOf(op, Part.COVERED);
     GroupRow next = next();
     if (next.heads().size() > Limits.PREV_OPS
         || ancestors.outside().stream().anyMatch(it -> it.isGivingUp() || isNamedByLeave(it))
         || mayInvalidateUnseen()
-        || !terminateDepartedAdmins(power)
-        || !revokeGrants(power)
+        || !terminateDepartedAdmins(authority)
+        || !revokeGrants(authority)
         || !recordBan()
         || !endLimitedAdds()) {
       return false;
     }
-    ancestors.uncovered().forEach((id, its) -> change.place(id, its.asCovered()));
+    ancestors.uncovered().forEach((id, its) -> change.putPosition(id, its.asCovered()));
     ancestors.outside().forEach(change::list);
     return count(next, false);
   }
@@ -295,8 +296,9 @@ final class IncrementalUpdate {
    * Terminates the authority of junior admins who have left, which lasts until a more senior admin
    * acts.
    */
-  private boolean terminateDepartedAdmins(Grant power) {
-    List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();
+  private boolean terminateDepartedAdmins(Grant authority) {
+    List<Address> left =
+        rows.leftAfter(chat, authority.seniority()).limit(MAX_CHANGED + 1).toList();
     for (Address user : left) {
       Membership membership = change.membership(user);
       if (!requireNonNull(ancestors.unseen()).isEmpty()
@@ -309,7 +311,7 @@ final class IncrementalUpdate {
           membership.grants().stream()
               .map(
                   grant ->
-                      !grant.isOpen() && power.place().isOlderThan(grant.place())
+                      !grant.isOpen() && authority.seniority().isOlderThan(grant.seniority())
                           ? grant.withoutAuthority()
                           : grant)
               .toList());
@@ -317,7 +319,7 @@ final class IncrementalUpdate {
     return true;
   }
 
-  private boolean revokeGrants(Grant power) {
+  private boolean revokeGrants(Grant authority) {
     if (!op.isRevoking()) {
       return true;
     }
@@ -328,7 +330,8 @@ final class IncrementalUpdate {
     List<Grant> grants = new ArrayList<>();
     for (Grant grant : before.grants()) {
       boolean takes = op.canRevoke(grant) && isSeen(grant);
-      boolean overrules = takes && (!grant.isAdmin() || power.place().isOlderThan(grant.place()));
+      boolean overrules =
+          takes && (!grant.isAdmin() || authority.seniority().isOlderThan(grant.seniority()));
       boolean revokes = overrules || takes && op.isSteppingDown();
       if (revokes && movesRevocation(grant.until())) {
         return false;
@@ -354,7 +357,7 @@ final class IncrementalUpdate {
 
   /** Whether the op may replace another one as the first that revokes an Add. */
   private boolean movesRevocation(long until) {
-    return until != Grant.OPEN && place.time() <= until;
+    return until != Grant.OPEN && opPosition.time() <= until;
   }
 
   private boolean endLimitedAdds() {
@@ -370,7 +373,7 @@ final class IncrementalUpdate {
             || !rows.addedBy(chat, add.id()).allMatch(kept -> ancestors.contains(kept.getKey()))) {
           return false;
         }
-        change.limited(add.revokedAt(place.time(), true));
+        change.limited(add.revokedAt(opPosition.time(), true));
       }
     }
     return true;

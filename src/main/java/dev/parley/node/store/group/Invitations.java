@@ -129,7 +129,7 @@ public final class Invitations {
         rows.limited(chat, key)
             .filter(add -> add.role() == Role.INVITATION)
             .limit(Invitation.MAX_JOINED)
-            .sorted(Comparator.comparing(LimitedAdd::place))
+            .sorted(Comparator.comparing(LimitedAdd::seniority))
             .toList();
     return adds.stream()
         .filter(add -> state(chat, add) == State.LIVE)
@@ -179,7 +179,7 @@ public final class Invitations {
     }
     return member.membership().grants().stream()
         .filter(grant -> grant.isOpen() && grant.role() == member.role())
-        .map(grant -> grant.place().op())
+        .map(grant -> grant.seniority().op())
         .limit(Limits.PREV_OPS / 2)
         .toList();
   }

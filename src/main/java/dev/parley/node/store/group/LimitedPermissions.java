@@ -155,8 +155,8 @@ final class LimitedPermissions {
         || membership.grants().stream()
             .anyMatch(grant -> grant.removed() && link.equals(rows.linkOf(where, grant)))
         || rows.bansOf(where, op.target())
-            .map(ban -> rows.place(where, ban))
-            .anyMatch(ban -> ban != null && ban.depth() >= link.place().depth());
+            .map(ban -> rows.opPosition(where, ban))
+            .anyMatch(ban -> ban != null && ban.depth() >= link.seniority().depth());
   }
 
   /** A node invites only successors. */

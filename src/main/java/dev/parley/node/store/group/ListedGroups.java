@@ -43,7 +43,7 @@ public final class ListedGroups {
   private static final int STRANGERS_AT_ONCE = 20;
 
   /** What the roster says of a key. */
-  private record Person(RosterStatus standing, List<Address> keys) {}
+  private record Person(RosterStatus rosterStatus, List<Address> keys) {}
 
   private final Database database;
   private final GroupRows rows;
@@ -156,7 +156,7 @@ public final class ListedGroups {
           people.computeIfAbsent(
               user.getKey(),
               key -> new Person(roster.statusOf(key), ListedRules.keysOf(roster, key)));
-      Task task = rules.taskFor(member, person.standing(), person.keys());
+      Task task = rules.taskFor(member, person.rosterStatus(), person.keys());
       if (task != null
           && (task.action() != ListedGroup.Action.REMOVE_STRANGER
               || strangers++ < STRANGERS_AT_ONCE)) {

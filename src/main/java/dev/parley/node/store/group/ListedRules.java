@@ -184,7 +184,7 @@ final class ListedRules {
     return link != null
         && rows.addedBy(chat, link)
             .filter(join -> join.getValue().equals(key))
-            .map(join -> rows.place(chat, join.getKey()))
+            .map(join -> rows.opPosition(chat, join.getKey()))
             .anyMatch(join -> join != null && join.part() == OpPosition.Part.LOOSE);
   }
 
@@ -248,19 +248,19 @@ final class ListedRules {
    *
    * @param keys the member's current key, and then the earlier ones
    */
-  @Nullable Task taskFor(MemberRow member, RosterStatus standing, List<Address> keys) {
+  @Nullable Task taskFor(MemberRow member, RosterStatus rosterStatus, List<Address> keys) {
     Address key = keys.get(0);
     boolean isSenior = member.isAdmin() && requireNonNull(member.rank()).depth() == SENIOR_DEPTH;
-    if (standing == RosterStatus.STRANGER || standing == RosterStatus.WAITING) {
+    if (rosterStatus == RosterStatus.STRANGER || rosterStatus == RosterStatus.WAITING) {
       // A missing op proves nothing: it may be late, or lost in a restore.
-      return standing == RosterStatus.STRANGER && hasUnauthorizedAdd(key)
+      return rosterStatus == RosterStatus.STRANGER && hasUnauthorizedAdd(key)
           ? task(Action.REMOVE_STRANGER, key)
           : null;
     }
-    if (!standing.isPerson() || isBanned(keys)) {
+    if (!rosterStatus.isPerson() || isBanned(keys)) {
       return task(Action.REMOVE, key);
     }
-    if (isSenior != (standing == RosterStatus.ADMIN)) {
+    if (isSenior != (rosterStatus == RosterStatus.ADMIN)) {
       return task(isSenior ? Action.DEMOTE : Action.APPOINT_SENIOR, key);
     }
     if (isSenior || member.membership() == null) {
@@ -286,7 +286,7 @@ final class ListedRules {
   }
 
   private boolean isInherited(Grant grant) {
-    return grant.by().equals(node) && grant.place().depth() > FOUNDER_DEPTH;
+    return grant.by().equals(node) && grant.seniority().depth() > FOUNDER_DEPTH;
   }
 
   /**
@@ -301,7 +301,7 @@ final class ListedRules {
       }
       List<Grant> last =
           its.grants().stream()
-              .filter(grant -> grant.isAdmin() && grant.place().depth() > SENIOR_DEPTH)
+              .filter(grant -> grant.isAdmin() && grant.seniority().depth() > SENIOR_DEPTH)
               .filter(
                   grant ->
                       its.isMember()

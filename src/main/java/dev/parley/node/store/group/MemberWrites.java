@@ -147,7 +147,7 @@ public final class MemberWrites {
     batch.flushIfTouched(op.chat());
     MemberOp stamped = op;
     if (source != Source.REPLICA) {
-      stamped = op.stamped(clock.tick());
+      stamped = op.withHlc(clock.tick());
       Outcome instead = check(op.chat(), GroupOp.of(stamped), source == Source.UNDO);
       if (instead != null) {
         return instead;
@@ -211,9 +211,10 @@ public final class MemberWrites {
   private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
     Hash chat = op.chat();
     batch.flushIfTouched(chat);
-    OpPosition place = groups.place(chat, op.key());
-    if (place != null && !halfWritten.contains(chat)) {
-      Refusal refusal = leavesTargetIn(op, place) ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
+    OpPosition opPosition = groups.opPosition(chat, op.key());
+    if (opPosition != null && !halfWritten.contains(chat)) {
+      Refusal refusal =
+          leavesTargetIn(op, opPosition) ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
       return refusal == null ? success : Outcome.refused(op.key(), refusal);
     }
     if (frozen.containsKey(chat)) {
@@ -229,16 +230,16 @@ public final class MemberWrites {
   }
 
   /** Whether the op is a removal whose target is still a member, though no later op added it. */
-  private boolean leavesTargetIn(MemberOp op, OpPosition place) {
+  private boolean leavesTargetIn(MemberOp op, OpPosition opPosition) {
     MemberRow target = groups.member(op.chat(), op.target());
     if (op.type() != OpType.REMOVE || op.role().isLimited() || !target.isMember()) {
       return false;
     }
-    Seniority removal = place.seniority(op.key());
+    Seniority removal = opPosition.seniority(op.key());
     boolean hasOlderGrant =
         target.membership() != null
             && target.membership().grants().stream()
-                .anyMatch(grant -> grant.isOpen() && grant.place().isOlderThan(removal));
+                .anyMatch(grant -> grant.isOpen() && grant.seniority().isOlderThan(removal));
     return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
@@ -289,12 +290,12 @@ public final class MemberWrites {
     batch.write();
     batch.unindex(Domain.MEMBERS, op.key(), seen);
     store(op);
-    OpPosition place = groups.place(op.chat(), op.key());
-    if (place != null && op.hlc() < held.hlc()) {
+    OpPosition opPosition = groups.opPosition(op.chat(), op.key());
+    if (opPosition != null && op.hlc() < held.hlc()) {
       batch.restamped(op, Tag.user(op.target()), Tag.group(op.chat()));
     }
     boolean matters =
-        place != null || GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
+        opPosition != null || GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
     boolean movesTime = matters && op.hlc() < held.hlc();
     if (movesTime || op.hlc() < held.hlc() && postponed.containsKey(op.chat())) {
       // The op now takes effect earlier.
@@ -395,9 +396,9 @@ public final class MemberWrites {
             ? groups.signedBy(chat, op.target()).limit(MAX_RELEASED + 1).toList()
             : List.of();
     for (Hash id : earlier) {
-      OpPosition place = groups.place(chat, id);
+      OpPosition opPosition = groups.opPosition(chat, id);
       // An op that was stored before the Add can descend from it only if they arrived out of order.
-      if ((place == null || !place.isInTrunk()) && !id.equals(op.key())) {
+      if ((opPosition == null || !opPosition.isInTrunk()) && !id.equals(op.key())) {
         released.add(groups.op(chat, id));
       }
     }

@@ -52,20 +52,20 @@ final class OpAncestors {
 
   /** Returns false if the walk cannot go on. */
   private boolean walk(List<Hash> ids) {
-    return ids.stream().allMatch(id -> place(id) != null || visit(id));
+    return ids.stream().allMatch(id -> opPosition(id) != null || visit(id));
   }
 
   private boolean visit(Hash id) {
-    OpPosition place = rows.place(chat, id);
-    if (place != null && place.part() == OpPosition.Part.COVERED) {
-      covered.put(id, place);
+    OpPosition opPosition = rows.opPosition(chat, id);
+    if (opPosition != null && opPosition.part() == OpPosition.Part.COVERED) {
+      covered.put(id, opPosition);
       return true;
     }
     if (++visited > MAX_UNCOVERED) {
       return false;
     }
-    if (place != null && place.isInTrunk()) {
-      return walk(place.prev()) && uncovered.put(id, place) == null;
+    if (opPosition != null && opPosition.isInTrunk()) {
+      return walk(opPosition.prev()) && uncovered.put(id, opPosition) == null;
     }
     MemberOp stored = rows.op(chat, id);
     missing = stored == null ? id : rows.awaitedBy(chat, id);
@@ -74,16 +74,16 @@ final class OpAncestors {
     }
     GroupOp op = GroupOp.of(stored);
     outside.add(op);
-    uncovered.put(id, OpPosition.after(places(op.prev()), op, OpPosition.Part.COVERED));
+    uncovered.put(id, OpPosition.after(opPositions(op.prev()), op, OpPosition.Part.COVERED));
     return true;
   }
 
-  private @Nullable OpPosition place(Hash id) {
+  private @Nullable OpPosition opPosition(Hash id) {
     return covered.getOrDefault(id, uncovered.get(id));
   }
 
-  private List<OpPosition> places(List<Hash> ids) {
-    return ids.stream().map(this::place).toList();
+  private List<OpPosition> opPositions(List<Hash> ids) {
+    return ids.stream().map(this::opPosition).toList();
   }
 
   /** An ancestor that the node is missing, null if none was found. */
@@ -97,7 +97,7 @@ final class OpAncestors {
   }
 
   OpPosition placeOf(GroupOp op, OpPosition.Part part) {
-    return OpPosition.after(places(named), op, part);
+    return OpPosition.after(opPositions(named), op, part);
   }
 
   Map<Hash, OpPosition> uncovered() {
@@ -125,12 +125,12 @@ final class OpAncestors {
    * null.
    */
   boolean contains(Hash id) {
-    return place(id) != null || isCovered(id) && unseen() != null && !unseen().contains(id);
+    return opPosition(id) != null || isCovered(id) && unseen() != null && !unseen().contains(id);
   }
 
   /** Whether an op is a head or an ancestor of one. */
   boolean isCovered(Hash id) {
-    OpPosition place = rows.place(chat, id);
-    return place != null && place.part() == OpPosition.Part.COVERED;
+    OpPosition opPosition = rows.opPosition(chat, id);
+    return opPosition != null && opPosition.part() == OpPosition.Part.COVERED;
   }
 }

@@ -108,8 +108,8 @@ final class ReplayLoader {
         .forEach(
             (user, membership) ->
                 membership.grants().stream()
-                    .filter(Grant::power)
-                    .forEach(grant -> admins.put(grant.place(), user)));
+                    .filter(Grant::hasAuthority)
+                    .forEach(grant -> admins.put(grant.seniority(), user)));
     return admins.values().stream()
         .distinct()
         .filter(admin -> !loadedAdmins.contains(admin))

@@ -219,7 +219,7 @@ public final class ReuploadPermissions {
         && !ancestors.isTooLarge()
         && author.grants().stream()
             .filter(grant -> grant.isAdmin() && grant.isOpen())
-            .map(grant -> grant.place().op())
+            .map(grant -> grant.seniority().op())
             .anyMatch(add -> add.equals(group.created()) || ancestors.contains(add));
   }
 
@@ -258,7 +258,7 @@ public final class ReuploadPermissions {
     return Stream.ofNullable(rows.member(op.chat(), op.author()).membership())
         .flatMap(its -> its.grants().stream())
         .filter(grant -> grant.isOpen() && it.canRevoke(grant))
-        .map(grant -> grant.place().op());
+        .map(grant -> grant.seniority().op());
   }
 
   /** Returns an op's parents, with each buffered op replaced by the Add that authorizes it. */
@@ -271,7 +271,7 @@ public final class ReuploadPermissions {
   }
 
   private boolean isInTrunk(Hash chat, Hash id) {
-    OpPosition place = rows.place(chat, id);
-    return place != null && place.isInTrunk();
+    OpPosition opPosition = rows.opPosition(chat, id);
+    return opPosition != null && opPosition.isInTrunk();
   }
 }

@@ -58,8 +58,9 @@ public final class RosterHistory {
     if (roster == null) {
       return new RosterQuery.Ops(List.of());
     } else if (query instanceof RosterQuery.InTrunk asked) {
-      return new RosterQuery.Ops(asked.ids().stream().filter(op -> place(op) != null).toList());
-    } else if (query instanceof RosterQuery.Past asked) {
+      return new RosterQuery.Ops(
+          asked.ids().stream().filter(op -> opPosition(op) != null).toList());
+    } else if (query instanceof RosterQuery.Ancestors asked) {
       return new RosterQuery.Ops(inOrder(asked.of(), between(asked.of(), asked.without())));
     } else if (query instanceof RosterQuery.RemovalsOf asked) {
       return new RosterQuery.Ops(removalsOf(asked.node()));
@@ -97,8 +98,8 @@ public final class RosterHistory {
         .distinct()
         .flatMap(
             key -> requireNonNull(groups.member(rosterId(), key).membership()).grants().stream())
-        .filter(grant -> grant.power() && !grant.isOpen())
-        .map(grant -> grant.place().op())
+        .filter(grant -> grant.hasAuthority() && !grant.isOpen())
+        .map(grant -> grant.seniority().op())
         .toList();
   }
 
@@ -112,7 +113,7 @@ public final class RosterHistory {
       return List.of();
     }
     return posters.stream()
-        .max(Comparator.comparing(LimitedAdd::place))
+        .max(Comparator.comparing(LimitedAdd::seniority))
         .filter(this::hasEndedByResignation)
         .map(LimitedAdd::id)
         .stream()
@@ -126,7 +127,7 @@ public final class RosterHistory {
     Membership author = groups.member(rosterId(), link.author()).membership();
     return author != null
         && author.grants().stream()
-            .anyMatch(grant -> grant.power() && grant.until() == link.until());
+            .anyMatch(grant -> grant.hasAuthority() && grant.until() == link.until());
   }
 
   /**
@@ -155,9 +156,9 @@ public final class RosterHistory {
   }
 
   /** Returns an op's position in the graph; null outside the trunk. */
-  private @Nullable OpPosition place(Hash op) {
-    OpPosition place = groups.place(rosterId(), op);
-    return place == null || !place.isInTrunk() ? null : place;
+  private @Nullable OpPosition opPosition(Hash op) {
+    OpPosition opPosition = groups.opPosition(rosterId(), op);
+    return opPosition == null || !opPosition.isInTrunk() ? null : opPosition;
   }
 
   /**
@@ -171,52 +172,52 @@ public final class RosterHistory {
     Map<Hash, OpPosition> found = new HashMap<>();
     while (!walk.wanted.isEmpty()) {
       Hash op = walk.queue.remove();
-      OpPosition place = walk.places.get(op);
+      OpPosition opPosition = walk.opPositions.get(op);
       boolean isWanted = walk.wanted.remove(op);
       if (isWanted) {
-        found.put(op, place);
+        found.put(op, opPosition);
       }
-      requireNonNull(place).prev().forEach(named -> walk.reach(named, isWanted));
+      requireNonNull(opPosition).prev().forEach(named -> walk.reach(named, isWanted));
     }
     return found;
   }
 
   private final class Walk {
-    private final Map<Hash, OpPosition> places = new HashMap<>();
-    private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(places));
+    private final Map<Hash, OpPosition> opPositions = new HashMap<>();
+    private final PriorityQueue<Hash> queue = new PriorityQueue<>(deepestFirst(opPositions));
 
     /** The queued ops that are not yet known to be ancestors of an excluded op. */
     private final Set<Hash> wanted = new HashSet<>();
 
     private void reach(Hash op, boolean isWanted) {
-      OpPosition place = places.containsKey(op) ? null : place(op);
-      if (place != null) {
-        places.put(op, place);
+      OpPosition opPosition = opPositions.containsKey(op) ? null : opPosition(op);
+      if (opPosition != null) {
+        opPositions.put(op, opPosition);
         queue.add(op);
       }
       if (!isWanted) {
         wanted.remove(op);
-      } else if (place != null) {
+      } else if (opPosition != null) {
         wanted.add(op);
       }
     }
   }
 
-  private static Comparator<Hash> deepestFirst(Map<Hash, OpPosition> places) {
-    return Comparator.comparingInt((Hash op) -> -requireNonNull(places.get(op)).depth());
+  private static Comparator<Hash> deepestFirst(Map<Hash, OpPosition> opPositions) {
+    return Comparator.comparingInt((Hash op) -> -requireNonNull(opPositions.get(op)).depth());
   }
 
   /**
    * Depth first, so that a join comes just before the admin's op that names it: the receiver must
    * keep it in memory until then.
    */
-  private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> places) {
+  private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> opPositions) {
     Set<Hash> ordered = new LinkedHashSet<>();
-    Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(places::containsKey).toList());
+    Deque<Hash> path = new ArrayDeque<>(tips.stream().filter(opPositions::containsKey).toList());
     while (!path.isEmpty()) {
-      requireNonNull(places.get(path.peek())).prev().stream()
-          .filter(named -> places.containsKey(named) && !ordered.contains(named))
-          .min(deepestFirst(places))
+      requireNonNull(opPositions.get(path.peek())).prev().stream()
+          .filter(named -> opPositions.containsKey(named) && !ordered.contains(named))
+          .min(deepestFirst(opPositions))
           .ifPresentOrElse(path::push, () -> ordered.add(path.pop()));
     }
     return List.copyOf(ordered);
@@ -233,7 +234,7 @@ public final class RosterHistory {
       return List.of();
     }
     List<Hash> removals = new ArrayList<>();
-    byte[] prefix = GroupKeys.prefix(rosterId(), GroupKeys.PLACE);
+    byte[] prefix = GroupKeys.prefix(rosterId(), GroupKeys.OP_POSITION);
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
         Hash op = GroupKeys.opOf(rows.key());

@@ -101,7 +101,9 @@ final class SuccessorPermissions {
   private @Nullable MemberOp leaveToHonour(Address old, GroupOp now) {
     List<Hash> leaves = retired.leavesOf(old);
     // A leave that is not listed came after a removal, or its author's join is unauthorized.
-    if (leaves.size() != 1 || rows.place(chat, leaves.get(0)) == null || retired.isReplaced(old)) {
+    if (leaves.size() != 1
+        || rows.opPosition(chat, leaves.get(0)) == null
+        || retired.isReplaced(old)) {
       return null;
     }
     if (roster.lacksApproval(old)) {

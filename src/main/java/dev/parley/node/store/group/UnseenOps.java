@@ -31,7 +31,7 @@ final class UnseenOps {
   private final GroupRows rows;
   private final Hash chat;
   private final PriorityQueue<Seniority> queue = new PriorityQueue<>(Comparator.reverseOrder());
-  private final Map<Hash, OpPosition> places = new HashMap<>();
+  private final Map<Hash, OpPosition> opPositions = new HashMap<>();
   private final Map<Hash, Integer> reached = new HashMap<>();
 
   /** How many ops in the queue were reached only from the heads. */
@@ -59,7 +59,7 @@ final class UnseenOps {
     heads.forEach(op -> reach(op, BY_HEADS));
     Set<Hash> unseen = new HashSet<>();
     while (open > 0) {
-      if (places.size() > MAX_VISITED) {
+      if (opPositions.size() > MAX_VISITED) {
         return null;
       }
       Hash op = queue.remove().op();
@@ -68,7 +68,7 @@ final class UnseenOps {
         open--;
         unseen.add(op);
       }
-      requireNonNull(places.get(op)).prev().forEach(prev -> reach(prev, by));
+      requireNonNull(opPositions.get(op)).prev().forEach(prev -> reach(prev, by));
     }
     return unseen;
   }
@@ -76,11 +76,11 @@ final class UnseenOps {
   private void reach(Hash op, int by) {
     Integer before = reached.get(op);
     if (before == null) {
-      OpPosition place = requireNonNull(rows.place(chat, op));
-      places.put(op, place);
-      queue.add(place.seniority(op));
+      OpPosition opPosition = requireNonNull(rows.opPosition(chat, op));
+      opPositions.put(op, opPosition);
+      queue.add(opPosition.seniority(op));
       // The Create is an ancestor of every op.
-      int now = place.depth() == 0 ? by | BY_AUTHOR : by;
+      int now = opPosition.depth() == 0 ? by | BY_AUTHOR : by;
       reached.put(op, now);
       open += now == BY_HEADS ? 1 : 0;
     } else if ((before | by) != before) {

@@ -118,14 +118,14 @@ final class ChatSummaries {
     long newest = 0;
     int bytes = 0;
     List<RecentMessages.Line> lines = new ArrayList<>(RecentMessages.LINES);
-    byte[] place = place(chat, group);
+    byte[] keyPrefix = keyPrefix(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
-      messages.seekForPrev(MessageKeys.end(place));
+      messages.seekForPrev(MessageKeys.end(keyPrefix));
       for (int i = 0; messages.isValid(); i++, messages.prev()) {
         byte[] key = messages.key();
-        if (!Keys.startsWith(key, place)) {
+        if (!Keys.startsWith(key, keyPrefix)) {
           break;
         }
         // Each announcement may be followed by a response of every member.
@@ -155,7 +155,7 @@ final class ChatSummaries {
     return Preview.of(MessageValue.read(key, value, origins::of));
   }
 
-  private static byte[] place(Hash chat, @Nullable Group group) {
+  private static byte[] keyPrefix(Hash chat, @Nullable Group group) {
     return group == null ? MessageKeys.dialog(chat) : MessageKeys.group(chat);
   }
 
@@ -205,15 +205,15 @@ final class ChatSummaries {
     int unread = 0;
     Preview last = newest.last();
     boolean capped = false;
-    byte[] place = place(chat, group);
+    byte[] keyPrefix = keyPrefix(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
       // The last read message is shown if messages of non-members hide all others.
-      messages.seek(MessageKeys.at(place, newest.last() == null ? position : position + 1));
+      messages.seek(MessageKeys.at(keyPrefix, newest.last() == null ? position : position + 1));
       for (int i = 0; !capped && messages.isValid(); i++, messages.next()) {
         byte[] key = messages.key();
-        if (!Keys.startsWith(key, place)) {
+        if (!Keys.startsWith(key, keyPrefix)) {
           break;
         }
         capped = i > MAX_COUNTED || budget.isExhausted();

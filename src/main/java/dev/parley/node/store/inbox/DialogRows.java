@@ -150,13 +150,13 @@ public final class DialogRows {
 
   /** Moves an iterator to the latest message of a dialog; false if there is none. */
   public static boolean seekLatest(RocksIterator rows, Hash chat) {
-    byte[] place = MessageKeys.dialog(chat);
-    rows.seekForPrev(MessageKeys.end(place));
-    return isWithin(rows, place);
+    byte[] keyPrefix = MessageKeys.dialog(chat);
+    rows.seekForPrev(MessageKeys.end(keyPrefix));
+    return isWithin(rows, keyPrefix);
   }
 
-  private static boolean isWithin(RocksIterator rows, byte[] place) {
-    return rows.isValid() && Keys.startsWith(rows.key(), place);
+  private static boolean isWithin(RocksIterator rows, byte[] keyPrefix) {
+    return rows.isValid() && Keys.startsWith(rows.key(), keyPrefix);
   }
 
   private void moveRows(Message message, long from, long to) throws RocksDBException {

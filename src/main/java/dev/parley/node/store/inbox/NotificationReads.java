@@ -35,7 +35,8 @@ public final class NotificationReads {
    * @param starter the peer of a dialog, or who added the user to a group
    * @param since when the user joined, 0 for a dialog
    */
-  private record Chat(Notification news, boolean accepted, @Nullable Address starter, long since) {}
+  private record Chat(
+      Notification notification, boolean accepted, @Nullable Address starter, long since) {}
 
   private final Database database;
   private final GroupRows groups;
@@ -56,8 +57,8 @@ public final class NotificationReads {
     this.positions = new ReadPositions(database);
   }
 
-  public Notification.Notices noticesOf(Address user, List<Notification> news) {
-    List<Chat> chats = chats(user, news);
+  public Notification.Notices noticesOf(Address user, List<Notification> notifications) {
+    List<Chat> chats = chats(user, notifications);
     Set<Address> knownStarters =
         coMembers.among(
             chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
@@ -67,22 +68,25 @@ public final class NotificationReads {
             .filter(chat -> chat.accepted() || knownStarters.contains(chat.starter()))
             .filter(
                 chat ->
-                    chat.news().invites() ? beginsMembership(chat) : isUnread(user, chat, budget))
+                    chat.notification().invites()
+                        ? beginsMembership(chat)
+                        : isUnread(user, chat, budget))
             .map(
                 chat ->
-                    new Notification.Notice(chat.news(), chat.accepted() ? null : chat.starter()))
+                    new Notification.Notice(
+                        chat.notification(), chat.accepted() ? null : chat.starter()))
             .toList());
   }
 
   /** A later add only changes the user's role. */
   private static boolean beginsMembership(Chat chat) {
-    return chat.news().hlc() <= chat.since();
+    return chat.notification().hlc() <= chat.since();
   }
 
   /** The chats of the notifications, without groups that the user is no longer in. */
-  private List<Chat> chats(Address user, List<Notification> news) {
+  private List<Chat> chats(Address user, List<Notification> notifications) {
     List<Chat> chats = new ArrayList<>();
-    for (Notification one : news) {
+    for (Notification one : notifications) {
       boolean accepted = inbox.isAccepted(user, one.chat());
       if (one.inDialog()) {
         chats.add(new Chat(one, accepted, one.author(), 0));
@@ -98,19 +102,20 @@ public final class NotificationReads {
   }
 
   private boolean isUnread(Address user, Chat chat, Budget budget) {
-    Hash id = chat.news().chat();
-    boolean isDialog = chat.news().inDialog();
+    Hash id = chat.notification().chat();
+    boolean isDialog = chat.notification().inDialog();
     Group group = isDialog ? null : groups.group(id);
     RecentMessages recent = isDialog ? summaries.recentInDialog(id) : summaries.recentInGroup(id);
     ReadPosition read = positions.of(user, id);
     long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
-    return chat.news().hlc() > after
+    return chat.notification().hlc() > after
         && (summaries.unread(user, id, group, recent, after, budget).count() > 0
-            || isErased(chat.news()));
+            || isErased(chat.notification()));
   }
 
   /** A browser may show the text in a notification, so it must learn of the delete. */
-  private boolean isErased(Notification news) {
-    return DirectiveRows.isErased(database, requireNonNull(news.id()), news.author(), news.chat());
+  private boolean isErased(Notification notification) {
+    return DirectiveRows.isErased(
+        database, requireNonNull(notification.id()), notification.author(), notification.chat());
   }
 }

@@ -52,8 +52,8 @@ final class GroupVerifier {
       case GroupKeys.OP -> op(key, value);
       case GroupKeys.MEMBER -> member(key, MemberRow.decode(value));
       case GroupKeys.LISTED -> {
-        OpPosition place = rows.place(chat, Hash.of(value));
-        verifier.expect(place != null, Column.MEMBERS, key, "is not of a listed op");
+        OpPosition opPosition = rows.opPosition(chat, Hash.of(value));
+        verifier.expect(opPosition != null, Column.MEMBERS, key, "is not of a listed op");
         verifier.expect(
             GroupKeys.numberOf(key) <= rows.lastListed(chat),
             Column.MEMBERS,

@@ -186,11 +186,11 @@ public final class Verifier {
   }
 
   /** Checks a record: its index by key, its index by time, and its signature. */
-  void record(SignedRecord record, Column column, byte[] key, byte[] place) {
+  void record(SignedRecord record, Column column, byte[] key, byte[] keyPrefix) {
     records++;
     long fingerprint = Fingerprint.of(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
-    byte[] wanted = IndexEntry.of(record, place, fingerprint).encode();
+    byte[] wanted = IndexEntry.of(record, keyPrefix, fingerprint).encode();
     expect(seen != null, column, key, "has no index entry for its key " + record.key());
     expect(
         seen == null || Arrays.equals(seen, wanted),
@@ -364,8 +364,8 @@ public final class Verifier {
 
     private void message(byte[] key, byte[] value) {
       Message message = MessageValue.decode(key, value);
-      byte[] place = MessageKeys.place(message);
-      byte[] wanted = MessageKeys.message(place, message.hlc(), message.key());
+      byte[] keyPrefix = MessageKeys.keyPrefix(message);
+      byte[] wanted = MessageKeys.message(keyPrefix, message.hlc(), message.key());
       expect(Arrays.equals(key, wanted), Column.MESSAGES, key, "is not in its place");
       record(message, Column.MESSAGES, key, MessageKeys.indexed(message));
       for (byte[] row : DirectiveRows.keysOf(message)) {

@@ -67,8 +67,8 @@ final class Sweep {
   }
 
   private void addMessagesOf(Hash chat) {
-    for (byte[] place : MessageKeys.places(chat)) {
-      parts.add(new Part(Column.MESSAGES, place));
+    for (byte[] keyPrefix : MessageKeys.keyPrefixes(chat)) {
+      parts.add(new Part(Column.MESSAGES, keyPrefix));
     }
   }
 

@@ -83,11 +83,11 @@ final class CompareReads {
     return new Compare.Result(List.of(), false, refusal);
   }
 
-  private List<Compare.Part> parts(Query.Messages asked, @Nullable Group group, byte[] place) {
+  private List<Compare.Part> parts(Query.Messages asked, @Nullable Group group, byte[] keyPrefix) {
     List<Compare.Part> parts = new ArrayList<>();
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, asked.chat())) {
-      MessageReads.Walk walk = new MessageReads.Walk(rows, place, asked.range());
+      MessageReads.Walk walk = new MessageReads.Walk(rows, keyPrefix, asked.range());
       Bytes next;
       do {
         Summary summary = new Summary(rows, visibility, asked.range().limit());

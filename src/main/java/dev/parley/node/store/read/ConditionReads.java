@@ -78,7 +78,7 @@ final class ConditionReads {
 
   private boolean has(Hash chat, Hash message) {
     byte[] seen = database.get(Column.SEEN_MSG, message.view());
-    return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).place()).equals(chat);
+    return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).keyPrefix()).equals(chat);
   }
 
   /** Nobody gets a purged message, even while it still waits for its deletion. */

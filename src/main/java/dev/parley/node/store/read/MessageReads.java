@@ -76,11 +76,11 @@ final class MessageReads {
     }
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, chat)) {
-      byte[] place = peer == null ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
+      byte[] keyPrefix = peer == null ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
       RowReader visible =
           (key, value) ->
               visibility.allows(key, value) ? MessageValue.read(key, value, origins::of) : null;
-      return page(rows, place, query.range(), visible, read);
+      return page(rows, keyPrefix, query.range(), visible, read);
     }
   }
 
@@ -96,11 +96,11 @@ final class MessageReads {
   }
 
   /**
-   * @param place what all keys begin with; an HLC timestamp and an id follow
+   * @param keyPrefix what all keys begin with; an HLC timestamp and an id follow
    */
   private MessagesPage page(
       RocksIterator rows,
-      byte[] place,
+      byte[] keyPrefix,
       MessageRange range,
       RowReader reader,
       @Nullable ReadPosition read) {
@@ -123,7 +123,7 @@ final class MessageReads {
             }
           }
         };
-    Bytes next = new Walk(rows, place, range).fill(page);
+    Bytes next = new Walk(rows, keyPrefix, range).fill(page);
     return new MessagesPage(messages, next, read);
   }
 
@@ -134,11 +134,11 @@ final class MessageReads {
     private final byte[] low;
     private final byte[] high;
 
-    Walk(RocksIterator rows, byte[] place, MessageRange range) {
+    Walk(RocksIterator rows, byte[] keyPrefix, MessageRange range) {
       this.rows = rows;
       this.ascending = range.ascending();
-      this.low = low(place, range);
-      this.high = high(place, range);
+      this.low = low(keyPrefix, range);
+      this.high = high(keyPrefix, range);
       if (ascending) {
         rows.seek(low);
       } else {
@@ -184,25 +184,25 @@ final class MessageReads {
   }
 
   /** The first key of the range. */
-  private static byte[] low(byte[] place, MessageRange range) {
-    byte[] from = MessageKeys.at(place, Hlc.of(range.fromMs(), 0));
+  private static byte[] low(byte[] keyPrefix, MessageRange range) {
+    byte[] from = MessageKeys.at(keyPrefix, Hlc.of(range.fromMs(), 0));
     if (range.after() == null) {
       return from;
     }
     // After all messages with this cursor.
     byte[] highest = new byte[Hash.LENGTH];
     Arrays.fill(highest, (byte) -1);
-    byte[] after = Keys.join(place, range.after().view(), highest);
+    byte[] after = Keys.join(keyPrefix, range.after().view(), highest);
     return Arrays.compareUnsigned(from, after) > 0 ? from : after;
   }
 
   /** The first key after the range. */
-  private static byte[] high(byte[] place, MessageRange range) {
-    byte[] to = MessageKeys.at(place, Hlc.of(range.toMs(), Hlc.MAX_LOGICAL) + 1);
+  private static byte[] high(byte[] keyPrefix, MessageRange range) {
+    byte[] to = MessageKeys.at(keyPrefix, Hlc.of(range.toMs(), Hlc.MAX_LOGICAL) + 1);
     if (range.before() == null) {
       return to;
     }
-    byte[] before = Keys.join(place, range.before().view());
+    byte[] before = Keys.join(keyPrefix, range.before().view());
     return Arrays.compareUnsigned(to, before) < 0 ? to : before;
   }
 

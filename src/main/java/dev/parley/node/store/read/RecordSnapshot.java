@@ -85,7 +85,7 @@ public final class RecordSnapshot implements AutoCloseable {
       for (; rows.isValid() && rows.key()[0] == Domain.MEMBERS.ordinal(); rows.next()) {
         Hash id = Keys.hash(rows.key(), 1 + Keys.HLC);
         IndexEntry entry = IndexEntry.of(required(Column.SEEN_MEMBER, id.view()));
-        if (chats.test(Hash.of(entry.place()))) {
+        if (chats.test(Hash.of(entry.keyPrefix()))) {
           byte[] key = table.rowKey(id, entry);
           action.accept(table.decode(key, required(table.column(), key)));
         }

@@ -148,7 +148,7 @@ public final class StoreReads {
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
     } else if (query instanceof Query.ShouldNotify asked) {
-      return notifications.noticesOf(asked.user(), asked.news());
+      return notifications.noticesOf(asked.user(), asked.notifications());
     } else if (query instanceof Query.Members asked) {
       return members(asked);
     } else if (query instanceof Query.GroupOps asked) {
@@ -167,7 +167,7 @@ public final class StoreReads {
       return listedGroups.upkeep(asked);
     } else if (query instanceof Query.CurrentRoster) {
       return roster.current();
-    } else if (query instanceof Query.StandingsOf asked) {
+    } else if (query instanceof Query.RosterStatusesOf asked) {
       return new RosterStatus.Page(asked.keys().stream().map(rosterRows::statusOf).toList());
     } else if (query instanceof RosterQuery asked) {
       return rosterHistory.answer(asked);
@@ -212,7 +212,7 @@ public final class StoreReads {
         .anyMatch(
             stored ->
                 stored instanceof MemberOp op
-                    ? groups.place(op.chat(), op.key()) != null
+                    ? groups.opPosition(op.chat(), op.key()) != null
                     : stored.author().equals(user)
                         && Query.Write.of(stored).version() >= write.version());
   }
@@ -378,7 +378,7 @@ public final class StoreReads {
         && page.size() < asked.limit()
         && termsBytes < MAX_TERMS_BYTES_PER_PAGE) {
       Hash id = queue.remove();
-      MemberOp op = groups.place(chat, id) == null ? null : groups.op(chat, id);
+      MemberOp op = groups.opPosition(chat, id) == null ? null : groups.op(chat, id);
       if (op != null) {
         page.add(op);
         termsBytes += op.contentBytes();

@@ -287,7 +287,7 @@ public final class Retention {
       batch.delete(Column.TIMELINE, row);
     }
     if (random.nextInt(RANGE_EVERY) == 0) {
-      batch.deleteRange(Column.MESSAGES, MessageKeys.at(MessageKeys.placeOf(key), 0), key);
+      batch.deleteRange(Column.MESSAGES, MessageKeys.at(MessageKeys.keyPrefixOf(key), 0), key);
       if (isOldest) {
         batch.deleteRange(Column.TIMELINE, oldest(), row);
       }

@@ -82,9 +82,10 @@ public final class Batch implements AutoCloseable {
   /**
    * Adds a record to the indexes of its domain: by key, by time, by author, and the Merkle tree.
    */
-  public void index(SignedRecord record, byte[] place, long fingerprint) throws RocksDBException {
+  public void index(SignedRecord record, byte[] keyPrefix, long fingerprint)
+      throws RocksDBException {
     byte[] key = record.key().view();
-    IndexEntry entry = IndexEntry.of(record, place, fingerprint);
+    IndexEntry entry = IndexEntry.of(record, keyPrefix, fingerprint);
     put(Column.seen(record.domain()), key, entry.encode());
     authors.add(entry.author(), entry.bytes());
     put(

@@ -9,7 +9,7 @@ import java.util.List;
 /** The column families, with the length of the key prefix that their bloom filters use. */
 public enum Column implements Family {
   /** {@code prefix[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
-  MESSAGES(MessageKeys.PLACE),
+  MESSAGES(MessageKeys.PREFIX_LENGTH),
   /** {@code msg_id[32]} to an {@link IndexEntry} with {@link MessageKeys#indexed}. */
   SEEN_MSG(2),
   /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */

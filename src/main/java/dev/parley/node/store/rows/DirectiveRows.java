@@ -23,7 +23,7 @@ import org.rocksdb.RocksDBException;
 public final class DirectiveRows {
 
   /** The length of the prefix in the bloom filter. It covers a chat's key prefix. */
-  static final int PREFIX = 1 + MessageKeys.PLACE;
+  static final int PREFIX = 1 + MessageKeys.PREFIX_LENGTH;
 
   private static final byte TO = 0;
   private static final byte ERASES = 1;
@@ -43,9 +43,9 @@ public final class DirectiveRows {
     }
     Hash id = message.key();
     if (directive.isAddressed()) {
-      byte[] place = MessageKeys.place(message);
+      byte[] keyPrefix = MessageKeys.keyPrefix(message);
       return directive.to().stream()
-          .map(user -> MessageKeys.message(addressedTo(place, user), message.hlc(), id))
+          .map(user -> MessageKeys.message(addressedTo(keyPrefix, user), message.hlc(), id))
           .toList();
     }
     if (directive.until() != 0) {
@@ -67,8 +67,8 @@ public final class DirectiveRows {
   }
 
   /** The prefix of the rows of the messages in a prefix that are addressed to a user. */
-  public static byte[] addressedTo(byte[] place, Address user) {
-    return Keys.join(new byte[] {TO}, place, user.view());
+  public static byte[] addressedTo(byte[] keyPrefix, Address user) {
+    return Keys.join(new byte[] {TO}, keyPrefix, user.view());
   }
 
   private static byte[] erasing(Hash erased, Address author, Hash chat) {

@@ -103,11 +103,11 @@ public final class FileRows {
 
   /** Deletes the stored record with this key. */
   public void delete(Batch batch, Hash key, IndexEntry seen) throws RocksDBException {
-    FileRef ref = refOf(seen.place());
+    FileRef ref = refOf(seen.keyPrefix());
     FileRecord before = first(ref, batch);
-    batch.delete(Column.FILES, seen.place());
+    batch.delete(Column.FILES, seen.keyPrefix());
     batch.unindex(Domain.FILES, key, seen);
-    changed(batch, ref, before, firstBut(ref, seen.place()));
+    changed(batch, ref, before, firstBut(ref, seen.keyPrefix()));
   }
 
   private static void changed(

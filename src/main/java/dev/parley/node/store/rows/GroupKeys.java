@@ -21,7 +21,7 @@ public final class GroupKeys {
   public static final byte OP = 0;
 
   /** {@code op_id[32]} to the {@link OpPosition} of an op that is listed for clients. */
-  public static final byte PLACE = 1;
+  public static final byte OP_POSITION = 1;
 
   /** {@code missing[32] op_id[32]}: an op that may be authorized waits for a missing ancestor. */
   public static final byte WAITING = 2;
@@ -30,7 +30,7 @@ public final class GroupKeys {
   public static final byte MEMBER = 3;
 
   /** {@code user[20] time[8]} to the user's role from then on. */
-  static final byte STANDING = 4;
+  static final byte ROLE_CHANGE = 4;
 
   /** {@code depth[4] op_id[32]} to an admin, by seniority. */
   public static final byte ADMIN = 5;
@@ -112,8 +112,8 @@ public final class GroupKeys {
     return key(chat, OP, Hash.LENGTH).put(id.view()).array();
   }
 
-  public static byte[] place(Hash chat, Hash id) {
-    return key(chat, PLACE, Hash.LENGTH).put(id.view()).array();
+  public static byte[] opPosition(Hash chat, Hash id) {
+    return key(chat, OP_POSITION, Hash.LENGTH).put(id.view()).array();
   }
 
   public static byte[] waiting(Hash chat, Hash missing, Hash id) {
@@ -130,11 +130,14 @@ public final class GroupKeys {
   }
 
   static byte[] statusOf(Hash chat, Address user, long time) {
-    return key(chat, STANDING, Address.LENGTH + 8).put(user.view()).putLong(time).array();
+    return key(chat, ROLE_CHANGE, Address.LENGTH + 8).put(user.view()).putLong(time).array();
   }
 
-  public static byte[] seniority(Hash chat, byte form, Seniority place) {
-    return key(chat, form, 4 + Hash.LENGTH).putInt(place.depth()).put(place.op().view()).array();
+  public static byte[] seniority(Hash chat, byte form, Seniority seniority) {
+    return key(chat, form, 4 + Hash.LENGTH)
+        .putInt(seniority.depth())
+        .put(seniority.op().view())
+        .array();
   }
 
   public static byte[] listed(Hash chat, long number) {

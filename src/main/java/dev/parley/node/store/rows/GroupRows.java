@@ -147,8 +147,8 @@ public final class GroupRows {
   }
 
   /** The position of an op, null if it is not listed for clients. */
-  public @Nullable OpPosition place(Hash chat, Hash op) {
-    byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
+  public @Nullable OpPosition opPosition(Hash chat, Hash op) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.opPosition(chat, op));
     return value == null ? null : OpPosition.of(value);
   }
 
@@ -254,20 +254,20 @@ public final class GroupRows {
 
   /** Returns the invitation that authorizes a grant; null if an admin signed the grant. */
   public @Nullable LimitedAdd linkOf(Hash chat, Grant grant) {
-    OpPosition place = grant.isAdmin() ? null : place(chat, grant.place().op());
-    return place == null || place.prev().size() != 1
+    OpPosition opPosition = grant.isAdmin() ? null : opPosition(chat, grant.seniority().op());
+    return opPosition == null || opPosition.prev().size() != 1
         ? null
-        : limited(chat, grant.by(), place.prev().get(0));
+        : limited(chat, grant.by(), opPosition.prev().get(0));
   }
 
   /**
    * Returns the former admins, junior to the given seniority, whose authority has no terminator
    * yet.
    */
-  public Stream<Address> leftAfter(Hash chat, Seniority place) {
+  public Stream<Address> leftAfter(Hash chat, Seniority seniority) {
     return scan(
         GroupKeys.prefix(chat, GroupKeys.LEFT),
-        GroupKeys.seniority(chat, GroupKeys.LEFT, place),
+        GroupKeys.seniority(chat, GroupKeys.LEFT, seniority),
         (key, user) -> Address.of(user));
   }
 
@@ -311,16 +311,17 @@ public final class GroupRows {
     }
     MemberRow row = MemberRow.of(membership);
     rows.put(Bytes.of(GroupKeys.member(chat, user)), row.encode());
-    for (Membership.Standing standing : membership.standings()) {
-      byte[] role = {(byte) (standing.role() == null ? -1 : standing.role().ordinal())};
-      rows.put(Bytes.of(GroupKeys.statusOf(chat, user, standing.from())), role);
+    for (Membership.RoleChange roleChange : membership.roleChanges()) {
+      byte[] role = {(byte) (roleChange.role() == null ? -1 : roleChange.role().ordinal())};
+      rows.put(Bytes.of(GroupKeys.statusOf(chat, user, roleChange.from())), role);
     }
     if (row.rank() != null) {
       rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.ADMIN, row.rank())), user.view());
     }
     for (Grant grant : membership.grants()) {
-      if (grant.power() && !grant.isOpen()) {
-        rows.put(Bytes.of(GroupKeys.seniority(chat, GroupKeys.LEFT, grant.place())), user.view());
+      if (grant.hasAuthority() && !grant.isOpen()) {
+        rows.put(
+            Bytes.of(GroupKeys.seniority(chat, GroupKeys.LEFT, grant.seniority())), user.view());
       }
     }
     return rows;
@@ -343,7 +344,7 @@ public final class GroupRows {
 
   /** Returns the rows derived from an authorized op, apart from those of its target. */
   public static Map<Bytes, byte[]> rowsOf(
-      Hash chat, ChatKind kind, GroupOp op, Seniority place, boolean isLimitedOp) {
+      Hash chat, ChatKind kind, GroupOp op, Seniority seniority, boolean isLimitedOp) {
     if (isLimitedOp) {
       return Map.of(
           Bytes.of(GroupKeys.of(chat, GroupKeys.ADDED, op.prev().get(0), op.id())),
@@ -365,9 +366,10 @@ public final class GroupRows {
     return switch (op.type()) {
       case CONFIGURE ->
           Map.of(
-              Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, place)),
+              Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, seniority)),
               op.terms().bytes().view());
-      case PURGE -> Map.of(Bytes.of(GroupKeys.seniority(chat, GroupKeys.PURGE, place)), NOTHING);
+      case PURGE ->
+          Map.of(Bytes.of(GroupKeys.seniority(chat, GroupKeys.PURGE, seniority)), NOTHING);
       default -> Map.of();
     };
   }

@@ -9,16 +9,16 @@ import java.nio.ByteBuffer;
  * A value of the {@code seen_*} columns, the index of records by id or key. It has all that is
  * needed to delete a record without reading it.
  *
- * @param place the record's key in its own column, or the beginning of that key
+ * @param keyPrefix the record's key in its own column, or the beginning of that key
  * @param bytes what the record counts for its author: see {@link AuthorBytes#sizeOf}
  */
-public record IndexEntry(byte[] place, Address author, int bytes, long hlc, long fingerprint) {
+public record IndexEntry(byte[] keyPrefix, Address author, int bytes, long hlc, long fingerprint) {
 
   private static final int TAIL = Address.LENGTH + Integer.BYTES + 2 * Long.BYTES;
 
-  public static IndexEntry of(SignedRecord record, byte[] place, long fingerprint) {
+  public static IndexEntry of(SignedRecord record, byte[] keyPrefix, long fingerprint) {
     return new IndexEntry(
-        place, record.author(), AuthorBytes.sizeOf(record), record.hlc(), fingerprint);
+        keyPrefix, record.author(), AuthorBytes.sizeOf(record), record.hlc(), fingerprint);
   }
 
   public static IndexEntry of(byte[] value) {
@@ -36,8 +36,8 @@ public record IndexEntry(byte[] place, Address author, int bytes, long hlc, long
   }
 
   public byte[] encode() {
-    return ByteBuffer.allocate(place.length + TAIL)
-        .put(place)
+    return ByteBuffer.allocate(keyPrefix.length + TAIL)
+        .put(keyPrefix)
         .put(author.view())
         .putInt(bytes)
         .putLong(hlc)

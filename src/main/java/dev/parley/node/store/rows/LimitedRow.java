@@ -24,7 +24,7 @@ public final class LimitedRow {
     int flags = (add.forNodes() ? FOR_NODES : 0) | (add.ended() ? ENDED : 0);
     flags |= (add.inviter() == null ? 0 : HAS_INVITER) | (add.group() == null ? 0 : HAS_GROUP);
     ByteBuffer out = ByteBuffer.allocate(length(flags));
-    out.put((byte) flags).put((byte) add.role().ordinal()).putInt(add.place().depth());
+    out.put((byte) flags).put((byte) add.role().ordinal()).putInt(add.seniority().depth());
     out.put(add.author().view());
     if (add.inviter() != null) {
       out.put(add.inviter().view());

@@ -52,7 +52,7 @@ public record MemberRow(
         membership.role(),
         membership.since(),
         origin == null ? null : origin.by(),
-        senior == null ? null : senior.place(),
+        senior == null ? null : senior.seniority(),
         membership.hasEndedGrant(),
         membership.grants().size() > MAX_GRANTS ? null : membership);
   }
@@ -77,7 +77,7 @@ public record MemberRow(
 
   /** Whether an op that the user signs may be authorized. */
   public boolean mayHaveAuthority() {
-    return membership == null || membership.grants().stream().anyMatch(Grant::power);
+    return membership == null || membership.grants().stream().anyMatch(Grant::hasAuthority);
   }
 
   byte[] encode() {
@@ -88,9 +88,9 @@ public record MemberRow(
     put(out, rank == null ? new Seniority(-1, Hash.of(new byte[Hash.LENGTH])) : rank);
     out.put((byte) (membership != null ? grants.size() : hasLostRole ? TOO_MANY : TOO_MANY_OPEN));
     for (Grant grant : grants) {
-      put(out, grant.place()).put((byte) grant.role().ordinal()).put(grant.by().view());
+      put(out, grant.seniority()).put((byte) grant.role().ordinal()).put(grant.by().view());
       out.putLong(grant.from()).putLong(grant.until());
-      out.put((byte) (grant.removed() ? 1 : 0)).put((byte) (grant.power() ? 1 : 0));
+      out.put((byte) (grant.removed() ? 1 : 0)).put((byte) (grant.hasAuthority() ? 1 : 0));
     }
     return out.array();
   }
@@ -137,8 +137,8 @@ public record MemberRow(
     return number < 0 ? null : Role.of(number);
   }
 
-  private static ByteBuffer put(ByteBuffer out, Seniority place) {
-    return out.putInt(place.depth()).put(place.op().view());
+  private static ByteBuffer put(ByteBuffer out, Seniority seniority) {
+    return out.putInt(seniority.depth()).put(seniority.op().view());
   }
 
   private static Seniority seniority(ByteBuffer in) {

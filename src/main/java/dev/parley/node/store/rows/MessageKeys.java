@@ -19,9 +19,9 @@ import java.util.List;
 public final class MessageKeys {
 
   /** The length of a prefix: kind and chat id. */
-  public static final int PLACE = 1 + Hash.LENGTH;
+  public static final int PREFIX_LENGTH = 1 + Hash.LENGTH;
 
-  private static final int ID = PLACE + Keys.HLC;
+  private static final int ID = PREFIX_LENGTH + Keys.HLC;
 
   public static final int LENGTH = ID + Hash.LENGTH;
 
@@ -33,25 +33,25 @@ public final class MessageKeys {
   private MessageKeys() {}
 
   public static byte[] dialog(Hash chat) {
-    return place(DIALOG, chat);
+    return keyPrefix(DIALOG, chat);
   }
 
   /** The prefix of a group's or channel's messages. */
   public static byte[] group(Hash chat) {
-    return place(GROUP, chat);
+    return keyPrefix(GROUP, chat);
   }
 
   /** The prefix of a chat's messages that have {@code to}. */
   public static byte[] addressed(Hash chat, boolean inDialog) {
-    return place(inDialog ? ADDRESSED_IN_DIALOG : ADDRESSED_IN_GROUP, chat);
+    return keyPrefix(inDialog ? ADDRESSED_IN_DIALOG : ADDRESSED_IN_GROUP, chat);
   }
 
   /** All prefixes in which messages with this chat id can be. */
-  public static List<byte[]> places(Hash chat) {
+  public static List<byte[]> keyPrefixes(Hash chat) {
     return List.of(dialog(chat), group(chat), addressed(chat, true), addressed(chat, false));
   }
 
-  public static byte[] place(Message message) {
+  public static byte[] keyPrefix(Message message) {
     boolean inDialog = message.kind() == ChatKind.DM;
     if (message.directive().isAddressed()) {
       return addressed(message.chat(), inDialog);
@@ -64,54 +64,55 @@ public final class MessageKeys {
    * most messages can be deleted without reading them.
    */
   public static byte[] indexed(Message message) {
-    return Arrays.copyOf(place(message), message.directive().isNone() ? PLACE : PLACE + 1);
+    return Arrays.copyOf(
+        keyPrefix(message), message.directive().isNone() ? PREFIX_LENGTH : PREFIX_LENGTH + 1);
   }
 
   public static boolean hasDirective(IndexEntry seen) {
-    return seen.place().length > PLACE;
+    return seen.keyPrefix().length > PREFIX_LENGTH;
   }
 
   /** Whether this is the prefix of the messages that a dialog lists. */
-  public static boolean isDialog(byte[] keyOrPlace) {
-    return keyOrPlace[0] == DIALOG;
+  public static boolean isDialog(byte[] keyOrPrefix) {
+    return keyOrPrefix[0] == DIALOG;
   }
 
-  public static boolean isAddressed(byte[] keyOrPlace) {
-    return keyOrPlace[0] == ADDRESSED_IN_DIALOG || keyOrPlace[0] == ADDRESSED_IN_GROUP;
+  public static boolean isAddressed(byte[] keyOrPrefix) {
+    return keyOrPrefix[0] == ADDRESSED_IN_DIALOG || keyOrPrefix[0] == ADDRESSED_IN_GROUP;
   }
 
-  private static byte[] place(byte kind, Hash chat) {
-    return ByteBuffer.allocate(PLACE).put(kind).put(chat.view()).array();
+  private static byte[] keyPrefix(byte kind, Hash chat) {
+    return ByteBuffer.allocate(PREFIX_LENGTH).put(kind).put(chat.view()).array();
   }
 
-  public static byte[] message(byte[] place, long hlc, Hash id) {
-    return ByteBuffer.allocate(place.length + Keys.HLC + Hash.LENGTH)
-        .put(place)
+  public static byte[] message(byte[] keyPrefix, long hlc, Hash id) {
+    return ByteBuffer.allocate(keyPrefix.length + Keys.HLC + Hash.LENGTH)
+        .put(keyPrefix)
         .putLong(hlc)
         .put(id.view())
         .array();
   }
 
   /** A bound before all messages with the timestamp {@code hlc}. */
-  public static byte[] at(byte[] place, long hlc) {
-    return ByteBuffer.allocate(place.length + Keys.HLC).put(place).putLong(hlc).array();
+  public static byte[] at(byte[] keyPrefix, long hlc) {
+    return ByteBuffer.allocate(keyPrefix.length + Keys.HLC).put(keyPrefix).putLong(hlc).array();
   }
 
   /** A bound after all messages. */
-  public static byte[] end(byte[] place) {
-    return at(place, -1L);
+  public static byte[] end(byte[] keyPrefix) {
+    return at(keyPrefix, -1L);
   }
 
-  public static byte[] placeOf(byte[] key) {
-    return Keys.slice(key, 0, PLACE);
+  public static byte[] keyPrefixOf(byte[] key) {
+    return Keys.slice(key, 0, PREFIX_LENGTH);
   }
 
-  public static Hash chatOf(byte[] keyOrPlace) {
-    return Keys.hash(keyOrPlace, 1);
+  public static Hash chatOf(byte[] keyOrPrefix) {
+    return Keys.hash(keyOrPrefix, 1);
   }
 
   public static long hlcOf(byte[] key) {
-    return Keys.longAt(key, PLACE);
+    return Keys.longAt(key, PREFIX_LENGTH);
   }
 
   public static Hash idOf(byte[] key) {
@@ -126,6 +127,6 @@ public final class MessageKeys {
 
   /** The key of a known message. */
   public static byte[] of(Hash id, IndexEntry seen) {
-    return message(placeOf(seen.place()), seen.hlc(), id);
+    return message(keyPrefixOf(seen.keyPrefix()), seen.hlc(), id);
   }
 }

@@ -32,8 +32,8 @@ public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
   /** Computes an op's position from those of its parents. */
   public static OpPosition after(Collection<OpPosition> named, GroupOp op, Part part) {
     int depth = 0;
-    for (OpPosition place : named) {
-      depth = Math.max(depth, place.depth + 1);
+    for (OpPosition opPosition : named) {
+      depth = Math.max(depth, opPosition.depth + 1);
     }
     return new OpPosition(depth, op.hlc(), part, part == Part.LEAVE ? List.of() : op.prev());
   }

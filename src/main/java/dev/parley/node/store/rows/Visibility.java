@@ -35,7 +35,7 @@ public final class Visibility implements AutoCloseable {
   private final Map<Address, Boolean> mayWrite = new HashMap<>();
 
   /** Opened lazily, for the first author who may not write now. */
-  private @Nullable RocksIterator standings;
+  private @Nullable RocksIterator roleChanges;
 
   private Visibility(
       Database database, @Nullable Group group, Hash chat, BiPredicate<Group, Role> permission) {
@@ -109,16 +109,16 @@ public final class Visibility implements AutoCloseable {
   }
 
   private @Nullable Role roleAt(Address author, long hlc) {
-    if (standings == null) {
-      standings = database.within(Column.MEMBERS);
+    if (roleChanges == null) {
+      roleChanges = database.within(Column.MEMBERS);
     }
-    return GroupRows.roleAt(standings, chat, author, hlc);
+    return GroupRows.roleAt(roleChanges, chat, author, hlc);
   }
 
   @Override
   public void close() {
-    if (standings != null) {
-      standings.close();
+    if (roleChanges != null) {
+      roleChanges.close();
     }
   }
 }

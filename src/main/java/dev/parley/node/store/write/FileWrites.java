@@ -56,7 +56,7 @@ final class FileWrites {
     }
     Refusal refusal = first != null && record.isWithdrawal() ? null : authority(record);
     return refusal == null
-        ? store(record.stamped(clock.tick()), null)
+        ? store(record.withHlc(clock.tick()), null)
         : Outcome.refused(record.key(), refusal);
   }
 
@@ -75,7 +75,7 @@ final class FileWrites {
   }
 
   private Outcome applyKnown(FileRecord record, IndexEntry seen) throws RocksDBException {
-    FileRecord held = FileRows.decode(requireNonNull(database.get(Column.FILES, seen.place())));
+    FileRecord held = FileRows.decode(requireNonNull(database.get(Column.FILES, seen.keyPrefix())));
     return ConflictOrder.ORDER.compare(record, held) < 0
         ? store(record, seen)
         : Outcome.known(record.key(), seen.hlc());

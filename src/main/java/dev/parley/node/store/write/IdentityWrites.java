@@ -45,7 +45,7 @@ final class IdentityWrites {
       byte[] seen = requireNonNull(database.get(Column.SEEN_IDENTITY, identity.key().view()));
       batch.unindex(Domain.IDENTITY, identity.key(), IndexEntry.of(seen));
     }
-    Identity stamped = source == Source.LOCAL ? identity.stamped(clock.tick()) : identity;
+    Identity stamped = source == Source.LOCAL ? identity.withHlc(clock.tick()) : identity;
     byte[] encoded = RecordCodec.encode(stamped);
     batch.touch(identity.key());
     batch.put(Column.IDENTITY, identity.author().view(), encoded);

@@ -73,7 +73,7 @@ final class MessageWrites {
     if (source == Source.REPLICA) {
       return add(message, isVisible(message));
     }
-    Message stamped = message.stamped(clock.tick());
+    Message stamped = message.withHlc(clock.tick());
     Refusal refusal = authorize(stamped);
     return refusal == null ? add(stamped, true) : Outcome.refused(message.key(), refusal);
   }
@@ -156,7 +156,7 @@ final class MessageWrites {
   }
 
   private Outcome store(Message message) throws RocksDBException {
-    byte[] key = MessageKeys.message(MessageKeys.place(message), message.hlc(), message.key());
+    byte[] key = MessageKeys.message(MessageKeys.keyPrefix(message), message.hlc(), message.key());
     inbox.accept(message);
     batch.touch(message.key());
     message.directive().erases().forEach(batch::touch);

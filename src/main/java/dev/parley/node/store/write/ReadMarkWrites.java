@@ -58,8 +58,8 @@ final class ReadMarkWrites {
 
   Outcome apply(ReadMark mark, Source source) throws RocksDBException {
     batch.flushIfTouched(mark.key());
-    byte[] place = Keys.readMark(mark.author(), mark.chat());
-    ReadMark held = held(place);
+    byte[] keyPrefix = Keys.readMark(mark.author(), mark.chat());
+    ReadMark held = held(keyPrefix);
     if (source == Source.LOCAL && !mark.isWithin(clock.nextMs())) {
       return Outcome.refused(mark.key(), Refusal.NOT_YET_READ);
     }
@@ -73,11 +73,11 @@ final class ReadMarkWrites {
     if (held != null) {
       unindex(held);
     }
-    ReadMark stamped = source == Source.LOCAL ? mark.stamped(clock.tick()) : mark;
+    ReadMark stamped = source == Source.LOCAL ? mark.withHlc(clock.tick()) : mark;
     byte[] encoded = RecordCodec.encode(stamped);
     batch.touch(mark.key());
-    batch.put(Column.READS, place, encoded);
-    batch.index(stamped, place, Fingerprint.ofEncoded(encoded));
+    batch.put(Column.READS, keyPrefix, encoded);
+    batch.index(stamped, keyPrefix, Fingerprint.ofEncoded(encoded));
     if (held == null || held.position() != stamped.position()) {
       arrived(stamped);
     }
@@ -95,10 +95,10 @@ final class ReadMarkWrites {
    * read receipt, since notifying all would cause a quadratic number of events.
    */
   private @Nullable Address authorAt(Hash chat, long position) {
-    byte[] place = MessageKeys.group(chat);
+    byte[] keyPrefix = MessageKeys.group(chat);
     try (RocksIterator rows = database.within(Column.MESSAGES)) {
-      rows.seekForPrev(MessageKeys.at(place, position + 1));
-      return rows.isValid() && Keys.startsWith(rows.key(), place)
+      rows.seekForPrev(MessageKeys.at(keyPrefix, position + 1));
+      return rows.isValid() && Keys.startsWith(rows.key(), keyPrefix)
           ? MessageValue.author(rows.value())
           : null;
     }
@@ -122,7 +122,7 @@ final class ReadMarkWrites {
             database.get(Column.SEEN_READ, Keys.slice(rows.key(), 1 + Keys.HLC, Hash.LENGTH));
         // An index row without a record is damage, which `parley verify` reports. It must not
         // prevent the start.
-        ReadMark mark = seen == null ? null : held(IndexEntry.of(seen).place());
+        ReadMark mark = seen == null ? null : held(IndexEntry.of(seen).keyPrefix());
         if (mark != null && !mark.isWithin(Math.min(Hlc.physicalMs(mark.hlc()), latestMs))) {
           unindex(mark);
           batch.delete(Column.READS, Keys.readMark(mark.author(), mark.chat()));
@@ -148,8 +148,8 @@ final class ReadMarkWrites {
         || groups.member(mark.chat(), mark.author()).isMember();
   }
 
-  private @Nullable ReadMark held(byte[] place) {
-    byte[] encoded = database.get(Column.READS, place);
+  private @Nullable ReadMark held(byte[] keyPrefix) {
+    byte[] encoded = database.get(Column.READS, keyPrefix);
     return encoded == null ? null : (ReadMark) RecordCodec.decode(Domain.READS, encoded);
   }
 }

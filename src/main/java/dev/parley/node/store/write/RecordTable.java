@@ -100,7 +100,7 @@ public sealed interface RecordTable {
 
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
-      return GroupKeys.op(Hash.of(entry.place()), key);
+      return GroupKeys.op(Hash.of(entry.keyPrefix()), key);
     }
 
     @Override
@@ -119,7 +119,7 @@ public sealed interface RecordTable {
 
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
-      return entry.place();
+      return entry.keyPrefix();
     }
 
     @Override
@@ -133,7 +133,7 @@ public sealed interface RecordTable {
   record Files(Domain domain, Column column) implements RecordTable {
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
-      return entry.place();
+      return entry.keyPrefix();
     }
 
     @Override
@@ -148,7 +148,7 @@ public sealed interface RecordTable {
 
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
-      return entry.place();
+      return entry.keyPrefix();
     }
 
     @Override

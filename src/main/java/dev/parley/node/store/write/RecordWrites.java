@@ -192,7 +192,7 @@ public final class RecordWrites implements AutoCloseable {
       case MEMBERS -> {
         MemberOp op = (MemberOp) record;
         batch.flushIfTouched(op.chat());
-        yield new GroupRows(database).place(op.chat(), op.key()) != null;
+        yield new GroupRows(database).opPosition(op.chat(), op.key()) != null;
       }
       case IDENTITY, READS -> true;
     };

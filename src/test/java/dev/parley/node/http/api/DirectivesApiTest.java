@@ -78,7 +78,7 @@ class DirectivesApiTest {
     refused(stranger.send(stranger.message(group, GROUP, to(ben))), 403, "not_member");
     long later = System.currentTimeMillis() + 1;
     Message ofStranger = Records.addressed(stranger.address(), group, GROUP, later, ben.address());
-    node.store(List.of(ofStranger.stamped(Hlc.of(later, 0))), Submission.Source.REPLICA);
+    node.store(List.of(ofStranger.withHlc(Hlc.of(later, 0))), Submission.Source.REPLICA);
 
     String toBen = messages(group) + "?to=" + ben.address();
     assertThat(cem.listed(toBen)).containsExactly(ofStranger.key(), first);

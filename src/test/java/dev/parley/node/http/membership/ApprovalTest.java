@@ -167,7 +167,7 @@ class ApprovalTest {
             Role.INVITATION,
             Terms.NONE,
             List.of(poster.add()));
-    MemberOp stamped = signed(key, end).stamped(Hlc.of(System.currentTimeMillis() - 1_000, 0));
+    MemberOp stamped = signed(key, end).withHlc(Hlc.of(System.currentTimeMillis() - 1_000, 0));
     await(
         new WriterClient(
                 network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1)

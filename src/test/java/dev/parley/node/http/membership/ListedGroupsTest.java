@@ -472,7 +472,7 @@ class ListedGroupsTest {
     WriterClient device =
         new WriterClient(
             network.node.vertx(), Addresses.of(network.node.id), Submission.Source.DEVICE, 1);
-    MemberOp stamped = signed(key, end).stamped(Hlc.of(System.currentTimeMillis() - 1_000, 0));
+    MemberOp stamped = signed(key, end).withHlc(Hlc.of(System.currentTimeMillis() - 1_000, 0));
     assertThat(await(device.reupload(mara.address(), List.of(stamped))).get(0).refusal())
         .isEqualTo(Refusal.NOT_MEMBER);
 
@@ -522,7 +522,7 @@ class ListedGroupsTest {
     Hash chat = ops.get(0).chat();
     ops.add(signer.join(chat, ChatKind.GROUP, ops.get(1).key(), network.stranger().address(), ago));
     network.node.store(
-        ops.stream().<SignedRecord>map(op -> op.stamped(Hlc.of(ago, 0))).toList(),
+        ops.stream().<SignedRecord>map(op -> op.withHlc(Hlc.of(ago, 0))).toList(),
         Submission.Source.REPLICA);
 
     Query.UpkeepOf upkeep = new Query.UpkeepOf(network.node.key.address(), List.of(chat));
@@ -603,7 +603,7 @@ class ListedGroupsTest {
   }
 
   private static MemberOp dated(MemberOp op, long agoMs) {
-    return op.stamped(Hlc.of(System.currentTimeMillis() - agoMs, 0));
+    return op.withHlc(Hlc.of(System.currentTimeMillis() - agoMs, 0));
   }
 
   private static void reupload(TestUser caller, List<MemberOp> ops) {
@@ -715,7 +715,7 @@ class ListedGroupsTest {
         () -> ask(reader -> reader.listedGroup(new Query.ListedGroupOf(ada.address(), chat)));
 
     network.node.store(
-        ops.stream().<SignedRecord>map(op -> op.stamped(Hlc.of(ago, 0))).toList(),
+        ops.stream().<SignedRecord>map(op -> op.withHlc(Hlc.of(ago, 0))).toList(),
         Submission.Source.REPLICA);
     await().until(() -> group.get().members() <= 31);
     assertThat(ada.now().signed("POST", "/network/groups/" + chat + "/join", "{}").status())

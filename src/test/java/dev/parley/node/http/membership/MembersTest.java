@@ -71,8 +71,8 @@ class MembersTest {
         List.of());
   }
 
-  private void answer(RosterStatus standing) throws InterruptedException {
-    queries.take().reply(new RosterStatus.Page(List.of(standing)));
+  private void answer(RosterStatus rosterStatus) throws InterruptedException {
+    queries.take().reply(new RosterStatus.Page(List.of(rosterStatus)));
   }
 
   @Test

@@ -172,7 +172,7 @@ final class PrivateNode implements AutoCloseable {
   void receive(List<MemberOp> ops) {
     long hlc = Hlc.of(System.currentTimeMillis() + 1, 0);
     node.store(
-        ops.stream().<SignedRecord>map(op -> op.stamped(hlc)).toList(), Submission.Source.REPLICA);
+        ops.stream().<SignedRecord>map(op -> op.withHlc(hlc)).toList(), Submission.Source.REPLICA);
   }
 
   Reply send(TestUser author, MemberOp op) {

@@ -166,10 +166,10 @@ class ReuploadAttackTest {
   void her_own_message_keeps_its_first_timestamp() {
     Message late = text(mallory);
     assertThat(reupload(mallory, late)).containsExactly("accepted");
-    assertThat(reupload(mallory, late.stamped(late.hlc() - 1))).containsExactly("known");
+    assertThat(reupload(mallory, late.withHlc(late.hlc() - 1))).containsExactly("known");
     MemberOp add = add(ada, group, network.member(), malloryAdded);
     assertThat(reupload(mallory, add)).containsExactly("accepted");
-    assertThat(reupload(mallory, add.stamped(add.hlc() - 1))).containsExactly("known");
+    assertThat(reupload(mallory, add.withHlc(add.hlc() - 1))).containsExactly("known");
 
     assertThat(mallory.get("/records/" + late.key()).json().getString("hlc"))
         .isEqualTo("" + late.hlc());
@@ -183,7 +183,7 @@ class ReuploadAttackTest {
     List<Message> messages = new ArrayList<>();
     messages.add(text(ada));
     messages.add(text(network.stranger().claiming(mallory.address())));
-    messages.add(own.stamped(own.hlc() + Hlc.of(60_000, 0)));
+    messages.add(own.withHlc(own.hlc() + Hlc.of(60_000, 0)));
     messages.add(text(mallory));
     messages.add(text(mallory));
     messages.add(text(mallory, "gone", Directive.until(ts - Hlc.HOUR_MS)));

@@ -37,7 +37,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
         age.isZero()
             ? new Submission(List.of(record), Submission.Source.LOCAL, false)
             : new Submission(
-                List.of(record.stamped(Hlc.of(ts, 0))), Submission.Source.REPLICA, false);
+                List.of(record.withHlc(Hlc.of(ts, 0))), Submission.Source.REPLICA, false);
     Outcomes outcomes =
         await(vertx.eventBus().<Outcomes>request(Addresses.of(node.peerId()).writer(), submission))
             .body();

@@ -85,7 +85,7 @@ class JoinAttackTest {
   private Future<Buffer> show(MemberOp... ops) {
     long hlc = Hlc.of(first.nowMs(), 0);
     return ask(
-        new JoinRequest.Ops(Stream.of(ops).map(op -> RecordCodec.encode(op.stamped(hlc))).toList())
+        new JoinRequest.Ops(Stream.of(ops).map(op -> RecordCodec.encode(op.withHlc(hlc))).toList())
             .encode());
   }
 

@@ -123,7 +123,7 @@ class PrivatePeersTest {
 
     network.untilEqual(successor, sleeper.boot());
 
-    assertThat(sleeper.standing(first.address())).isEqualTo(RosterStatus.FORMER);
+    assertThat(sleeper.rosterStatus(first.address())).isEqualTo(RosterStatus.FORMER);
   }
 
   /** Joins, and the chain of configures by which an admin names them. */
@@ -196,7 +196,7 @@ class PrivatePeersTest {
   }
 
   private MemberOp stamped(MemberOp op) {
-    return op.stamped(Hlc.of(first.nowMs() + 1_000, 0));
+    return op.withHlc(Hlc.of(first.nowMs() + 1_000, 0));
   }
 
   /** Returns what signs, at any node, the root key's op that makes this removal void. */
@@ -271,7 +271,7 @@ class PrivatePeersTest {
 
     first.boot();
     network.until(
-        "the first node knows", () -> first.standing(removed.address()) == RosterStatus.FORMER);
+        "the first node knows", () -> first.rosterStatus(removed.address()) == RosterStatus.FORMER);
     network.cluster.run(30_000);
 
     assertThat(first.sees(removed)).isFalse();

@@ -254,8 +254,8 @@ final class RosterNetwork implements AutoCloseable {
       return !records(record.domain(), List.of(record.key()), 1 << 20).result().isEmpty();
     }
 
-    RosterStatus standing(Address key) {
-      return standings(List.of(key)).result().get(0);
+    RosterStatus rosterStatus(Address key) {
+      return rosterStatuses(List.of(key)).result().get(0);
     }
 
     <R extends SignedRecord> R sign(SigningKey key, Function<Signed, R> content) {
@@ -310,7 +310,7 @@ final class RosterNetwork implements AutoCloseable {
       if (outcome.refusal() != null) {
         throw new AssertionError("refused: " + outcome.refusal());
       }
-      return (R) record.stamped(outcome.hlc());
+      return (R) record.withHlc(outcome.hlc());
     }
 
     private List<Outcome> apply(List<? extends SignedRecord> records, Source source) {

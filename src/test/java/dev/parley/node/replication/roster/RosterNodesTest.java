@@ -26,13 +26,13 @@ class RosterNodesTest {
 
   private final PeerId self = randomPeer();
   private final PeerId introducer = randomPeer();
-  private RosterStatus standing = RosterStatus.STRANGER;
+  private RosterStatus rosterStatus = RosterStatus.STRANGER;
 
   private final RosterStore store =
       new RosterStore() {
         @Override
-        public Future<List<RosterStatus>> standings(List<Address> keys) {
-          return Future.succeededFuture(keys.stream().map(key -> standing).toList());
+        public Future<List<RosterStatus>> rosterStatuses(List<Address> keys) {
+          return Future.succeededFuture(keys.stream().map(key -> rosterStatus).toList());
         }
 
         @Override
@@ -63,7 +63,7 @@ class RosterNodesTest {
   @Test
   void nobody_looks_removed_while_the_store_is_ahead_of_the_published_roster() {
     publish(1);
-    standing = RosterStatus.NODE;
+    rosterStatus = RosterStatus.NODE;
 
     publish(2);
 
@@ -74,9 +74,9 @@ class RosterNodesTest {
   @Test
   void a_removal_after_that_counts() {
     publish(1);
-    standing = RosterStatus.NODE;
+    rosterStatus = RosterStatus.NODE;
     publish(2, self, introducer);
-    standing = RosterStatus.FORMER;
+    rosterStatus = RosterStatus.FORMER;
 
     publish(3);
 

@@ -58,7 +58,7 @@ class DatabaseTest {
   void the_clock_of_a_reopened_store_continues_after_its_newest_timestamp() {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
-      store.replica(Records.dialog(user(1), user(2), "hi", NOW).stamped(newest));
+      store.replica(Records.dialog(user(1), user(2), "hi", NOW).withHlc(newest));
     }
     try (Store store = Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW))) {
       assertThat(store.clock().tick()).isEqualTo(newest + 1);
@@ -70,7 +70,7 @@ class DatabaseTest {
     long newest = Hlc.of(NOW + 5_000, 3);
     try (TestStore store = new TestStore(directory)) {
       store.replica(
-          ReadMark.of(Records.group(user(1), 1), 1, Records.signed(user(1), NOW)).stamped(newest));
+          ReadMark.of(Records.group(user(1), 1), 1, Records.signed(user(1), NOW)).withHlc(newest));
     }
     try (Store store = Store.open(StoreOptions.at(directory), () -> Instant.ofEpochMilli(NOW))) {
       assertThat(store.clock().tick()).isEqualTo(newest + 1);

@@ -136,7 +136,7 @@ class RepairTest {
         store.apply(
             List.of(
                 Records.dialog(Records.user(90), Records.user(91), "late " + i, NOW + i)
-                    .stamped(dev.parley.protocol.clock.Hlc.of(NOW + i, 0))),
+                    .withHlc(dev.parley.protocol.clock.Hlc.of(NOW + i, 0))),
             Source.REPLICA);
       }
       directory = DamagedFiles.killed(directory, data.resolve("killed").resolve("db"));

@@ -131,11 +131,11 @@ class EventFeedTest {
       a_known_record_causes_a_second_event_only_with_a_lower_timestamp_and_then_no_push_or_export() {
     TestStream stream = feed.open(bob);
     Message message = Records.dialog(alice, bob, "hi", NOW);
-    store.replica(message.stamped(Hlc.of(NOW, 5)));
+    store.replica(message.withHlc(Hlc.of(NOW, 5)));
     feed.advance();
     String exported = ArrivalLog.last(store.database).cursor();
     for (int counter : new int[] {5, 6, 3, 3}) {
-      store.replica(message.stamped(Hlc.of(NOW, counter)));
+      store.replica(message.withHlc(Hlc.of(NOW, counter)));
     }
     send(message);
 
@@ -154,7 +154,7 @@ class EventFeedTest {
     TestStream stream = feed.open(bob);
     Message late = Records.dialog(alice, bob, "old", NOW - 9_000);
     Message newer = send(alice, bob, 1);
-    store.replica(late.stamped(Hlc.of(NOW - 9_000, 0)));
+    store.replica(late.withHlc(Hlc.of(NOW - 9_000, 0)));
     feed.advance();
     assertThat(stream.keys()).containsExactly(newer.key(), late.key());
     assertThat(feed.open(bob, cursorOf(0)).keys()).containsExactly(newer.key(), late.key());

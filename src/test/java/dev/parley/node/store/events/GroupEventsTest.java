@@ -67,7 +67,7 @@ class GroupEventsTest {
   /** Stores a record as it comes from another node. */
   @SuppressWarnings("unchecked")
   private <R extends SignedRecord> R take(R record) {
-    R stamped = (R) record.stamped(Hlc.of(record.signed().originTs(), 0));
+    R stamped = (R) record.withHlc(Hlc.of(record.signed().originTs(), 0));
     store.apply(List.of(stamped), Source.REPLICA);
     feed.advance();
     return stamped;
@@ -140,7 +140,7 @@ class GroupEventsTest {
     MemberOp added = take(add(alice, bob, Role.MEMBER, create));
     TestStream stream = feed.open(bob);
     for (long hlc : new long[] {added.hlc() - 1, added.hlc() - 2, added.hlc()}) {
-      store.replica(added.stamped(hlc));
+      store.replica(added.withHlc(hlc));
       feed.advance();
     }
     assertThat(stream.events)

@@ -90,6 +90,6 @@ class LostRecordsTest {
   }
 
   private static void write(TestStore store, int number) {
-    store.replica(Records.dialog(user(1), user(2), "m" + number, NOW).stamped(Hlc.of(NOW, number)));
+    store.replica(Records.dialog(user(1), user(2), "m" + number, NOW).withHlc(Hlc.of(NOW, number)));
   }
 }

@@ -128,7 +128,7 @@ class SiblingCursorsTest {
   private SignedRecord store(TestStore... stores) {
     int number = ++messages;
     SignedRecord message =
-        Records.dialog(user(2), alice, "m" + number, NOW).stamped(Hlc.of(NOW, number));
+        Records.dialog(user(2), alice, "m" + number, NOW).withHlc(Hlc.of(NOW, number));
     for (TestStore store : stores) {
       store.replica(message);
     }

@@ -61,7 +61,7 @@ public final class GraphResolverService {
     JsonObject memberships = new JsonObject();
     for (Membership membership : state.withoutNode().users().values()) {
       for (Grant grant : membership.grants()) {
-        Hash add = grant.place().op();
+        Hash add = grant.seniority().op();
         String end = grant.isOpen() ? "open" : grant.until() + " by " + state.revokers().get(add);
         memberships.put(add.toHex(), grant.from() + " to " + end);
       }

@@ -91,7 +91,7 @@ class InvitationVectorsTest {
     Invitations invitations = new Invitations(rows, store.roster, () -> store.nowMs);
     assertThat(store.verify()).isEmpty();
     assertSame(
-        ops.stream().map(MemberOp::key).filter(id -> rows.place(chat, id) == null),
+        ops.stream().map(MemberOp::key).filter(id -> rows.opPosition(chat, id) == null),
         result.get("unlisted"));
     assertSame(
         state.limited().values().stream()

@@ -234,7 +234,7 @@ class InvitationsTest {
     assertThat(store.local(roster.join(newer, ben)).refusal()).isEqualTo(Refusal.NEWCOMER_REMOVED);
 
     roster.accepted(roster.add(ada, ben, MEMBER, NONE));
-    assertThat(standings(ben)).containsExactly(RosterStatus.MEMBER);
+    assertThat(rosterStatuses(ben)).containsExactly(RosterStatus.MEMBER);
   }
 
   @ParameterizedTest
@@ -253,7 +253,7 @@ class InvitationsTest {
     roster.replica(roster.join(add, ben));
 
     assertThat(roster.role(ben)).isEqualTo(MEMBER);
-    assertThat(standings(ben)).containsExactly(RosterStatus.FORMER);
+    assertThat(rosterStatuses(ben)).containsExactly(RosterStatus.FORMER);
     assertThat(store.members(ada, roster.id)).doesNotContainKey(ben);
   }
 
@@ -269,7 +269,7 @@ class InvitationsTest {
       roster.replica(roster.join(add, cem));
     }
 
-    assertThat(standings(ben, cem)).containsExactly(RosterStatus.FORMER, RosterStatus.MEMBER);
+    assertThat(rosterStatuses(ben, cem)).containsExactly(RosterStatus.FORMER, RosterStatus.MEMBER);
   }
 
   @Test
@@ -291,7 +291,7 @@ class InvitationsTest {
 
       roster.accepted(roster.add(by, user, MEMBER, NONE));
 
-      assertThat(standings(user)).containsExactly(RosterStatus.MEMBER);
+      assertThat(rosterStatuses(user)).containsExactly(RosterStatus.MEMBER);
     }
   }
 
@@ -327,7 +327,7 @@ class InvitationsTest {
     assertThat(joinsOfNewAdmins()).isEmpty();
 
     roster.replica(roster.remove(ada, link, INVITATION, List.of(second.key())));
-    assertThat(standings(ben)).containsExactly(RosterStatus.STRANGER);
+    assertThat(rosterStatuses(ben)).containsExactly(RosterStatus.STRANGER);
     assertThat(joinsOfNewAdmins()).isEmpty();
   }
 
@@ -416,14 +416,14 @@ class InvitationsTest {
     assertThat(now).returns(2, RosterSummary::people).returns(root, RosterSummary::root);
     assertThat(now.lastRemoval()).isLessThan(published.get(0).version());
     assertThat(store.inbox(ben)).isEmpty();
-    assertThat(standings(ada, ben, node, cem))
+    assertThat(rosterStatuses(ada, ben, node, cem))
         .containsExactly(
             RosterStatus.ADMIN, RosterStatus.MEMBER, RosterStatus.NODE, RosterStatus.STRANGER);
 
     roster.accepted(roster.remove(ada, node, NODE, List.of()));
     assertThat(store.roster.current().nodes()).isEmpty();
     assertThat(store.roster.current().lastRemoval()).isGreaterThan(now.version());
-    assertThat(standings(node)).containsExactly(RosterStatus.FORMER);
+    assertThat(rosterStatuses(node)).containsExactly(RosterStatus.FORMER);
   }
 
   @Test
@@ -470,8 +470,8 @@ class InvitationsTest {
     return roster.op(ada, OpType.CONFIGURE, ada, MEMBER, terms, roster.heads());
   }
 
-  private List<RosterStatus> standings(Address... keys) {
-    return ((RosterStatus.Page) store.reads.answer(new Query.StandingsOf(List.of(keys))))
-        .standings();
+  private List<RosterStatus> rosterStatuses(Address... keys) {
+    return ((RosterStatus.Page) store.reads.answer(new Query.RosterStatusesOf(List.of(keys))))
+        .rosterStatuses();
   }
 }

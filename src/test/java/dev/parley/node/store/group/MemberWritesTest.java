@@ -145,15 +145,15 @@ class MemberWritesTest {
   void of_two_concurrent_titles_the_one_with_the_longer_history_wins() {
     MemberOp create = stored(create("one"));
     MemberOp deeper = title(alice, "two", stored(add(alice, bob, create)));
-    store.replica(deeper.stamped(Hlc.of(NOW, 0)));
-    store.replica(title(alice, "late", create).stamped(Hlc.of(NOW + 1_000, 0)));
+    store.replica(deeper.withHlc(Hlc.of(NOW, 0)));
+    store.replica(title(alice, "late", create).withHlc(Hlc.of(NOW + 1_000, 0)));
     assertThat(store.inbox(alice)).singleElement().returns("two", row -> row.title());
   }
 
   @Test
   void an_op_without_authority_is_stored_by_replicas_and_has_no_effect() {
     MemberOp create = stored(create("title"));
-    assertThat(store.replica(add(bob, bob, create).stamped(Hlc.of(NOW + 1, 0))).status())
+    assertThat(store.replica(add(bob, bob, create).withHlc(Hlc.of(NOW + 1, 0))).status())
         .isEqualTo(Status.STORED);
     assertThat(store.trees.of(Domain.MEMBERS).count()).isEqualTo(2);
     assertThat(store.members(alice, group)).containsOnlyKeys(alice);
@@ -177,9 +177,9 @@ class MemberWritesTest {
     MemberOp create = stored(create("title"));
     MemberOp first = stored(add(alice, bob, create));
     MemberOp again = stored(admin(alice, bob, first));
-    store.replica(remove(alice, bob, first).stamped(Hlc.of(NOW + 9, 0)));
+    store.replica(remove(alice, bob, first).withHlc(Hlc.of(NOW + 9, 0)));
     assertThat(store.members(alice, group)).containsKey(bob);
-    store.replica(remove(alice, bob, again).stamped(Hlc.of(NOW + 9, 0)));
+    store.replica(remove(alice, bob, again).withHlc(Hlc.of(NOW + 9, 0)));
     assertThat(store.members(alice, group)).doesNotContainKey(bob);
   }
 
@@ -200,10 +200,10 @@ class MemberWritesTest {
     MemberOp add = add(alice, bob, create);
     store.apply(
         List.of(
-            add.stamped(Hlc.of(NOW + 5, 0)),
-            other.stamped(Hlc.of(NOW + 1, 0)),
-            create.stamped(Hlc.of(NOW, 0)),
-            title(alice, "newer", add).stamped(Hlc.of(NOW + 6, 0))),
+            add.withHlc(Hlc.of(NOW + 5, 0)),
+            other.withHlc(Hlc.of(NOW + 1, 0)),
+            create.withHlc(Hlc.of(NOW, 0)),
+            title(alice, "newer", add).withHlc(Hlc.of(NOW + 6, 0))),
         Source.REPLICA);
     assertThat(store.members(bob, group)).containsOnlyKeys(alice, bob);
     assertThat(store.inbox(bob)).extracting(row -> row.title()).containsOnly("newer", "other");
@@ -249,20 +249,20 @@ class MemberWritesTest {
 
   @Test
   void a_copy_with_a_lower_timestamp_replaces_the_stored_one_in_every_index() {
-    MemberOp create = create("title").stamped(Hlc.of(NOW - 1_000, 0));
+    MemberOp create = create("title").withHlc(Hlc.of(NOW - 1_000, 0));
     store.replica(create);
     MemberOp add = add(alice, bob, create);
-    store.replica(add.stamped(Hlc.of(NOW + 5, 0)));
-    MemberOp lower = add.stamped(Hlc.of(NOW + 2, 0));
+    store.replica(add.withHlc(Hlc.of(NOW + 5, 0)));
+    MemberOp lower = add.withHlc(Hlc.of(NOW + 2, 0));
     assertThat(store.replica(lower).status()).isEqualTo(Status.STORED);
     assertHoldsWhatAFreshStoreWouldHold(create, lower);
   }
 
   @Test
   void a_copy_with_a_higher_timestamp_is_known_with_the_stored_timestamp() {
-    MemberOp create = create("title").stamped(Hlc.of(NOW, 0));
+    MemberOp create = create("title").withHlc(Hlc.of(NOW, 0));
     store.replica(create);
-    assertThat(store.replica(create.stamped(Hlc.of(NOW, 1))))
+    assertThat(store.replica(create.withHlc(Hlc.of(NOW, 1))))
         .isEqualTo(Outcome.known(create.key(), create.hlc()));
   }
 
@@ -270,10 +270,10 @@ class MemberWritesTest {
   void ops_do_not_expire_but_future_ones_are_refused() {
     long aged = NOW - 2 * Limits.RETENTION.toMillis();
     MemberOp create = Records.create(alice, 1, ChatKind.GROUP, "title", aged);
-    assertThat(store.replica(create.stamped(Hlc.of(NOW, 0))).refusal()).isEqualTo(Refusal.INVALID);
-    assertThat(store.replica(create("t").stamped(Hlc.of(NOW + 10_001, 0))).refusal())
+    assertThat(store.replica(create.withHlc(Hlc.of(NOW, 0))).refusal()).isEqualTo(Refusal.INVALID);
+    assertThat(store.replica(create("t").withHlc(Hlc.of(NOW + 10_001, 0))).refusal())
         .isEqualTo(Refusal.INVALID);
-    assertThat(store.replica(create.stamped(Hlc.of(aged, 0))).status()).isEqualTo(Status.STORED);
+    assertThat(store.replica(create.withHlc(Hlc.of(aged, 0))).status()).isEqualTo(Status.STORED);
   }
 
   @Test
@@ -303,7 +303,7 @@ class MemberWritesTest {
 
   /** An op that is in the store, as a replica has it. */
   private MemberOp stored(MemberOp op) {
-    MemberOp stamped = op.stamped(Hlc.of(op.signed().originTs(), 0));
+    MemberOp stamped = op.withHlc(Hlc.of(op.signed().originTs(), 0));
     assertThat(store.replica(stamped).status()).isEqualTo(Status.STORED);
     return stamped;
   }

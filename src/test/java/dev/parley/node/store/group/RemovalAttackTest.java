@@ -82,7 +82,7 @@ class RemovalAttackTest {
   @Test
   void the_largest_timestamp_does_not_make_a_join_irrevocable() {
     GroupState state =
-        GroupState.of(List.of(group.create, link, join.stamped(Long.MAX_VALUE), removal()));
+        GroupState.of(List.of(group.create, link, join.withHlc(Long.MAX_VALUE), removal()));
 
     assertThat(state.membership(dora).isMember()).isFalse();
   }
@@ -90,12 +90,12 @@ class RemovalAttackTest {
   @Test
   void an_op_does_not_inherit_the_future_timestamp_of_an_ancestor() {
     MemberOp removal = removal();
-    MemberOp future = link.stamped(Hlc.of(Records.NOW + 730 * Hlc.DAY_MS, 0));
+    MemberOp future = link.withHlc(Hlc.of(Records.NOW + 730 * Hlc.DAY_MS, 0));
 
     GroupState state = GroupState.of(List.of(group.create, future, join, removal));
 
-    assertThat(state.membership(dora).standings())
-        .extracting(Membership.Standing::from)
+    assertThat(state.membership(dora).roleChanges())
+        .extracting(Membership.RoleChange::from)
         .containsExactly(join.hlc(), removal.hlc());
   }
 }

@@ -31,7 +31,7 @@ public final class ScriptedGroup {
     this.store = store;
     this.create = create;
     this.id = create.chat();
-    replica(create.stamped(Hlc.of(store.nowMs, 0)));
+    replica(create.withHlc(Hlc.of(store.nowMs, 0)));
   }
 
   public MemberOp op(

@@ -143,7 +143,7 @@ class VoidOpsAttackTest {
   void a_group_that_a_link_has_frozen_thaws_when_the_link_is_undone() {
     MemberOp link = group.accepted(group.add(ada, mallory, INVITATION, NONE));
     push(flood(i -> group.join(link, user(100 + i))));
-    group.replica(link.stamped(link.hlc() - 1)); // An earlier stamp needs a replay.
+    group.replica(link.withHlc(link.hlc() - 1)); // An earlier stamp needs a replay.
     assertThat(store.local(group.add(ada, user(9), MEMBER, NONE)).refusal())
         .isEqualTo(Refusal.GROUP_FROZEN);
 

@@ -130,7 +130,7 @@ class EventAttackTest {
     TestStream stream = feed.open(alice);
     String before = stream.cursor;
     for (Hash chat : List.of(message.chat(), group)) {
-      store.replica(ReadMark.of(chat, 1, Records.signed(mallory, NOW)).stamped(Hlc.of(NOW, 0)));
+      store.replica(ReadMark.of(chat, 1, Records.signed(mallory, NOW)).withHlc(Hlc.of(NOW, 0)));
     }
     feed.advance();
     assertThat(stream.events).isEmpty();
@@ -147,12 +147,12 @@ class EventAttackTest {
     store.apply(
         IntStream.range(0, InboxChats.MAX_DIALOGS)
             .mapToObj(
-                i -> Records.dialog(user(1_000 + i), bob, "spam", later).stamped(Hlc.of(later, i)))
+                i -> Records.dialog(user(1_000 + i), bob, "spam", later).withHlc(Hlc.of(later, i)))
             .toList(),
         Source.REPLICA);
     TestStream stream = feed.open(bob);
 
-    store.replica(ReadMark.of(group, 1, Records.signed(bob, NOW)).stamped(Hlc.of(NOW, 0)));
+    store.replica(ReadMark.of(group, 1, Records.signed(bob, NOW)).withHlc(Hlc.of(NOW, 0)));
     Message welcome = Records.toGroup(alice, group, ChatKind.GROUP, "welcome", later);
     store.local(welcome);
     feed.advance();

@@ -76,11 +76,11 @@ class FellowMemberAttackTest {
   @Test
   void a_removed_member_is_a_stranger_again() {
     Hash group = inboxes.group(alice, mallory);
-    Notification news = inboxes.writes(mallory, alice);
-    assertThat(inboxes.notifies(alice, news)).isTrue();
+    Notification notification = inboxes.writes(mallory, alice);
+    assertThat(inboxes.notifies(alice, notification)).isTrue();
 
     inboxes.remove(alice, group, mallory);
-    assertThat(inboxes.notifies(alice, news)).isFalse();
+    assertThat(inboxes.notifies(alice, notification)).isFalse();
   }
 
   @Test
@@ -114,7 +114,7 @@ class FellowMemberAttackTest {
     MemberOp add =
         Records.op(
             mallory, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, beforeLeaving, heads);
-    inboxes.store.replica(add.stamped(beforeLeaving << 16));
+    inboxes.store.replica(add.withHlc(beforeLeaving << 16));
 
     assertThat(inboxes.isAccepted(alice)).isFalse();
     assertThat(inboxes.notifies(alice, inboxes.writes(bob, alice))).isFalse();
@@ -160,9 +160,9 @@ class FellowMemberAttackTest {
     assertThat(inboxes.notifies(alice, flood.toArray(Notification[]::new))).isFalse();
 
     for (Address member : members) {
-      List<Notification> news = new ArrayList<>(flood);
-      news.add(inboxes.writes(member, alice));
-      assertThat(inboxes.notifies(alice, news.toArray(Notification[]::new))).isTrue();
+      List<Notification> notifications = new ArrayList<>(flood);
+      notifications.add(inboxes.writes(member, alice));
+      assertThat(inboxes.notifies(alice, notifications.toArray(Notification[]::new))).isTrue();
     }
   }
 

@@ -80,10 +80,10 @@ final class Inboxes implements AutoCloseable {
   }
 
   private Notification stored(Message message) {
-    return news(message, store.local(message).hlc());
+    return notification(message, store.local(message).hlc());
   }
 
-  static Notification news(Message message, long hlc) {
+  static Notification notification(Message message, long hlc) {
     return new Notification(
         message.chat(), message.kind() == ChatKind.DM, message.author(), message.key(), hlc);
   }

@@ -48,25 +48,25 @@ class NotificationReadsTest {
 
   @Test
   void a_message_in_an_accepted_dialog_notifies_until_it_is_read() {
-    Notification news = inboxes.writes(bob, alice);
-    assertThat(inboxes.notifies(alice, news)).isFalse();
+    Notification notification = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, notification)).isFalse();
 
     inboxes.writes(alice, bob);
-    assertThat(inboxes.notifies(alice, news)).isTrue();
+    assertThat(inboxes.notifies(alice, notification)).isTrue();
 
     long last = inboxes.store.inbox(alice).get(0).last().hlc();
-    inboxes.store.local(ReadMark.of(news.chat(), last, Records.signed(alice, Records.NOW)));
-    assertThat(inboxes.notifies(alice, news)).isFalse();
+    inboxes.store.local(ReadMark.of(notification.chat(), last, Records.signed(alice, Records.NOW)));
+    assertThat(inboxes.notifies(alice, notification)).isFalse();
   }
 
   @Test
   void a_co_member_notifies_once_the_group_is_accepted() {
     Hash group = inboxes.group(carol, alice, bob);
-    Notification news = inboxes.writes(bob, alice);
-    assertThat(inboxes.notifies(alice, news)).isFalse();
+    Notification notification = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, notification)).isFalse();
 
     inboxes.writesIn(alice, group);
-    assertThat(inboxes.notifies(alice, news)).isTrue();
+    assertThat(inboxes.notifies(alice, notification)).isTrue();
   }
 
   @Test
@@ -78,7 +78,8 @@ class NotificationReadsTest {
       club.store.replica(fromOutside);
 
       assertThat(club.notifies(alice, club.writes(bob, alice))).isTrue();
-      assertThat(club.notifies(alice, Inboxes.news(fromOutside, club.store.nowMs << 16))).isFalse();
+      assertThat(club.notifies(alice, Inboxes.notification(fromOutside, club.store.nowMs << 16)))
+          .isFalse();
     }
   }
 
@@ -110,11 +111,11 @@ class NotificationReadsTest {
     for (int i = 1; i < CoMembers.MAX_GROUPS; i++) {
       inboxes.group(alice);
     }
-    Notification news = inboxes.writes(bob, alice);
-    assertThat(inboxes.notifies(alice, news)).isTrue();
+    Notification notification = inboxes.writes(bob, alice);
+    assertThat(inboxes.notifies(alice, notification)).isTrue();
 
     inboxes.group(alice, carol);
-    assertThat(inboxes.notifies(alice, news)).isFalse();
+    assertThat(inboxes.notifies(alice, notification)).isFalse();
     assertThat(inboxes.notifies(alice, inboxes.writes(carol, alice))).isTrue();
   }
 }

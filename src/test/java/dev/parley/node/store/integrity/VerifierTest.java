@@ -160,7 +160,8 @@ class VerifierTest {
     Row row = rows(Column.MESSAGES).get(0);
     Hash otherId = Hash.of(new byte[Hash.LENGTH]);
     byte[] second =
-        MessageKeys.message(MessageKeys.placeOf(row.key()), MessageKeys.hlcOf(row.key()), otherId);
+        MessageKeys.message(
+            MessageKeys.keyPrefixOf(row.key()), MessageKeys.hlcOf(row.key()), otherId);
     store.damage(Column.MESSAGES, second, row.value());
     assertThat(store.verify()).isNotEmpty();
   }

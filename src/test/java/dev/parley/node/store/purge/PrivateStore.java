@@ -134,7 +134,7 @@ final class PrivateStore implements AutoCloseable {
   }
 
   static SignedRecord stamped(SignedRecord record) {
-    return record.stamped(Hlc.of(record.signed().originTs(), 0));
+    return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 
   /** Those of the records that the store serves to peers. */

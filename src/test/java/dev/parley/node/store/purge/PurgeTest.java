@@ -211,9 +211,9 @@ class PurgeTest {
 
   @Test
   void strangers_takes_a_flood_that_is_dated_as_far_ahead_as_nodes_allow() {
-    long stampMs = club.nowMs + Limits.MAX_DRIFT_MS;
-    Message junk = dialog(STRANGER, BEN, "junk", stampMs + Limits.MAX_HLC_DISTANCE_MS);
-    club.store.apply(List.of(junk.stamped(Hlc.of(stampMs, 0))), Source.REPLICA);
+    long timestampMs = club.nowMs + Limits.MAX_DRIFT_MS;
+    Message junk = dialog(STRANGER, BEN, "junk", timestampMs + Limits.MAX_HLC_DISTANCE_MS);
+    club.store.apply(List.of(junk.withHlc(Hlc.of(timestampMs, 0))), Source.REPLICA);
     assertThat(club.bytesOf(STRANGER)).isPositive();
 
     club.purge(STRANGERS);

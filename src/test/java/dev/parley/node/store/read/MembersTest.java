@@ -50,13 +50,13 @@ class MembersTest {
   void open() {
     store = new TestStore(directory);
     List<MemberOp> ops = new ArrayList<>();
-    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).stamped(Hlc.of(NOW, 0)));
+    ops.add(Records.create(alice, 1, ChatKind.GROUP, "title", NOW).withHlc(Hlc.of(NOW, 0)));
     for (int i = 1; i <= ADDED; i++) {
-      ops.add(op(OpType.ADD, user(100 + i)).stamped(Hlc.of(NOW, i)));
+      ops.add(op(OpType.ADD, user(100 + i)).withHlc(Hlc.of(NOW, i)));
       members.add(user(100 + i));
     }
     for (int i = 1; i <= ADDED; i += 3) {
-      ops.add(op(OpType.REMOVE, user(100 + i)).stamped(Hlc.of(NOW, 100 + i)));
+      ops.add(op(OpType.REMOVE, user(100 + i)).withHlc(Hlc.of(NOW, 100 + i)));
       members.remove(user(100 + i));
     }
     store.apply(ops, Source.REPLICA);
@@ -129,8 +129,8 @@ class MembersTest {
     List<MemberOp> ops = new ArrayList<>();
     for (int i = 1; i <= StoreReads.MAX_FORMER_MEMBERS + 500; i++) {
       Address passing = user(10_000 + i);
-      ops.add(op(OpType.ADD, passing).stamped(Hlc.of(NOW + 1, i)));
-      ops.add(op(OpType.REMOVE, passing).stamped(Hlc.of(NOW + 2, i)));
+      ops.add(op(OpType.ADD, passing).withHlc(Hlc.of(NOW + 1, i)));
+      ops.add(op(OpType.REMOVE, passing).withHlc(Hlc.of(NOW + 2, i)));
     }
     store.apply(ops, Source.REPLICA);
     MembersPage first = page(500, null);

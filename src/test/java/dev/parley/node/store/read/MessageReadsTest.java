@@ -100,7 +100,7 @@ class MessageReadsTest {
     for (int i = 0; i < 6_000; i++) {
       strange.add(
           Records.toGroup(user(9), group, ChatKind.GROUP, "s" + i, Records.NOW)
-              .stamped(Hlc.of(Records.NOW + 1, i)));
+              .withHlc(Hlc.of(Records.NOW + 1, i)));
     }
     store.apply(strange, Source.REPLICA);
     store.nowMs += 5;

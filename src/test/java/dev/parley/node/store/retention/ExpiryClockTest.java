@@ -165,6 +165,6 @@ class ExpiryClockTest {
   }
 
   private Message hello(String text) {
-    return Records.dialog(user(1), user(2), text, store.nowMs).stamped(Hlc.of(store.nowMs, 0));
+    return Records.dialog(user(1), user(2), text, store.nowMs).withHlc(Hlc.of(store.nowMs, 0));
   }
 }

@@ -166,7 +166,7 @@ class RetentionTest {
     store.replica(at(alice, bob, "ours", START));
     Hash dialog = Ids.dmChat(alice, bob);
     store.replica(
-        Records.toGroup(carol, dialog, ChatKind.GROUP, "psst", START).stamped(Hlc.of(START, 9)));
+        Records.toGroup(carol, dialog, ChatKind.GROUP, "psst", START).withHlc(Hlc.of(START, 9)));
     pass(40);
     store.writes.expire(EVERYTHING);
     assertThat(rowsButAccepted()).isEmpty();
@@ -203,7 +203,7 @@ class RetentionTest {
       messages.add(
           i % 3 == 0
               ? Records.toGroup(alice, Records.group(alice, 1), ChatKind.GROUP, "g" + i, ts)
-                  .stamped(Hlc.of(ts, 0))
+                  .withHlc(Hlc.of(ts, 0))
               : at(alice, to, "m" + i, ts));
     }
     return messages;
@@ -239,6 +239,6 @@ class RetentionTest {
   }
 
   private static Message at(Address from, Address to, String text, long ms) {
-    return Records.dialog(from, to, text, ms).stamped(Hlc.of(ms, 0));
+    return Records.dialog(from, to, text, ms).withHlc(Hlc.of(ms, 0));
   }
 }

@@ -65,8 +65,8 @@ class AuthorBytesTest {
 
   @Test
   void a_replaced_or_repeated_record_counts_once() {
-    Message late = message(alice, 88, NOW).stamped(Hlc.of(NOW, 9));
-    store.apply(List.of(late, late, late.stamped(Hlc.of(NOW, 1))), Source.REPLICA);
+    Message late = message(alice, 88, NOW).withHlc(Hlc.of(NOW, 9));
+    store.apply(List.of(late, late, late.withHlc(Hlc.of(NOW, 1))), Source.REPLICA);
     for (int i = 1; i < 4; i++) {
       store.local(Identity.of(Bytes.of(new byte[i]), Records.signed(alice, NOW + i)));
       store.local(ReadMark.of(Ids.dmChat(alice, bob), i, Records.signed(alice, NOW)));
@@ -150,6 +150,6 @@ class AuthorBytesTest {
   }
 
   private Message message(Address author, int length, long ts) {
-    return Records.dialog(author, user(-1), "x".repeat(length), ts).stamped(Hlc.of(ts, 0));
+    return Records.dialog(author, user(-1), "x".repeat(length), ts).withHlc(Hlc.of(ts, 0));
   }
 }

@@ -88,7 +88,7 @@ class GroupRowsTest {
   private void assertListsEnough(GroupWorld world) {
     GroupRows rows = new GroupRows(store.database);
     List<MemberOp> listed =
-        world.ops().stream().filter(op -> rows.place(world.chat(), op.key()) != null).toList();
+        world.ops().stream().filter(op -> rows.opPosition(world.chat(), op.key()) != null).toList();
     assertThat(GroupState.of(listed)).isEqualTo(GroupState.of(world.ops()));
   }
 }

@@ -126,7 +126,7 @@ class RangeDigestsTest {
       long ms = NOW - random.nextLong(spreadMs);
       Message message =
           Records.dialog(Records.user(1), Records.user(2), "text " + written++, ms)
-              .stamped(Hlc.of(ms, 3));
+              .withHlc(Hlc.of(ms, 3));
       byte[] key = message.key().view();
       items.put(
           Range.position(message.hlc(), key), Fingerprint.item(key, 0, Fingerprint.of(message)));

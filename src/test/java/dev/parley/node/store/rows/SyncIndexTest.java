@@ -163,7 +163,7 @@ class SyncIndexTest {
       long ms = Records.NOW - Hlc.DAY_MS + 1_000L * written;
       batch.add(
           Records.dialog(Records.user(1), Records.user(2), "text " + written++, ms)
-              .stamped(Hlc.of(ms, 0)));
+              .withHlc(Hlc.of(ms, 0)));
       if (batch.size() == 1_024 || i == records - 1) {
         store.apply(batch, Source.REPLICA);
         batch.clear();

@@ -197,9 +197,9 @@ class ExpiryTest {
     Message text = Records.dialog(user(0), user(1), "hi", NOW + Hlc.DAY_MS);
     store.nowMs = NOW + Hlc.DAY_MS;
     for (long ts : List.of(OLD, OLD + 1, NOW)) {
-      store.replica(Records.erasing(List.of(text), ts).stamped(Hlc.of(ts, 0)));
+      store.replica(Records.erasing(List.of(text), ts).withHlc(Hlc.of(ts, 0)));
     }
-    Message copy = text.stamped(Hlc.of(NOW + Hlc.DAY_MS, 0));
+    Message copy = text.withHlc(Hlc.of(NOW + Hlc.DAY_MS, 0));
 
     store.nowMs = LATER;
     assertThat(store.writes.expire(EVERYTHING)).isEqualTo(2);
@@ -389,6 +389,6 @@ class ExpiryTest {
     random.nextBytes(control);
     return Message.dialog(
             user(dialog + 1), 0, "", Bytes.of(control), Records.signed(user(dialog), ms))
-        .stamped(Hlc.of(ms, 0));
+        .withHlc(Hlc.of(ms, 0));
   }
 }

@@ -184,6 +184,6 @@ class FileRecordsAttackTest {
   }
 
   private static FileRecord stamped(FileRecord record) {
-    return record.stamped(Hlc.of(record.signed().originTs(), 0));
+    return record.withHlc(Hlc.of(record.signed().originTs(), 0));
   }
 }

@@ -101,7 +101,7 @@ final class HistoryBenchmark {
     random.nextBytes(control);
     Signed signed = new Signed(Records.user(dialog), ms, NODE, 1, Records.signature(ms), 0);
     return Message.dialog(Records.user(dialog + 1), 0, "", Bytes.of(control), signed)
-        .stamped(Hlc.of(ms, 0));
+        .withHlc(Hlc.of(ms, 0));
   }
 
   private void readPages() {

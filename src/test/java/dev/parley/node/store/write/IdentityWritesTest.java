@@ -105,8 +105,8 @@ class IdentityWritesTest {
 
   @Test
   void of_two_replica_identities_the_later_signed_one_stays_whatever_their_timestamps() {
-    Identity early = identity(1, NOW).stamped(Hlc.of(NOW + 9_000, 0));
-    Identity late = identity(2, NOW + 1).stamped(Hlc.of(NOW, 0));
+    Identity early = identity(1, NOW).withHlc(Hlc.of(NOW + 9_000, 0));
+    Identity late = identity(2, NOW + 1).withHlc(Hlc.of(NOW, 0));
     assertThat(store.replica(early).status()).isEqualTo(Status.STORED);
     assertThat(store.replica(late).status()).isEqualTo(Status.STORED);
     assertThat(store.replica(early)).isEqualTo(Outcome.known(late.key(), late.hlc()));
@@ -115,16 +115,16 @@ class IdentityWritesTest {
 
   @Test
   void of_two_copies_of_one_identity_the_lower_timestamp_stays() {
-    Identity low = identity(1, NOW).stamped(Hlc.of(NOW, 0));
-    Identity high = identity(1, NOW).stamped(Hlc.of(NOW, 1));
+    Identity low = identity(1, NOW).withHlc(Hlc.of(NOW, 0));
+    Identity high = identity(1, NOW).withHlc(Hlc.of(NOW, 1));
     store.apply(List.of(high, low, high), Source.REPLICA);
     assertThat(store.reads.identity(alice).hlc()).isEqualTo(low.hlc());
   }
 
   @Test
   void of_two_replica_identities_with_one_signed_time_the_higher_digest_stays() {
-    Identity one = identity(1, NOW).stamped(Hlc.of(NOW, 0));
-    Identity other = identity(2, NOW).stamped(Hlc.of(NOW, 1));
+    Identity one = identity(1, NOW).withHlc(Hlc.of(NOW, 0));
+    Identity other = identity(2, NOW).withHlc(Hlc.of(NOW, 1));
     boolean oneIsHigher = one.digest().compareTo(other.digest()) > 0;
     store.apply(List.of(one, other, one), Source.REPLICA);
     assertThat(blob()).isEqualTo(oneIsHigher ? 1 : 2);
@@ -132,9 +132,9 @@ class IdentityWritesTest {
 
   @Test
   void a_replica_identity_from_the_future_is_refused() {
-    assertThat(store.replica(identity(1, NOW).stamped(Hlc.of(NOW + 40_001, 0))).refusal())
+    assertThat(store.replica(identity(1, NOW).withHlc(Hlc.of(NOW + 40_001, 0))).refusal())
         .isEqualTo(Refusal.INVALID);
-    assertThat(store.replica(identity(1, NOW).stamped(Hlc.of(NOW + 10_001, 0))).refusal())
+    assertThat(store.replica(identity(1, NOW).withHlc(Hlc.of(NOW + 10_001, 0))).refusal())
         .isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
   }

@@ -69,7 +69,7 @@ class MessageWritesTest {
 
   @Test
   void a_replica_message_keeps_the_timestamp_of_its_origin() {
-    Message message = hello().stamped(Hlc.of(NOW - 500, 7));
+    Message message = hello().withHlc(Hlc.of(NOW - 500, 7));
     assertThat(store.replica(message)).isEqualTo(Outcome.stored(message.key(), message.hlc()));
     assertThat(store.dialog(alice, bob)).singleElement().returns(message.hlc(), Message::hlc);
   }
@@ -79,7 +79,7 @@ class MessageWritesTest {
     Bytes control = Bytes.of(new byte[] {1, 2, 3});
     Message message =
         Message.dialog(bob, 42, "grüß dich \uD83D\uDE00", control, Records.signed(alice, NOW + 321))
-            .stamped(Hlc.of(NOW, 3));
+            .withHlc(Hlc.of(NOW, 3));
     store.replica(message);
     Message read = store.dialog(alice, bob).get(0);
     assertThat(RecordCodec.encode(read)).isEqualTo(RecordCodec.encode(message));
@@ -102,18 +102,18 @@ class MessageWritesTest {
 
   @Test
   void a_later_timestamped_copy_is_known_with_the_stored_timestamp() {
-    Message message = hello().stamped(Hlc.of(NOW, 0));
+    Message message = hello().withHlc(Hlc.of(NOW, 0));
     store.replica(message);
     Map<String, String> before = store.dump();
-    assertThat(store.replica(hello().stamped(Hlc.of(NOW, 1))))
+    assertThat(store.replica(hello().withHlc(Hlc.of(NOW, 1))))
         .isEqualTo(Outcome.known(message.key(), message.hlc()));
     assertThat(store.dump()).isEqualTo(before);
   }
 
   @Test
   void a_lower_timestamped_copy_replaces_the_stored_one_in_every_index() {
-    Message lower = hello().stamped(Hlc.of(NOW - 2_000, 0));
-    store.replica(hello().stamped(Hlc.of(NOW + 2_000, 0)));
+    Message lower = hello().withHlc(Hlc.of(NOW - 2_000, 0));
+    store.replica(hello().withHlc(Hlc.of(NOW + 2_000, 0)));
     assertThat(store.replica(lower).status()).isEqualTo(Status.STORED);
     assertHoldsWhatAFreshStoreWouldHold(lower);
   }
@@ -141,19 +141,19 @@ class MessageWritesTest {
   @Test
   void replacing_the_latest_message_moves_the_inbox_row_to_the_hour_of_the_remaining_one() {
     Message older =
-        Records.dialog(bob, alice, "older", NOW - 10_000).stamped(Hlc.of(NOW - 9_000, 0));
-    Message lower = hello().stamped(Hlc.of(NOW - 20_000, 0));
+        Records.dialog(bob, alice, "older", NOW - 10_000).withHlc(Hlc.of(NOW - 9_000, 0));
+    Message lower = hello().withHlc(Hlc.of(NOW - 20_000, 0));
     store.replica(older);
-    store.replica(hello().stamped(Hlc.of(NOW + 1_000, 0)));
+    store.replica(hello().withHlc(Hlc.of(NOW + 1_000, 0)));
     store.replica(lower);
     assertHoldsWhatAFreshStoreWouldHold(older, lower);
   }
 
   @Test
   void a_copy_is_replaced_in_one_write() throws RocksDBException {
-    store.replica(hello().stamped(Hlc.of(NOW + 2_000, 0)));
+    store.replica(hello().withHlc(Hlc.of(NOW + 2_000, 0)));
     long before = store.database.rocks().getLatestSequenceNumber();
-    store.replica(hello().stamped(Hlc.of(NOW - 2_000, 0)));
+    store.replica(hello().withHlc(Hlc.of(NOW - 2_000, 0)));
     int batches = 0;
     try (TransactionLogIterator log = store.database.rocks().getUpdatesSince(before + 1)) {
       for (; log.isValid(); log.next()) {
@@ -214,7 +214,7 @@ class MessageWritesTest {
   @Test
   void a_message_of_a_non_member_is_stored_by_replicas_but_invisible() {
     create(ChatKind.GROUP);
-    Message strange = toGroup(carol, "let me in").stamped(Hlc.of(NOW + 1, 0));
+    Message strange = toGroup(carol, "let me in").withHlc(Hlc.of(NOW + 1, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
     assertThat(store.trees.of(Domain.MESSAGES).count()).isEqualTo(1);
     assertThat(store.group(alice, group)).isEmpty();
@@ -224,9 +224,9 @@ class MessageWritesTest {
   @Test
   void an_add_that_arrives_late_makes_all_that_the_member_wrote_visible() {
     create(ChatKind.GROUP);
-    store.replica(toGroup(bob, "early").stamped(Hlc.of(NOW + 1, 0)));
-    store.replica(toGroup(bob, "later").stamped(Hlc.of(NOW + 9, 0)));
-    store.replica(add(bob, Role.MEMBER, ChatKind.GROUP).stamped(Hlc.of(NOW + 5, 0)));
+    store.replica(toGroup(bob, "early").withHlc(Hlc.of(NOW + 1, 0)));
+    store.replica(toGroup(bob, "later").withHlc(Hlc.of(NOW + 9, 0)));
+    store.replica(add(bob, Role.MEMBER, ChatKind.GROUP).withHlc(Hlc.of(NOW + 5, 0)));
     assertThat(store.group(alice, group))
         .extracting(Message::text)
         .containsExactly("later", "early");
@@ -241,8 +241,8 @@ class MessageWritesTest {
     store.nowMs += 1_000;
     store.local(
         Records.op(alice, group, OpType.REMOVE, bob, Role.MEMBER, ChatKind.GROUP, NOW + 2_000));
-    store.replica(toGroup(bob, "arrived late").stamped(Hlc.of(NOW + 1_500, 0)));
-    store.replica(toGroup(bob, "after").stamped(Hlc.of(NOW + 2_500, 0)));
+    store.replica(toGroup(bob, "arrived late").withHlc(Hlc.of(NOW + 1_500, 0)));
+    store.replica(toGroup(bob, "after").withHlc(Hlc.of(NOW + 2_500, 0)));
     assertThat(store.group(alice, group))
         .extracting(Message::text)
         .containsExactly("arrived late", "before");
@@ -259,20 +259,20 @@ class MessageWritesTest {
         Records.op(alice, group, OpType.ADD, bob, Role.MEMBER, ChatKind.CHANNEL, NOW + 2_000));
     store.replica(
         Records.toGroup(bob, group, ChatKind.CHANNEL, "as member", NOW)
-            .stamped(Hlc.of(NOW + 2_500, 0)));
+            .withHlc(Hlc.of(NOW + 2_500, 0)));
     assertThat(store.group(alice, group)).extracting(Message::text).containsExactly("as admin");
   }
 
   @Test
   void a_replica_message_that_was_timestamped_far_from_its_signed_time_is_refused() {
     long far = NOW - Limits.MAX_HLC_DISTANCE_MS - 1;
-    assertThat(store.replica(hello().stamped(Hlc.of(far, 0))).refusal()).isEqualTo(Refusal.INVALID);
+    assertThat(store.replica(hello().withHlc(Hlc.of(far, 0))).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
   }
 
   @Test
   void a_replica_message_ahead_of_the_clock_is_refused_until_its_time_comes() {
-    Message ahead = hello().stamped(Hlc.of(NOW + Limits.MAX_DRIFT_MS + 1, 0));
+    Message ahead = hello().withHlc(Hlc.of(NOW + Limits.MAX_DRIFT_MS + 1, 0));
     assertThat(store.replica(ahead).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.clock.last()).isZero();
     store.nowMs += 1;
@@ -282,7 +282,7 @@ class MessageWritesTest {
   @Test
   void an_expired_replica_message_is_refused() {
     long aged = NOW - Limits.RETENTION.toMillis() - 1;
-    Message message = Records.dialog(alice, bob, "old", aged).stamped(Hlc.of(aged, 0));
+    Message message = Records.dialog(alice, bob, "old", aged).withHlc(Hlc.of(aged, 0));
     assertThat(store.replica(message).refusal()).isEqualTo(Refusal.INVALID);
     assertThat(store.dump()).isEmpty();
   }
@@ -290,7 +290,7 @@ class MessageWritesTest {
   @Test
   void local_timestamps_come_after_every_replica_timestamp_that_was_taken() {
     long ahead = Hlc.of(NOW + 5_000, 9);
-    store.replica(Records.dialog(bob, alice, "ahead", NOW).stamped(ahead));
+    store.replica(Records.dialog(bob, alice, "ahead", NOW).withHlc(ahead));
     assertThat(store.local(hello()).hlc()).isGreaterThan(ahead);
   }
 

@@ -82,8 +82,8 @@ class ReadMarkWritesTest {
 
   @Test
   void a_lower_replica_position_does_not_win_by_a_later_timestamp() {
-    store.replica(mark(dialog, 5).stamped(Hlc.of(NOW, 0)));
-    store.replica(mark(dialog, 4).stamped(Hlc.of(NOW + 5, 0)));
+    store.replica(mark(dialog, 5).withHlc(Hlc.of(NOW, 0)));
+    store.replica(mark(dialog, 4).withHlc(Hlc.of(NOW + 5, 0)));
     assertThat(position()).isEqualTo(5);
   }
 
@@ -96,9 +96,9 @@ class ReadMarkWritesTest {
   @Test
   void of_two_replica_marks_of_one_position_the_lower_timestamp_stays_in_either_order() {
     long low = Hlc.of(NOW, 0);
-    store.replica(mark(dialog, 5).stamped(low + 1));
-    assertThat(store.replica(mark(dialog, 5).stamped(low)).status()).isEqualTo(Status.STORED);
-    assertThat(store.replica(mark(dialog, 5).stamped(low + 2)).hlc()).isEqualTo(low);
+    store.replica(mark(dialog, 5).withHlc(low + 1));
+    assertThat(store.replica(mark(dialog, 5).withHlc(low)).status()).isEqualTo(Status.STORED);
+    assertThat(store.replica(mark(dialog, 5).withHlc(low + 2)).hlc()).isEqualTo(low);
   }
 
   @Test
@@ -121,7 +121,7 @@ class ReadMarkWritesTest {
   @Test
   void a_replica_mark_of_any_user_is_stored() {
     store.local(Records.create(bob, 1, ChatKind.GROUP, "title", NOW));
-    ReadMark strange = mark(Records.group(bob, 1), 5).stamped(Hlc.of(NOW, 0));
+    ReadMark strange = mark(Records.group(bob, 1), 5).withHlc(Hlc.of(NOW, 0));
     assertThat(store.replica(strange).status()).isEqualTo(Status.STORED);
   }
 
@@ -134,15 +134,15 @@ class ReadMarkWritesTest {
 
   @Test
   void a_stored_future_position_is_replaced_by_any_other() {
-    keep(mark(dialog, Long.MAX_VALUE).stamped(Hlc.of(NOW, 0)));
-    store.replica(mark(dialog, 7).stamped(Hlc.of(NOW, 0)));
+    keep(mark(dialog, Long.MAX_VALUE).withHlc(Hlc.of(NOW, 0)));
+    store.replica(mark(dialog, 7).withHlc(Hlc.of(NOW, 0)));
     assertThat(position()).isEqualTo(7);
     assertThat(store.verify()).isEmpty();
   }
 
   @Test
   void a_stored_future_position_is_removed_at_the_next_start() throws RocksDBException {
-    keep(mark(dialog, Long.MAX_VALUE).stamped(Hlc.of(NOW, 0)));
+    keep(mark(dialog, Long.MAX_VALUE).withHlc(Hlc.of(NOW, 0)));
     store.local(mark(Records.group(bob, 1), 5));
     store.close();
     forgetTime();
@@ -163,10 +163,10 @@ class ReadMarkWritesTest {
   /** Writes a record past all rules, as it was before there were any. */
   private void keep(ReadMark mark) {
     byte[] encoded = RecordCodec.encode(mark);
-    byte[] place = Keys.readMark(mark.author(), mark.chat());
+    byte[] keyPrefix = Keys.readMark(mark.author(), mark.chat());
     try (Batch batch = new Batch(store.database, store.index, store.recentMessages)) {
-      batch.put(Column.READS, place, encoded);
-      batch.index(mark, place, Fingerprint.ofEncoded(encoded));
+      batch.put(Column.READS, keyPrefix, encoded);
+      batch.index(mark, keyPrefix, Fingerprint.ofEncoded(encoded));
       batch.write();
     } catch (RocksDBException e) {
       throw new AssertionError(e);

@@ -128,9 +128,9 @@ class WriterVerticleTest {
   @Test
   void only_new_records_are_announced() {
     RunningStore running = run(store.options);
-    Message lower = message(1).stamped(Hlc.of(NOW - 5, 0));
-    await(running.submit(Source.REPLICA, false, message(1).stamped(Hlc.of(NOW, 0))));
-    await(running.submit(Source.REPLICA, false, message(1).stamped(Hlc.of(NOW, 0))));
+    Message lower = message(1).withHlc(Hlc.of(NOW - 5, 0));
+    await(running.submit(Source.REPLICA, false, message(1).withHlc(Hlc.of(NOW, 0))));
+    await(running.submit(Source.REPLICA, false, message(1).withHlc(Hlc.of(NOW, 0))));
     await(running.local(Records.toGroup(alice, Records.group(bob, 1), ChatKind.GROUP, "no", NOW)));
     await(running.submit(Source.REPLICA, false, lower));
     await(running.local(message(2)));
