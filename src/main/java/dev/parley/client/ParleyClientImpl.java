@@ -1,7 +1,5 @@
 package dev.parley.client;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.base.async.PagedStream;
@@ -365,7 +363,7 @@ public final class ParleyClientImpl implements ParleyClient {
             made ->
                 send(
                         new Recipient.Group(chat),
-                        new Content.Moved(requireNonNull(made.chat())).toDraft(),
+                        new Content.Moved(made.chat()).toDraft(),
                         WriteConcern.COMMITTED)
                     .map(made));
   }

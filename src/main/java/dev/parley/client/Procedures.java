@@ -98,7 +98,7 @@ public final class Procedures {
   }
 
   /** Waits for a result, or throws the failure as it is. Only a procedure may call it. */
-  public static <T> T await(Future<T> answer) {
+  public static <T extends @Nullable Object> T await(Future<T> answer) {
     if (!answer.isComplete()) {
       sleepUntil(answer);
     }

@@ -12,7 +12,7 @@ public interface Receipt {
   Hash key();
 
   /** Returns the chat to which the record belongs. */
-  @Nullable Hash chat();
+  Hash chat();
 
   /** Returns the signed time. */
   long ts();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs asynchronous steps one after the other, until one fails or throws. Unlike a chain of
@@ -38,7 +39,8 @@ public final class AsyncLoop {
   }
 
   /** The results of a step for each item, in the order of the items. */
-  public static <T, R> Future<List<R>> map(Iterable<T> items, Function<T, Future<R>> step) {
+  public static <T, R extends @Nullable Object> Future<List<R>> map(
+      Iterable<T> items, Function<T, Future<R>> step) {
     List<R> results = new ArrayList<>();
     return forEach(items, item -> step.apply(item).map(results::add)).map(results);
   }

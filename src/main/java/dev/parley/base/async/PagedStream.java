@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PagedStream<P, T> implements ReadStream<T> {
 
-  private final Function<String, Future<P>> fetchPage;
+  private final Function<@Nullable String, Future<P>> fetchPage;
   private final Function<P, @Nullable String> nextCursor;
   private final Function<P, List<T>> items;
   private final Queue<T> buffered = new ArrayDeque<>();
@@ -41,8 +41,8 @@ public final class PagedStream<P, T> implements ReadStream<T> {
    */
   public PagedStream(
       @Nullable String cursor,
-      Function<String, Future<P>> fetchPage,
-      Function<P, String> nextCursor,
+      Function<@Nullable String, Future<P>> fetchPage,
+      Function<P, @Nullable String> nextCursor,
       Function<P, List<T>> items) {
     this.cursor = cursor;
     this.fetchPage = fetchPage;

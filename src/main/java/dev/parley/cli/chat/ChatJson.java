@@ -17,6 +17,7 @@ import dev.parley.client.content.Markup;
 import dev.parley.client.content.Poll;
 import dev.parley.client.conversation.Votes;
 import dev.parley.client.http.RecordJson;
+import dev.parley.client.http.Results.ReceiptImpl;
 import dev.parley.client.network.GroupListing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -172,7 +173,7 @@ final class ChatJson {
 
   static JsonObject receipt(Receipt receipt) {
     JsonObject json = new JsonObject().put("id", receipt.key().toHex());
-    if (receipt.chat() != null) {
+    if (receipt instanceof ReceiptImpl impl && impl.chatIfAny() != null) {
       json.put("chat_id", receipt.chat().toHex());
     }
     json.put("ts", receipt.ts());

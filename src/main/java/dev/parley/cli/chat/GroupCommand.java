@@ -1,7 +1,5 @@
 package dev.parley.cli.chat;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.cli.chat.text.GroupInfoText;
 import dev.parley.cli.chat.text.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
@@ -387,7 +385,7 @@ final class GroupCommand extends Command {
   }
 
   private void printChat(Receipt created) {
-    chat.print(ChatJson.receipt(created), requireNonNull(created.chat()));
+    chat.print(ChatJson.receipt(created), created.chat());
   }
 
   private static List<Member> members(BlockingClient link, Hash group) {

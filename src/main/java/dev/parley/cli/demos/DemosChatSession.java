@@ -27,7 +27,7 @@ final class DemosChatSession implements Callable<Integer> {
   private final DemosLink<SignalingClient> link;
   private final LineConsole screen;
   private final DemosOutput output;
-  private final AtomicReference<String> current;
+  private final AtomicReference<@Nullable String> current;
   private volatile boolean over;
 
   /**
@@ -35,7 +35,7 @@ final class DemosChatSession implements Callable<Integer> {
    */
   DemosChatSession(
       DemosLink<SignalingClient> link,
-      AtomicReference<String> current,
+      AtomicReference<@Nullable String> current,
       LineConsole screen,
       DemosOutput output) {
     this.link = link;

@@ -98,7 +98,7 @@ public final class DemosCommand extends Command {
 
     @Override
     public Integer call() throws InterruptedException {
-      AtomicReference<String> partner = new AtomicReference<>(peer.get());
+      AtomicReference<@Nullable String> partner = new AtomicReference<>(peer.get());
       try (LineConsole screen =
           target.json()
               ? new LineConsole.Plain(terminal(), out())

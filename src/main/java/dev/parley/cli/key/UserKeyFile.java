@@ -34,9 +34,9 @@ public final class UserKeyFile {
   private static final int MAX_BYTES = 16 * 1024;
 
   private final Command command;
-  private final Supplier<Path> file;
-  private final Supplier<Path> passphraseFile;
-  private final Supplier<String> keep;
+  private final Supplier<@Nullable Path> file;
+  private final Supplier<@Nullable Path> passphraseFile;
+  private final Supplier<@Nullable String> keep;
 
   /** Opened on first use. */
   private @Nullable Account account;
@@ -72,7 +72,8 @@ public final class UserKeyFile {
   }
 
   /** A key file that other options of the command name. */
-  public UserKeyFile(Command command, Supplier<Path> file, Supplier<Path> passphraseFile) {
+  public UserKeyFile(
+      Command command, Supplier<@Nullable Path> file, Supplier<@Nullable Path> passphraseFile) {
     this.command = command;
     this.file = file;
     this.passphraseFile = passphraseFile;

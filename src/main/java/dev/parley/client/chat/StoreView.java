@@ -58,7 +58,7 @@ final class StoreView {
   private final ChatStorageImpl storage;
   private final History history;
   private final Address self;
-  private final Function<Hash, GroupState> groups;
+  private final Function<Hash, @Nullable GroupState> groups;
   private final Map<Recipient, ChatFacts> facts = new HashMap<>();
   private final Map<Recipient, Boolean> hasHistory = new HashMap<>();
   private final Map<Recipient, StoredChat> chats = new HashMap<>();
@@ -67,7 +67,10 @@ final class StoreView {
    * @param groups returns the last known state of a group, or null
    */
   StoreView(
-      ChatStorageImpl storage, Blocking blocking, Function<Hash, GroupState> groups, long nowMs) {
+      ChatStorageImpl storage,
+      Blocking blocking,
+      Function<Hash, @Nullable GroupState> groups,
+      long nowMs) {
     this.storage = storage;
     this.history = storage.history();
     this.self = blocking.self();

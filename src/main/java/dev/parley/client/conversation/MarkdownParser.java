@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses one text, in linear time: it gives each character its styles, and then collects the runs.
@@ -60,7 +61,7 @@ final class MarkdownParser {
   }
 
   private final String text;
-  private final Mention[] mentionAt;
+  private final @Nullable Mention[] mentionAt;
   private final byte[] flags;
 
   /** For each marker, where it was last opened in this line, or -1. */

@@ -1,7 +1,6 @@
 package dev.parley.client.e2ee;
 
 import static dev.parley.client.Procedures.await;
-import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage;
@@ -238,7 +237,7 @@ public final class EncryptedClient {
     return procedures.call(
         () -> {
           Receipt made = await(client.groups().renew(chat, without));
-          Draft notice = new Content.Moved(requireNonNull(made.chat())).toDraft();
+          Draft notice = new Content.Moved(made.chat()).toDraft();
           await(send(new Recipient.Group(chat), notice, WriteConcern.COMMITTED));
           return made;
         });

@@ -98,7 +98,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
    *
    * @param reads how far members have read, which no op tells
    */
-  List<Member> members(Map<Address, ReadPosition> reads) {
+  List<Member> members(Map<Address, @Nullable ReadPosition> reads) {
     List<Address> admins =
         members().stream()
             .filter(user -> state.membership(user).isAdmin())

@@ -1,5 +1,7 @@
 package dev.parley.client.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -30,8 +32,14 @@ public final class Results {
 
   public record FieldErrorImpl(String field, String message) implements ApiException.FieldError {}
 
-  public record ReceiptImpl(Hash key, @Nullable Hash chat, long ts, long hlc, String status)
-      implements Receipt {}
+  public record ReceiptImpl(Hash key, @Nullable Hash chatIfAny, long ts, long hlc, String status)
+      implements Receipt {
+
+    @Override
+    public Hash chat() {
+      return requireNonNull(chatIfAny, "an identity has no chat");
+    }
+  }
 
   public record SentImpl(
       Receipt receipt, boolean isEncrypted, boolean isShared, List<Address> excluded)

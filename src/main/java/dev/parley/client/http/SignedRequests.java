@@ -225,7 +225,7 @@ public final class SignedRequests {
       String method,
       String path,
       Function<Signed, R> content,
-      JsonObject body,
+      @Nullable JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
     return write(method, path, 0, content, body, parser);
   }
@@ -240,7 +240,7 @@ public final class SignedRequests {
       String path,
       long replacedTs,
       Function<Signed, R> content,
-      JsonObject body,
+      @Nullable JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
     return write(method, path, () -> tsAfter(replacedTs), content, record -> {}, body, parser);
   }

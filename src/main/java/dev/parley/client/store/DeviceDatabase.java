@@ -119,7 +119,7 @@ final class DeviceDatabase {
   }
 
   /** Runs work that sees one state of the database. */
-  <T> T read(Supplier<T> work) {
+  <T extends @Nullable Object> T read(Supplier<T> work) {
     return transaction("BEGIN", work);
   }
 

@@ -287,7 +287,7 @@ public final class History {
   }
 
   /** The same without its changes, of which there may be many. */
-  public FullMessage findUnchanged(Hash chat, Hash id) {
+  public @Nullable FullMessage findUnchanged(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::withAttempts).orElse(null));
   }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the node's list of conversations into the store, and then the previews that are needed.
@@ -124,7 +125,7 @@ public final class Listing {
    *
    * @param newestShown finds its position in the store; null if there is none
    */
-  public void fetchPreview(Recipient chat, Supplier<Position> newestShown) {
+  public void fetchPreview(Recipient chat, Supplier<@Nullable Position> newestShown) {
     StoredChat known = storage.chats().get(chat);
     // The message of an earlier preview may have disappeared.
     boolean hasPreview =
@@ -150,7 +151,7 @@ public final class Listing {
    * The node's newest record is a change or a message between clients, or was too long for its
    * list.
    */
-  private boolean search(Recipient chat, Supplier<Position> newestShown) {
+  private boolean search(Recipient chat, Supplier<@Nullable Position> newestShown) {
     if (++searchedChats > MAX_SEARCHED_CHATS) {
       return false;
     }

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.gossipsub;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A queue of messages with the time at which each was added: two ring buffers, which shrink with
  * it.
@@ -10,7 +12,7 @@ final class MessageQueue {
   private static final EncodedMessage[] NONE = {};
   private static final long[] NEVER = {};
 
-  private EncodedMessage[] messages = NONE;
+  private @Nullable EncodedMessage[] messages = NONE;
   private long[] since = NEVER;
   private int first;
   private int size;

@@ -25,7 +25,7 @@ final class RoutingTable {
   private final KademliaKey self;
   private final int k;
   private final IpLimits limits;
-  private final Bucket[] buckets = new Bucket[KademliaKey.BITS];
+  private final @Nullable Bucket[] buckets = new Bucket[KademliaKey.BITS];
   private final Map<PeerId, TableEntry> contacts = new LinkedHashMap<>();
   private final Map<IpNetwork, Integer> perSubnet = new LinkedHashMap<>();
 

@@ -46,7 +46,7 @@ public record RosterSummary(
   }
 
   /** The node with this address. */
-  public @Nullable Node node(Address address) {
+  public @Nullable Node node(@Nullable Address address) {
     return nodes.stream().filter(node -> node.address().equals(address)).findFirst().orElse(null);
   }
 }

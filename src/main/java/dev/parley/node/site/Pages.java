@@ -79,7 +79,7 @@ public final class Pages {
   }
 
   /** The page at a decoded path. */
-  public Future<Page> find(String path, Vertx vertx) {
+  public Future<@Nullable Page> find(String path, Vertx vertx) {
     Page page = pages.get(path);
     if (page != null) {
       return Future.succeededFuture(page);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Markdown and the mentions in a text that the user has typed.
@@ -34,7 +35,10 @@ public record TypedText(Markup markup, List<String> warnings) {
    * @param name the name of a member
    */
   public static TypedText of(
-      String text, Address self, Map<Address, Role> members, Function<Address, String> name) {
+      String text,
+      Address self,
+      Map<Address, Role> members,
+      Function<Address, @Nullable String> name) {
     List<Label> labels = mayMention(text) ? labels(self, members, name) : List.of();
     List<Mention> mentions = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
@@ -68,7 +72,7 @@ public record TypedText(Markup markup, List<String> warnings) {
   }
 
   private static List<Label> labels(
-      Address self, Map<Address, Role> members, Function<Address, String> name) {
+      Address self, Map<Address, Role> members, Function<Address, @Nullable String> name) {
     List<Label> labels = new ArrayList<>();
     if (members.containsValue(Role.ADMIN)) {
       labels.add(new Label(ALL, Mention.ALL));

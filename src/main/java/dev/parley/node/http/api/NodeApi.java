@@ -1,7 +1,5 @@
 package dev.parley.node.http.api;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
@@ -32,6 +30,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** The endpoint {@code GET /node}, which clients call before they can sign. */
 public final class NodeApi {
@@ -96,7 +95,7 @@ public final class NodeApi {
       authenticator.requireRequest(call);
     }
     Future<NetworkState> state = network.state();
-    Future<StoreCondition.Limits> kept = storeLimits.latest();
+    Future<StoreCondition.@Nullable Limits> kept = storeLimits.latest();
     if (!isSigned && access == Access.PRIVATE) {
       call.then(
           Future.all(state, kept),
@@ -114,14 +113,17 @@ public final class NodeApi {
    * Returns the public node information: what a client needs to sign and a node to join, without
    * peers or traffic.
    */
-  private JsonWriter forStrangers(NetworkState state, StoreCondition.Limits kept) {
+  private JsonWriter forStrangers(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = basics(state, kept).name("network").object();
     return json.field("catching_up", state.catchingUp()).end().end();
   }
 
   /** Caches the response until the state changes, because the endpoint needs no signature. */
   private JsonWriter answer(
-      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+      NetworkState state,
+      StoreCondition.@Nullable Limits kept,
+      List<Warning> found,
+      boolean withPeers) {
     List<URI> former = node.formerUrls().toLeave();
     if (state != cachedState
         || found != cachedWarnings
@@ -141,7 +143,10 @@ public final class NodeApi {
    * @param withPeers whether to include the peers' identities
    */
   private JsonWriter node(
-      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+      NetworkState state,
+      StoreCondition.@Nullable Limits kept,
+      List<Warning> found,
+      boolean withPeers) {
     JsonWriter json = basics(state, kept);
     if (access != Access.PRIVATE) {
       json.name("other_nodes").array();

@@ -29,7 +29,7 @@ public final class BusFiles implements LocalFiles {
   }
 
   @Override
-  public Future<LiveFile> find(FileRef ref) {
+  public Future<@Nullable LiveFile> find(FileRef ref) {
     return reader.fileOf(new Query.FileOf(ref, null));
   }
 
@@ -44,7 +44,7 @@ public final class BusFiles implements LocalFiles {
   }
 
   @Override
-  public Future<Bytes> read(LiveFile file, int index) {
+  public Future<@Nullable Bytes> read(LiveFile file, int index) {
     return files.piece(file, index);
   }
 

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,8 @@ final class OpAncestors {
   private final List<GroupOp> outside = new ArrayList<>();
   private int visited;
   private @Nullable Hash missing;
-  private @Nullable Optional<Set<Hash>> unseen;
+  private boolean hasSearchedUnseen;
+  private @Nullable Set<Hash> unseen;
 
   OpAncestors(GroupRows rows, Hash chat, List<Hash> heads, List<Hash> named) {
     this.rows = rows;
@@ -114,10 +114,11 @@ final class OpAncestors {
    * exceeds its limit.
    */
   @Nullable Set<Hash> unseen() {
-    if (unseen == null) {
-      unseen = Optional.ofNullable(UnseenOps.of(rows, chat, heads, covered.keySet()));
+    if (!hasSearchedUnseen) {
+      unseen = UnseenOps.of(rows, chat, heads, covered.keySet());
+      hasSearchedUnseen = true;
     }
-    return unseen.orElse(null);
+    return unseen;
   }
 
   /**

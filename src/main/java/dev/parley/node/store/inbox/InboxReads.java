@@ -98,7 +98,7 @@ public final class InboxReads {
     }
     Budget accepted = new Budget(MAX_COUNTED);
     Budget requests = new Budget(MAX_COUNTED_IN_REQUESTS);
-    Iterator<ReadPosition> reads = readPositions(page.entries(), asked.user()).iterator();
+    Iterator<@Nullable ReadPosition> reads = readPositions(page.entries(), asked.user()).iterator();
     List<Line> lines = new ArrayList<>();
     for (Entry entry : page.entries()) {
       Budget budget = entry.accepted() ? accepted : requests;
@@ -229,7 +229,7 @@ public final class InboxReads {
   /**
    * The user's read position in each conversation. For a dialog, the peer's position follows it.
    */
-  private List<ReadPosition> readPositions(List<Entry> entries, Address user) {
+  private List<@Nullable ReadPosition> readPositions(List<Entry> entries, Address user) {
     List<byte[]> keys = new ArrayList<>(2 * entries.size());
     for (Entry entry : entries) {
       keys.add(Keys.readMark(user, entry.chat()));
@@ -246,7 +246,7 @@ public final class InboxReads {
    * @param reads an iterator whose next read positions belong to this conversation
    */
   private @Nullable Conversation conversation(
-      Entry entry, Address user, Iterator<ReadPosition> reads, Budget budget) {
+      Entry entry, Address user, Iterator<@Nullable ReadPosition> reads, Budget budget) {
     Hash chat = entry.chat();
     boolean isDialog = entry.peer() != null;
     ReadPosition read = reads.next();

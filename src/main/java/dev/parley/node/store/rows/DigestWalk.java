@@ -52,7 +52,7 @@ final class DigestWalk implements AutoCloseable {
       Domain domain,
       Rows saved,
       NavigableSet<BigInteger> changed,
-      BiConsumer<Range, byte[]> computed) {
+      BiConsumer<Range, byte @Nullable []> computed) {
     this.timeline = new TimelineScan(database, domain);
     this.saved = saved;
     this.changed = changed;

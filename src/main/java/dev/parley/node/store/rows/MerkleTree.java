@@ -5,6 +5,7 @@ import dev.parley.protocol.Blake3;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Merkle tree of a domain: 65 536 leaves, each the XOR of the elements in its bucket, 256 inner
@@ -71,7 +72,7 @@ public final class MerkleTree {
    *
    * @param saved the leaves under an inner node; null if it never had a record
    */
-  synchronized void load(long records, IntFunction<byte[]> saved) {
+  synchronized void load(long records, IntFunction<byte @Nullable []> saved) {
     count = records;
     for (int parent = 0; parent < PARENTS; parent++) {
       byte[] family = saved.apply(parent);
