@@ -1,5 +1,5 @@
 /** Many members without a browser. */
-import { severalAtOnce } from 'engine/base/lists';
+import { forEachConcurrently } from 'engine/base/lists';
 import { JoinLink } from 'engine/features/network/link';
 import { codeIn } from 'engine/features/network/pending-link';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
@@ -34,7 +34,7 @@ export async function joinedApi(
 /** Each joins by the link, and publishes a name and a key of their own. */
 export async function joinAll(url: string, count: number): Promise<Writer[]> {
   const writers: Writer[] = [];
-  await severalAtOnce([...Array(count).keys()], AT_ONCE, async i => {
+  await forEachConcurrently([...Array(count).keys()], AT_ONCE, async i => {
     writers[i] = await announce(await joinedApi({ url }), random(32), `Rower ${i + 1}`);
   });
   return writers;

@@ -7,7 +7,7 @@ import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
 import { keyId, newKey, parseKey, selfKey } from 'engine/protocol/e2ee/chat-key';
 import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
 import { openBox, publicKeyOf, sealBox, suite } from 'engine/protocol/e2ee/hpke';
-import { idsInTurn } from 'engine/sync/e2ee/key-requester';
+import { roundRobinKeyIds } from 'engine/sync/e2ee/key-requester';
 import { encodeKeyRequest, parseKeyRequest } from 'engine/protocol/e2ee/key-request';
 import { isUsable, privateKeyOf } from 'engine/protocol/e2ee/keys';
 import { safetyNumber } from 'engine/protocol/e2ee/safety';
@@ -211,7 +211,7 @@ test('key requests are read and written', () => {
 test('made-up key ids of one author crowd no other out of a request', () => {
   const junk = Array.from({ length: 100 }, (_, i) => ({ author: 'eve', keyId: `junk ${i}` }));
 
-  const ids = idsInTurn([...junk, { author: 'ada', keyId: 'real' }]);
+  const ids = roundRobinKeyIds([...junk, { author: 'ada', keyId: 'real' }]);
 
   assert.deepEqual([ids.length, ...ids.slice(0, 3)], [64, 'junk 0', 'real', 'junk 1']);
 });

@@ -1,15 +1,15 @@
 /** A story for each exemption of the histories' oracle that no other file asserts. If one is no longer needed, delete both. */
 import assert from 'node:assert/strict';
 import { MINUTE } from './histories/clock';
-import * as deeds from './histories/user-actions';
-import { judge } from './histories/oracle';
-import type { Excuse } from './histories/guarantees';
+import * as userActions from './histories/user-actions';
+import { runOracle } from './histories/oracle';
+import type { Exemption } from './histories/guarantees';
 import { say, story, storyOfBoth } from './histories/story';
-import { killBeforeAnswer, MESSAGE } from './histories/wire';
+import { killBeforeResponse, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
 
-async function assertOnlyExemption(world: World, exemption: Excuse): Promise<void> {
-  assert.deepEqual([...(await judge(world)).exceptions.keys()], [exemption]);
+async function assertOnlyExemption(world: World, exemption: Exemption): Promise<void> {
+  assert.deepEqual([...(await runOracle(world)).exemptions.keys()], [exemption]);
 }
 
 story(
@@ -37,7 +37,7 @@ storyOfBoth('a text has two timestamps if the node loses its unanswered first at
   const { world, a, ada, club } = cast;
   await say(ada, club);
   await world.servers.backUp(a);
-  ada.trap(MESSAGE, 1, killBeforeAnswer);
+  ada.trap(MESSAGE, 1, killBeforeResponse);
   await say(ada, club);
   await world.servers.restore(a);
   await world.settle();
@@ -47,17 +47,17 @@ storyOfBoth('a text has two timestamps if the node loses its unanswered first at
 
 storyOfBoth('a device that has only its user’s second join counts no earlier text as unread', 1, async cast => {
   const { world, kind, a, ada, ben } = cast;
-  const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], true))!;
-  await deeds.makeLink(ada, trip);
+  const trip = (await userActions.createGroup(ada, 'Trip', [ben.person], true))!;
+  await userActions.makeLink(ada, trip);
   await world.settle();
   await world.servers.backUp(a);
   ada.setOnline(false);
-  const dora = (await deeds.newcomer(world, 'Dora', kind, a, trip))!;
+  const dora = (await userActions.newcomer(world, 'Dora', kind, a, trip))!;
   await world.settle(2 * MINUTE);
   await say(ben, trip);
   await world.servers.restore(a);
   await world.settle(2 * MINUTE);
-  await deeds.anotherDevice(dora, kind, a);
+  await userActions.anotherDevice(dora, kind, a);
 
   await assertOnlyExemption(world, 'the nodes have lost its reader’s first join');
 });

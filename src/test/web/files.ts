@@ -7,7 +7,7 @@ import { openDB } from 'idb';
 import { unhex } from 'engine/base/bytes';
 import { keySigner } from 'engine/protocol/signing';
 import { Database } from 'engine/store/database';
-import type { HeldFile } from 'engine/store/schema';
+import type { StoredFile } from 'engine/store/schema';
 import { Api } from 'engine/sync/node/api';
 import type { Chat, ChatFile, FileState, Message, NewFile, Parley } from 'model';
 import { env } from './environment';
@@ -59,7 +59,7 @@ export const fileWith = async (chat: Chat, text: string, index = 0): Promise<Cha
   chat.file((await messageWith(chat, text)).id, index);
 
 /** The files of which a browser has pieces, and the number of all pieces and lists. */
-export async function heldBy(one: Parley | string): Promise<{ files: HeldFile[]; pieces: number }> {
+export async function heldBy(one: Parley | string): Promise<{ files: StoredFile[]; pieces: number }> {
   const db = await openDB(typeof one === 'string' ? one : databaseOf(one));
   const tx = db.transaction(['held', 'pieces']);
   const [files, pieces] = await Promise.all([tx.objectStore('held').getAll(), tx.objectStore('pieces').count()]);

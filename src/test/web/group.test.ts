@@ -46,7 +46,7 @@ for (const group of examples.groups) {
       const state = resolve(shuffled(group.ops.map(op)))!;
       assert.equal(state.title, expected.title);
       assert.deepEqual(state.heads, expected.heads);
-      assert.deepEqual([...state.counting].sort(), expected.counts);
+      assert.deepEqual([...state.authorized].sort(), expected.counts);
       const members = Object.keys(expected.standings)
         .filter(user => roleOf(state, user))
         .sort();

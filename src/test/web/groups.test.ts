@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { RECEIPT_PAUSE_MS } from 'engine/sync/chats';
+import { RECEIPT_INTERVAL_MS } from 'engine/sync/chats';
 import { Api } from 'engine/sync/node/api';
 import { keySigner } from 'engine/protocol/signing';
 import type { Chat, Parley } from 'model';
@@ -162,7 +162,7 @@ test('a receipt is sent once, and those that follow at once become one', async t
   const pauses: (() => void)[] = [];
   const clock = environmentOf(ben);
   const { after: later } = clock;
-  clock.after = (ms, run) => (ms === RECEIPT_PAUSE_MS ? (pauses.push(run), () => undefined) : later(ms, run));
+  clock.after = (ms, run) => (ms === RECEIPT_INTERVAL_MS ? (pauses.push(run), () => undefined) : later(ms, run));
   const isRead = (index: number) => atAda.messages.value.at(index)!.delivery?.state === 'read';
 
   for (let i = 0; i < 3; i++) atBen.markRead(atBen.messages.value.at(-3)!.id);

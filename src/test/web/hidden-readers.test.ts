@@ -130,10 +130,10 @@ test('an accomplice who adds himself with an earlier date is still listed as let
   await upload(await apiOf(lou, node), roster, spy.address, { role: 'admin' }, Date.now());
   await upload(new Api(env, node, spy), roster, spy.address, { role: 'admin' });
 
-  const { letIn } = await (await ada.admin()).lostAccount(addressOf(lou));
+  const { invitees } = await (await ada.admin()).lostAccount(addressOf(lou));
 
   assert.deepEqual(
-    letIn.map(({ person }) => person.address),
+    invitees.map(({ person }) => person.address),
     [spy.address],
   );
 });

@@ -11,7 +11,7 @@ import { graphsOf, JUNIOR, LINK, type Scope, USER } from './small-graphs';
 
 /** The order of these collections has a meaning. */
 const ordered = (state: GroupState | undefined) =>
-  state && { ...state, counting: [...state.counting], byUser: [...state.byUser] };
+  state && { ...state, authorized: [...state.authorized], byUser: [...state.byUser] };
 
 function checkEachPrefix(all: readonly Op[]): void {
   let ops: readonly Op[] = [];
@@ -81,7 +81,7 @@ for (const scope of ['closed', 'listed', 'roster'] as const) {
     ] as const)
       ops = mergeOps(ops, [{ ...ops[1]!, op_id: String(ops.length), author, op, target, role, prev }]);
 
-    assert.deepEqual([...resolved(ops)!.ends], ['6', '5']);
+    assert.deepEqual([...resolved(ops)!.terminators], ['6', '5']);
     assert.equal(named.mock.callCount(), 0);
   });
 }

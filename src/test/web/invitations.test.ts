@@ -37,7 +37,7 @@ for (const { name, chat_id: chat, ops: published, result } of examples.groups) {
     for (const some of [ops.toReversed(), ops.filter(({ op_id }) => !result.unlisted.includes(op_id))]) {
       const state = resolve(some)!;
       assert.deepEqual(
-        [state.title, state.heads, [...state.counting].sort(), rolesOf(state)],
+        [state.title, state.heads, [...state.authorized].sort(), rolesOf(state)],
         [result.title, result.heads, result.counts, result.roles],
       );
     }
@@ -108,9 +108,9 @@ test('random histories lead to the same as by the slow rules', () => {
   let byLinks = 0;
   for (let seed = 1; seed <= 400; seed++) {
     const ops = randomHistory(seed * 1_000_003);
-    const { counting, heads, grants } = resolve(ops.toReversed())!;
+    const { authorized, heads, grants } = resolve(ops.toReversed())!;
     const times = grants.map(({ add, from, until }) => [add, Number(from), Number(until ?? Infinity)]);
-    assert.deepEqual({ counting: [...counting], heads, grants: times }, resolveSlowly(ops), `seed ${seed}`);
+    assert.deepEqual({ authorized: [...authorized], heads, grants: times }, resolveSlowly(ops), `seed ${seed}`);
     byLinks += grants.filter(({ byLink }) => byLink).length;
   }
   assert.ok(byLinks > 400, `only ${byLinks} limited ops count`);

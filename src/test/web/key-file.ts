@@ -2,7 +2,7 @@
 import { scryptSync } from 'node:crypto';
 import { ctr } from '@noble/ciphers/aes.js';
 import { concat, hex } from 'engine/base/bytes';
-import { type Keys, macOf, secretCipher } from 'engine/features/keys/copy';
+import { type Keys, macOf, secretCipher } from 'engine/features/keys/key-file';
 import { random } from './environment';
 
 export function keyFile({ key, secret }: Keys, passphrase: string): string {

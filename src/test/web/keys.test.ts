@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { signal } from '@preact/signals';
 import { hex, unhex } from 'engine/base/bytes';
-import { readCopy } from 'engine/features/keys/copy';
+import { readKeyFile } from 'engine/features/keys/key-file';
 import { codeLink, parseCode, showCode } from 'engine/features/keys/device-code';
 import { newPassphrase } from 'engine/features/keys/words';
 import { type Parley, Refusal } from 'model';
@@ -24,8 +24,8 @@ describe('a key backup', () => {
 
   test('restores the keys, but only with its passphrase', async () => {
     const file = keyFile({ key, secret }, 'six words');
-    assert.deepEqual(await readCopy(file, 'six words'), { key, secret });
-    await assert.rejects(readCopy(file, 'other words'), refuses('wrong_passphrase'));
+    assert.deepEqual(await readKeyFile(file, 'six words'), { key, secret });
+    await assert.rejects(readKeyFile(file, 'other words'), refuses('wrong_passphrase'));
   });
 
   test('from an Ethereum wallet can be read', async () => {
@@ -46,7 +46,7 @@ describe('a key backup', () => {
         mac: '517ead924a9d0dc3124507e3393d175ce3ff7c1e96529c6c555ce9e51205e9b2',
       },
     };
-    const keys = await readCopy(JSON.stringify(file), 'testpassword');
+    const keys = await readKeyFile(JSON.stringify(file), 'testpassword');
     assert.equal(hex(keys.key), '7a28b5ba57c53603b0b07b56bba752f7784bf506fa95edc395f5cf6c7514fe9d');
     assert.equal(keys.secret, undefined);
   });
@@ -58,12 +58,12 @@ describe('a key backup', () => {
     for (const cost of [costly, slow, { n: 3, r: 8, p: 1 }, { n: '8', r: 8, p: 1 }]) {
       const kdfparams = { ...crypto.kdfparams, ...cost };
       await assert.rejects(
-        readCopy(JSON.stringify({ ...file, crypto: { ...crypto, kdfparams } }), ''),
+        readKeyFile(JSON.stringify({ ...file, crypto: { ...crypto, kdfparams } }), ''),
         refuses('not_a_copy'),
       );
     }
-    await assert.rejects(readCopy('['.repeat(20_000), ''), refuses('not_a_copy'));
-    await assert.rejects(readCopy('{}', ''), refuses('not_a_copy'));
+    await assert.rejects(readKeyFile('['.repeat(20_000), ''), refuses('not_a_copy'));
+    await assert.rejects(readKeyFile('{}', ''), refuses('not_a_copy'));
   });
 });
 
@@ -106,10 +106,10 @@ describe('somebody with a second device', () => {
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'to Ben' });
     await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
-    const file = await ben.account.saveCopy('six words');
+    const file = await ben.account.saveKeyFile('six words');
 
     const second = await browser();
-    const copy = await second.account.readCopy(file, 'six words');
+    const copy = await second.account.readKeyFile(file, 'six words');
     assert.equal(copy.address, ben.me.value!.address);
     await copy.use();
     await until(() => second.requests.value[0]?.last, 'the conversation');
@@ -121,10 +121,10 @@ describe('somebody with a second device', () => {
 
   test('is reminded of the words on the device that made them and on a linked one', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
-    const file = await ben.account.saveCopy('six words');
+    const file = await ben.account.saveKeyFile('six words');
     const words = await ben.account.words();
     const [fromFile, fromWords] = [await browser(), await browser()];
-    await (await fromFile.account.readCopy(file, 'six words')).use();
+    await (await fromFile.account.readKeyFile(file, 'six words')).use();
     await fromWords.account.startWithWords(words.first!);
     const [offer, linked] = [await ben.account.offerDevice(), await browser()];
     const joined = linked.account.joinDevice(offer.code, () => undefined);

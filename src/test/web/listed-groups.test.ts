@@ -1,7 +1,7 @@
 /** Groups that are open to all people of a private network, and what happens when a group has no admin left. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { severalAtOnce } from 'engine/base/lists';
+import { forEachConcurrently } from 'engine/base/lists';
 import type { Chat, ChatId, Parley } from 'model';
 import type { Admin } from 'network';
 import { joinAll } from './crowd';
@@ -84,7 +84,7 @@ test('people get into five groups while no admin is there, write at once, and ge
   await closeTabs(ada);
 
   const people: Parley[] = [];
-  await severalAtOnce([...Array(sizeOf(4, 40)).keys()], 4, async i => {
+  await forEachConcurrently([...Array(sizeOf(4, 40)).keys()], 4, async i => {
     const one = (people[i] = await newcomer(`Rower ${i + 1}`, link));
     assert.deepEqual(one.conversations.value.map(({ title }) => title).sort(), ['General', 'News']);
     for (const id of groups.slice(2)) await one.listed.join(id);

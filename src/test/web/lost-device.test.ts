@@ -49,8 +49,8 @@ const colleague = async (name: string, at = node) => newcomer(name, await ada.li
 /** Another device with the same keys. */
 async function secondDevice(user: Parley): Promise<Parley> {
   const device = await browser(node);
-  const file = await user.account.saveCopy('a passphrase');
-  await (await device.account.readCopy(file, 'a passphrase')).use();
+  const file = await user.account.saveKeyFile('a passphrase');
+  await (await device.account.readKeyFile(file, 'a passphrase')).use();
   await connected(device);
   return device;
 }
@@ -218,9 +218,9 @@ test('a thief who is first is undone by an admin', async () => {
   await assert.rejects(eva.lostDevice.lockOut(), /not_invited/);
 
   const { earlier } = await admin.lostAccount(addressOf(thief));
-  const { followers, letIn } = await admin.lostAccount(old);
+  const { followers, invitees } = await admin.lostAccount(old);
   assert.deepEqual(
-    [earlier[0]!.person.address, followers.map(({ address }) => address), letIn.map(({ person }) => person.name)],
+    [earlier[0]!.person.address, followers.map(({ address }) => address), invitees.map(({ person }) => person.name)],
     [old, [addressOf(thief)], ['Mallory']],
   );
   const mislaid = await admin.replace(old, { remove: [addressOf(accomplice)] });
@@ -490,11 +490,11 @@ test('a backup from before the lock-out brings back its messages, and none of it
   const stolen = await secondDevice(ines);
   await lockOut(ines);
   await stolen.people.block(addressOf(ada));
-  const backup = await stolen.account.saveCopy('a passphrase');
+  const backup = await stolen.account.saveKeyFile('a passphrase');
   const phone = await browser(node);
   await phone.account.startWithWords((await ines.account.words()).first!);
   await connected(phone);
-  const read = () => phone.account.readCopy(backup, 'a passphrase');
+  const read = () => phone.account.readKeyFile(backup, 'a passphrase');
   // The phone learns of the former key from the shared settings.
   await until(async () => !(await read()).replaces, 'the former key');
 

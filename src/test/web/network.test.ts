@@ -323,10 +323,10 @@ test('with an admin go those whom she has let in and their new accounts, but not
   const direct = [second, renewed].map(addressOf).sort();
 
   assert.deepEqual(
-    (await admin.leftovers(addressOf(first))).letIn.map(({ address }) => address),
+    (await admin.leftovers(addressOf(first))).invitees.map(({ address }) => address),
     direct,
   );
-  await admin.remove(addressOf(first), { withLetIn: true });
+  await admin.remove(addressOf(first), { withInvitees: true });
 
   const left = await everybody();
   assert.deepEqual(
@@ -464,10 +464,10 @@ test('a reported message is purged, and so is all of a member who is removed wit
   assert.deepEqual([await isStored(first!), await isStored(second!)], [false, true]);
 
   assert.deepEqual(
-    (await admin.leftovers(addressOf(eve))).letIn.map(({ address }) => address),
+    (await admin.leftovers(addressOf(eve))).invitees.map(({ address }) => address),
     [friend],
   );
-  await admin.remove(addressOf(eve), { withLetIn: true, withLinks: true, purge: true });
+  await admin.remove(addressOf(eve), { withInvitees: true, withLinks: true, purge: true });
   assert.equal(await isStored(second!).catch(() => false), false);
   const exists = (group: string) => api.get(`/groups/${group}/members`).then(Boolean, () => false);
   await until(async () => !(await exists(junk)), 'the purge of the unused group');
@@ -488,7 +488,7 @@ test('a link for a node lets no person in, and its node can be removed', async (
 
   const node = await joinQuietly(link, 'node');
   assert.deepEqual(await others(), [node]);
-  await admin.removeNode(node, { withLetIn: true, purge: true });
+  await admin.removeNode(node, { withInvitees: true, purge: true });
 
   assert.deepEqual(await others(), []);
   assert.ok(!(await ada.links.list()).some(({ id }) => id === link.id), 'its link is revoked');

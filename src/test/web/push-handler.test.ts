@@ -5,7 +5,7 @@ import { after, describe, test, type TestContext } from 'node:test';
 import { openDB } from 'idb';
 import { unhex } from 'engine/base/bytes';
 import { Api } from 'engine/sync/node/api';
-import type { WireNews } from 'engine/views/push/news';
+import type { WireNotification } from 'engine/views/push/push-reader';
 import { keySigner } from 'engine/protocol/signing';
 import type { Account } from 'engine/store/documents';
 import type { WireMessage } from 'engine/protocol/wire';
@@ -62,7 +62,7 @@ async function closedPage(context: TestContext) {
     return account;
   });
 
-  const node = { news: [] as WireNews[], messages: undefined as WireMessage[] | undefined, hangs: false };
+  const node = { news: [] as WireNotification[], messages: undefined as WireMessage[] | undefined, hangs: false };
   const broken = new Set<string>();
   const proxy = await startProxy(localNode, ({ url }, response) => {
     if ([...broken].some(id => url!.includes(id))) return Boolean(response.writeHead(404).end());

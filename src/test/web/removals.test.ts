@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { addBackdated, hideRemovals, lieTo } from './histories/adversaries';
 import { nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
-import * as deeds from './histories/user-actions';
+import * as userActions from './histories/user-actions';
 import type { Device } from './histories/device';
-import { endRound, judge, judgeAfterRestart } from './histories/oracle';
+import { endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import { KeyOracle } from './histories/key-oracle';
 import type { Room } from './histories/record';
 import { say, shown, story, storyOfBoth } from './histories/story';
@@ -16,27 +16,27 @@ storyOfBoth('a removed member gets no key from a device that has a join which th
   const { world, kind, a, ada, ben, club } = cast;
   await world.servers.backUp(a);
   ada.setOnline(false);
-  const dora = (await deeds.newcomer(world, 'Dora', kind, a, club))!;
+  const dora = (await userActions.newcomer(world, 'Dora', kind, a, club))!;
   await world.settle();
   await say(ben, club);
   await world.servers.restore(a);
   await world.settle(2 * MINUTE);
   ada.setOnline(true);
   await world.settle(2 * MINUTE);
-  assert.ok(await deeds.remove(ada, club, dora.person));
+  assert.ok(await userActions.remove(ada, club, dora.person));
   await world.settle();
   await say(ben, club);
 
-  assert.deepEqual((await judgeAfterRestart(world)).keyExceptions, new Map());
+  assert.deepEqual((await runOracleAfterRestart(world)).keyExceptions, new Map());
 });
 
 storyOfBoth('a removed member stays out although her device joins again after a restore', 1, async cast => {
   const { world, kind, a, ada, ben, cem, club } = cast;
   await world.servers.backUp(a);
-  const dora = (await deeds.newcomer(world, 'Dora', kind, a, club))!;
+  const dora = (await userActions.newcomer(world, 'Dora', kind, a, club))!;
   await endRound(world);
   dora.setOnline(false);
-  await deeds.remove(ada, club, dora.person);
+  await userActions.remove(ada, club, dora.person);
   await world.settle();
   for (const device of [ada, ben, cem]) device.setOnline(false);
   await world.servers.restore(a);
@@ -46,7 +46,7 @@ storyOfBoth('a removed member stays out although her device joins again after a 
   await world.settle(2 * MINUTE);
   await say(ada, club);
 
-  const verdict = await judgeAfterRestart(world);
+  const verdict = await runOracleAfterRestart(world);
   assert.deepEqual(shown(verdict, dora, club), []);
   assert.deepEqual(verdict.keyExceptions, new Map());
 });
@@ -54,36 +54,36 @@ storyOfBoth('a removed member stays out although her device joins again after a 
 for (const type of ['closed', 'listed'])
   storyOfBoth(`a join of a ${type} group fails while the node lacks the user’s leave`, 1, async cast => {
     const { world, a, ada, ben, cem, club } = cast;
-    const group = type === 'closed' ? club : await deeds.createListed(ada, 'Juniors');
-    if (group.isListed) await deeds.join(ben, group);
+    const group = type === 'closed' ? club : await userActions.createListed(ada, 'Juniors');
+    if (group.isListed) await userActions.join(ben, group);
     await endRound(world);
     await world.servers.backUp(a);
-    await deeds.leave(ben, group);
+    await userActions.leave(ben, group);
     await endRound(world);
     for (const device of [ada, cem]) device.setOnline(false);
     ben.trap(/^POST \/records/, Infinity, badGateway);
     await world.servers.restore(a);
     await world.settle();
 
-    assert.equal(await deeds.join(ben, group), false);
+    assert.equal(await userActions.join(ben, group), false);
     await endRound(world);
     assert.equal(ben.rowOf(group)?.role, undefined);
-    assert.ok(await deeds.join(ben, group));
-    await judge(world);
+    assert.ok(await userActions.join(ben, group));
+    await runOracle(world);
   });
 
 storyOfBoth('an admin’s backdated add outlasts an earlier removal, but not the next one', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
-  await deeds.remove(ada, club, cem.person);
+  await userActions.remove(ada, club, cem.person);
   await say(ben, club);
   assert.ok(await addBackdated(ada, club, cem.person));
   const { name } = await say(ben, club);
   await endRound(world);
-  await deeds.remove(ada, club, cem.person);
+  await userActions.remove(ada, club, cem.person);
   await world.settle();
   await say(ben, club);
 
-  const verdict = await judge(world);
+  const verdict = await runOracle(world);
   assert.deepEqual([...verdict.keyExceptions.keys()], ['an admin’s add is concurrent with the removal']);
   assert.ok(shown(verdict, cem, club).every(text => text === name || text === '?'));
 });
@@ -93,20 +93,20 @@ storyOfBoth('a node that forges adds and ignores conditions gets a removed membe
   await say(ben, club);
   lieTo(ben, 'forges adds');
   lieTo(ben, 'ignores conditions');
-  await deeds.remove(ada, club, cem.person);
+  await userActions.remove(ada, club, cem.person);
   await world.settle();
   await say(ben, club);
 
-  assert.deepEqual((await judge(world)).keyExceptions, new Map());
+  assert.deepEqual((await runOracle(world)).keyExceptions, new Map());
 });
 
 storyOfBoth('an unanswered text is encrypted again if a removal arrives before its retry', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
   await say(ben, club);
   ben.trap(MESSAGE, Infinity, badGateway);
-  await deeds.write(ben, club);
+  await userActions.write(ben, club);
   await world.quiet();
-  await deeds.remove(ada, club, cem.person);
+  await userActions.remove(ada, club, cem.person);
   await world.quiet();
   await world.clock.skip(2 * SECOND);
   await world.quiet();
@@ -118,7 +118,7 @@ storyOfBoth('an unanswered text is encrypted again if a removal arrives before i
     await world.quiet();
   }
 
-  assert.deepEqual(shown(await judge(world), ada, club), ['t1', 't2']);
+  assert.deepEqual(shown(await runOracle(world), ada, club), ['t1', 't2']);
 });
 
 /** Writes a text that needs a new key, and returns the addresses to which the device grants that key. */
@@ -143,9 +143,9 @@ async function lockOut({ app, world, person }: Device): Promise<void> {
 
 storyOfBoth('a node cannot hide a removal from the network from its author', 1, async cast => {
   const { world, ada, ben, cem } = cast;
-  const trip = (await deeds.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
+  const trip = (await userActions.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
   await hideRemovals(ada);
-  await deeds.expel(ada, cem.person);
+  await userActions.expel(ada, cem.person);
   // The Java client goes on writing if it cannot download the roster.
   if (cast.kind === 'Java') ada.trap(/^GET \/network\/successors/, Infinity, async () => Response.json({}));
   await world.settle();
@@ -161,14 +161,14 @@ for (const hlc of [undefined, '1'])
       const { results } = await (await pass()).json();
       return Response.json({ results: [{ ...results[0], hlc }] });
     });
-    assert.ok(await deeds.remove(ada, club, cem.person));
+    assert.ok(await userActions.remove(ada, club, cem.person));
 
     assert.deepEqual(await granteesOfText(ada, club), addressesOf(ada, ben));
   });
 
 story('a node cannot hide a lock-out from the device that has made it', 1, async ({ ada, ben }) => {
-  const juniors = await deeds.createListed(ada, 'Juniors');
-  await deeds.join(ben, juniors);
+  const juniors = await userActions.createListed(ada, 'Juniors');
+  await userActions.join(ben, juniors);
   await hideRemovals(ben);
   await lockOut(ben);
 
@@ -177,19 +177,19 @@ story('a node cannot hide a lock-out from the device that has made it', 1, async
 
 story('a restore loses neither the removals nor the group of an admin who has a new key', 1, async cast => {
   const { world, a, ada, ben, cem } = cast;
-  const trip = (await deeds.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
+  const trip = (await userActions.createGroup(ben, 'Trip', [ada.person, cem.person], false))!;
   await world.settle();
   await world.servers.backUp(a);
-  await deeds.remove(ben, trip, cem.person);
+  await userActions.remove(ben, trip, cem.person);
   await lockOut(ben);
   await world.servers.restore(a);
   await world.settle(2 * MINUTE);
-  const laptop = (await deeds.anotherDevice(ada, 'Java', a))!;
+  const laptop = (await userActions.anotherDevice(ada, 'Java', a))!;
   await world.settle();
 
   assert.deepEqual(await granteesOfText(laptop, trip), addressesOf(ada, ben));
   const { name } = await say(ben, trip);
-  assert.ok((await deeds.enter(ada, trip))!.messages.map(nameIn).includes(name));
+  assert.ok((await userActions.enter(ada, trip))!.messages.map(nameIn).includes(name));
 });
 
 story('a removal from the network holds after an undo has voided the join that it revoked', 1, async cast => {
@@ -199,12 +199,12 @@ story('a removal from the network holds after an undo has voided the join that i
   await world.settle(2 * MINUTE);
   const undoSince = world.clock.now() - SECOND;
   world.networkLink = await cem.app.makeLink();
-  const dora = (await deeds.newcomer(world, 'Dora', 'page', a))!;
+  const dora = (await userActions.newcomer(world, 'Dora', 'page', a))!;
   await world.settle();
-  const writers = [ben, (await deeds.anotherDevice(ben, 'Java', a))!];
+  const writers = [ben, (await userActions.anotherDevice(ben, 'Java', a))!];
   const groups: Room[] = [];
-  for (const { kind } of writers) groups.push((await deeds.createGroup(ben, kind, [dora.person], true))!);
-  await deeds.expel(ada, dora.person);
+  for (const { kind } of writers) groups.push((await userActions.createGroup(ben, kind, [dora.person], true))!);
+  await userActions.expel(ada, dora.person);
   await ada.app.finish(admin.replace(cem.person.address, { undoSince }));
   await world.settle();
 
@@ -219,7 +219,7 @@ story('the key oracle finds a grant and a text for the members before a removal'
   const requests: Request[] = [];
   ben.trap(/^POST \/groups\/\w+\/messages$/, Infinity, (request, pass) => (requests.push(request), pass()));
   await say(ben, club);
-  await deeds.remove(ada, club, cem.person);
+  await userActions.remove(ada, club, cem.person);
   await world.settle();
 
   const oracle = new KeyOracle(world);

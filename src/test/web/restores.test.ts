@@ -1,35 +1,35 @@
-/** Devices bring back what a node has lost, and agree after nodes were apart. The judge of the histories ends each story. */
+/** Devices bring back what a node has lost, and agree after nodes were apart. The oracle of the histories ends each story. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { effect } from '@preact/signals';
 import { isSent, nameIn } from './histories/app';
 import { MINUTE, SECOND } from './histories/clock';
-import * as deeds from './histories/user-actions';
+import * as userActions from './histories/user-actions';
 import type { Device } from './histories/device';
-import { BrokenPromise, endRound, judge, judgeAfterRestart } from './histories/oracle';
+import { GuaranteeViolation, endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 import type { Tab } from './histories/tab';
 import { viewOf } from './histories/view';
-import { badGateway, type Filter, killBeforeAnswer, loseAnswer, MESSAGE } from './histories/wire';
+import { badGateway, type Filter, killBeforeResponse, loseResponse, MESSAGE } from './histories/wire';
 import { until } from './wait.mjs';
 
 const tabOf = (device: Device) => device.app as Tab;
 
 storyOfBoth('a restore undoes no removal, and the admin can go on changing the group', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
-  const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
+  const dora = (await userActions.newcomer(world, 'Dora', cast.kind, a, club))!;
   await endRound(world);
   await world.servers.backUp(a);
   ben.setOnline(false);
-  await deeds.remove(ada, club, cem.person);
-  await deeds.expel(ada, dora.person);
+  await userActions.remove(ada, club, cem.person);
+  await userActions.expel(ada, dora.person);
   await world.servers.restore(a);
   await world.settle();
 
-  const { name } = (await deeds.write(ben, club))!;
-  await deeds.rename(ada, club);
-  const verdict = await judgeAfterRestart(world);
+  const { name } = (await userActions.write(ben, club))!;
+  await userActions.rename(ada, club);
+  const verdict = await runOracleAfterRestart(world);
   assert.deepEqual(
     [ada, ben, cem, dora].map(device => shown(verdict, device, club)),
     [[name], [name], [], []],
@@ -40,16 +40,16 @@ storyOfBoth('a restore undoes no removal, and the admin can go on changing the g
 storyOfBoth('a removal fails at a node that has lost the join, since the person will be back', 1, async cast => {
   const { world, a, ada, club } = cast;
   await world.servers.backUp(a);
-  const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
+  const dora = (await userActions.newcomer(world, 'Dora', cast.kind, a, club))!;
   await endRound(world);
   dora.setOnline(false);
   ada.trap(/^POST \/records$/, Infinity, badGateway);
   await world.servers.restore(a);
 
-  await deeds.expel(ada, dora.person);
+  await userActions.expel(ada, dora.person);
 
   assert.equal(dora.person.removal!.done, undefined);
-  await judgeAfterRestart(world);
+  await runOracleAfterRestart(world);
 });
 
 storyOfBoth('a restore undoes no leave whose event has not come', 1, async ({ world, a, ada, ben, cem, club }) => {
@@ -57,10 +57,10 @@ storyOfBoth('a restore undoes no leave whose event has not come', 1, async ({ wo
   for (const device of [ada, ben, cem]) device.setOnline(false);
   ben.trap(/^GET \/events/, Infinity, badGateway);
   ben.setOnline(true);
-  assert.ok(await deeds.leave(ben, club));
+  assert.ok(await userActions.leave(ben, club));
   await world.servers.restore(a);
 
-  await judge(world);
+  await runOracle(world);
   assert.equal(ben.rowOf(club)?.role, undefined);
 });
 
@@ -72,15 +72,15 @@ async function restoreWhileBenIsAway({ world, a, ada, ben, cem, club }: Cast) {
   await say(cem, club);
   await world.servers.backUp(a);
   const lost = await say(ada, club, { hasFile: true });
-  await deeds.erase(ada, regretted);
-  await say(ada, (await deeds.createGroup(ada, 'Trip', [ben.person], false))!);
+  await userActions.erase(ada, regretted);
+  await say(ada, (await userActions.createGroup(ada, 'Trip', [ben.person], false))!);
   await world.servers.restore(a);
   return { saved, lost };
 }
 
 storyOfBoth('a text, its file, a delete and a new group come back after a restore', 1, async cast => {
   await restoreWhileBenIsAway(cast);
-  const verdict = await judgeAfterRestart(cast.world);
+  const verdict = await runOracleAfterRestart(cast.world);
   assert.deepEqual(shown(verdict, cast.ben, cast.club), ['t2', 't3', 't4']);
 });
 
@@ -105,13 +105,13 @@ const SABOTAGE: Record<string, { misses: 'saved' | 'lost'; filter: Filter }> = {
 };
 
 for (const [what, { misses, filter }] of Object.entries(SABOTAGE))
-  story(`without ${what}, the judge misses a text`, 1, async cast => {
+  story(`without ${what}, the oracle misses a text`, 1, async cast => {
     cast.world.filters.push(filter);
     const text = (await restoreWhileBenIsAway(cast))[misses];
     await assert.rejects(
-      judge(cast.world),
+      runOracle(cast.world),
       error =>
-        error instanceof BrokenPromise &&
+        error instanceof GuaranteeViolation &&
         error.findings.some(one => one.kind === 'lost' && one.device === cast.ben && one.text === text),
     );
   });
@@ -120,12 +120,12 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   const { world, a, ada, ben, cem, club } = cast;
   for (const device of [ben, cem]) device.setOnline(false);
   await world.servers.backUp(a);
-  const dora = (await deeds.newcomer(world, 'Dora', 'page', a, club))!;
+  const dora = (await userActions.newcomer(world, 'Dora', 'page', a, club))!;
   await world.settle();
   dora.setOnline(false);
   // Only Ada and Eli know of this link.
-  await deeds.makeLink(ada, club);
-  const eli = (await deeds.newcomer(world, 'Eli', 'page', a, club))!;
+  await userActions.makeLink(ada, club);
+  const eli = (await userActions.newcomer(world, 'Eli', 'page', a, club))!;
   await say(eli, club);
   const told = new Set<string>();
   for (const { app, person } of [dora, eli])
@@ -143,7 +143,7 @@ story('who joined after the backup comes back by her link or by an admin, and wa
   ada.setOnline(true);
   await world.settle();
   assert.ok(eli.isLive);
-  await judge(world);
+  await runOracle(world);
   assert.deepEqual([...told], []);
 });
 
@@ -153,35 +153,35 @@ storyOfBoth(
   async cast => {
     const { world, a, ada, club } = cast;
     await world.servers.backUp(a);
-    const dora = (await deeds.newcomer(world, 'Dora', cast.kind, a, club))!;
+    const dora = (await userActions.newcomer(world, 'Dora', cast.kind, a, club))!;
     await endRound(world);
-    await deeds.leave(dora, club);
+    await userActions.leave(dora, club);
     await world.settle();
     ada.setOnline(false);
     await world.servers.restore(a);
     await world.settle();
 
     assert.ok(dora.isLive);
-    await judge(world);
+    await runOracle(world);
   },
 );
 
 storyOfBoth('a member who was added again is not fooled by a backup from when he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
-  await deeds.leave(ben, club);
+  await userActions.leave(ben, club);
   await world.servers.backUp(a);
-  await deeds.join(ben, club);
+  await userActions.join(ben, club);
   await endRound(world);
   // Only an admin can hand his join back, and his link is of no use.
   ada.setOnline(false);
   ben.trap(/^POST \/join/, Infinity, badGateway);
   await world.servers.restore(a);
-  await deeds.write(ben, club, { hasFile: true });
-  await deeds.write(ben, club);
+  await userActions.write(ben, club, { hasFile: true });
+  await userActions.write(ben, club);
   await say(cem, club);
 
   if (cast.kind === 'page') assert.ok(tabOf(ben).rowOf(club.id)!.joinLost);
-  assert.deepEqual(shown(await judge(world), ben, club).sort(), ['t1', 't2', 't3']);
+  assert.deepEqual(shown(await runOracle(world), ben, club).sort(), ['t1', 't2', 't3']);
 });
 
 storyOfBoth('a member who is added again hands back what was lost while he was out', 1, async cast => {
@@ -189,38 +189,38 @@ storyOfBoth('a member who is added again hands back what was lost while he was o
   cem.setOnline(false);
   await world.servers.backUp(a);
   const { name } = await say(ben, club);
-  await deeds.remove(ada, club, ben.person);
+  await userActions.remove(ada, club, ben.person);
   await world.settle();
   ben.setOnline(false);
   await world.servers.restore(a);
   await world.settle();
-  assert.deepEqual([...(await judge(world)).exceptions.keys()], ['the nodes have lost it, and its author is out']);
+  assert.deepEqual([...(await runOracle(world)).exemptions.keys()], ['the nodes have lost it, and its author is out']);
 
   await world.clock.skip(10 * MINUTE);
-  await deeds.add(ada, club, ben.person);
-  assert.deepEqual(shown(await judge(world), cem, club), [name]);
+  await userActions.add(ada, club, ben.person);
+  assert.deepEqual(shown(await runOracle(world), cem, club), [name]);
 });
 
 storyOfBoth('a delete reaches a member who was out for a moment', 1, async ({ world, ada, ben, club }) => {
   const code = await say(ada, club);
-  await deeds.leave(ben, club);
-  await deeds.erase(ada, code);
+  await userActions.leave(ben, club);
+  await userActions.erase(ada, code);
   await world.settle();
-  await deeds.add(ada, club, ben.person);
-  assert.deepEqual(shown(await judge(world), ben, club), []);
+  await userActions.add(ada, club, ben.person);
+  assert.deepEqual(shown(await runOracle(world), ben, club), []);
 });
 
 storyOfBoth('a reaction whose answer was lost does not undo that of another device', 1, async cast => {
   const { world, a, ada, ben, club } = cast;
-  const laptop = (await deeds.anotherDevice(ben, cast.kind, a))!;
+  const laptop = (await userActions.anotherDevice(ben, cast.kind, a))!;
   const text = await say(ada, club);
-  await deeds.react(ben, text);
+  await userActions.react(ben, text);
   await endRound(world);
 
-  ben.trap(/^POST .*\/(messages|control)$/, 1, killBeforeAnswer);
-  await deeds.react(ben, text);
+  ben.trap(/^POST .*\/(messages|control)$/, 1, killBeforeResponse);
+  await userActions.react(ben, text);
   await world.settle();
-  await deeds.react(laptop, text);
+  await userActions.react(laptop, text);
   await world.settle(2 * MINUTE);
   // No event tells the device that its reaction has arrived.
   ben.trap(/^GET \/events/, Infinity, badGateway);
@@ -231,21 +231,21 @@ storyOfBoth('a reaction whose answer was lost does not undo that of another devi
     text.reactions.map(({ replaces }) => replaces).slice(1),
     text.reactions.map(({ value }) => value).slice(0, -1),
   );
-  await judge(world);
+  await runOracle(world);
 });
 
 storyOfBoth('a text whose answer was lost stays in the outbox until the device has a copy', 1, async cast => {
   const { world, a, ada, ben, club } = cast;
   await say(ben, club);
   await world.servers.backUp(a);
-  ben.trap(MESSAGE, 1, killBeforeAnswer);
+  ben.trap(MESSAGE, 1, killBeforeResponse);
   await say(ben, club);
   ben.trap(/^GET \/events|^GET .*\/messages$|^GET \/conversations/, Infinity, badGateway);
   await ben.start();
   await world.settle(2 * MINUTE);
   await world.servers.restore(a);
 
-  const verdict = await judge(world);
+  const verdict = await runOracle(world);
   for (const device of [ada, ben]) assert.deepEqual(shown(verdict, device, club), ['t1', 't2']);
 });
 
@@ -258,28 +258,30 @@ story('a file that the node has lost while its text was waiting is uploaded agai
   await world.servers.restore(a);
   await world.settle();
 
-  assert.equal((await judge(world)).exceptions.size, 0);
+  assert.equal((await runOracle(world)).exemptions.size, 0);
 });
 
 story('a newcomer reads and writes although requests for keys fail', 1, async ({ world, a, ada, club }) => {
-  for (const [name, fault] of Object.entries({ Dora: badGateway, Eli: loseAnswer, Fay: killBeforeAnswer })) {
-    const device = (await deeds.newcomer(world, name, 'page', a, club, one => one.trap(/^PUT \/identity/, 1, fault)))!;
+  for (const [name, fault] of Object.entries({ Dora: badGateway, Eli: loseResponse, Fay: killBeforeResponse })) {
+    const device = (await userActions.newcomer(world, name, 'page', a, club, one =>
+      one.trap(/^PUT \/identity/, 1, fault),
+    ))!;
     ada.trap(/^(GET|POST) \/identit/, 2, badGateway);
     await world.settle();
-    await deeds.write(ada, club);
+    await userActions.write(ada, club);
     await device.recover();
     await say(device, club);
   }
-  assert.equal((await judge(world)).exceptions.size, 0);
+  assert.equal((await runOracle(world)).exemptions.size, 0);
 });
 
 storyOfBoth('a device that is killed while 30 texts arrive has them in order, and unread', 1, async cast => {
   const { world, ada, ben, club } = cast;
   ben.killAtWrite(10);
-  for (let i = 0; i < 30; i++) await deeds.write(ada, club);
+  for (let i = 0; i < 30; i++) await userActions.write(ada, club);
   await world.settle();
   assert.ok(!ben.isRunning);
-  assert.deepEqual(shown(await judge(world), ben, club), [...world.record.texts.keys()]);
+  assert.deepEqual(shown(await runOracle(world), ben, club), [...world.record.texts.keys()]);
   assert.equal(ben.rowOf(club)!.unread, 30);
 });
 
@@ -296,7 +298,7 @@ story('a group with 1 000 ops does not delay a text', 1, async ({ world, ada, be
   const id = await cem.app.createGroup('Crowd', [...crowd, ben.person.address], false);
   await until(() => isHeld, 'the request for the ops');
 
-  const { name } = (await deeds.write(ada, club))!;
+  const { name } = (await userActions.write(ada, club))!;
   await until(() => nameIn(ben.rowOf(club)!.last!) === name, 'the text');
   release();
   await world.settle();
@@ -305,24 +307,24 @@ story('a group with 1 000 ops does not delay a text', 1, async ({ world, ada, be
 
 storyOfBoth('a text that a node takes away unanswered is shown once, and its changes apply', 2, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
-  await deeds.rename(ada, club);
+  await userActions.rename(ada, club);
   await say(cem, club);
   await world.servers.isolate(a);
-  cem.trap(MESSAGE, 1, killBeforeAnswer);
-  const text = (await deeds.write(cem, club))!;
+  cem.trap(MESSAGE, 1, killBeforeResponse);
+  const text = (await userActions.write(cem, club))!;
   await until(() => !cem.isRunning, 'the request');
   ada.setOnline(false);
   await world.servers.takeDown(a);
   await world.settle();
   await cem.recover();
   await world.settle();
-  await deeds.edit(cem, text);
-  await deeds.react(ben, text);
+  await userActions.edit(cem, text);
+  await userActions.react(ben, text);
 
-  const verdict = await judgeAfterRestart(world);
+  const verdict = await runOracleAfterRestart(world);
   assert.deepEqual(shown(verdict, ada, club), ['t1', 't2 edit 1']);
-  await deeds.erase(cem, text);
-  assert.deepEqual(shown(await judge(world), ada, club), ['t1']);
+  await userActions.erase(cem, text);
+  assert.deepEqual(shown(await runOracle(world), ada, club), ['t1']);
 });
 
 storyOfBoth('a text and a delete that are three days late arrive without scrolling', 2, async cast => {
@@ -331,7 +333,7 @@ storyOfBoth('a text and a delete that are three days late arrive without scrolli
   cem.setOnline(false);
   await world.servers.isolate(a);
   const late = await say(ada, club);
-  await deeds.erase(ada, regretted);
+  await userActions.erase(ada, regretted);
   await world.settle();
   ada.kill();
   await world.servers.takeDown(a);
@@ -349,7 +351,7 @@ storyOfBoth('a text and a delete that are three days late arrive without scrolli
   await world.settle();
 
   assert.equal(cem.rowOf(club)!.unread, 1);
-  const chat = (await deeds.enter(cem, club))!;
+  const chat = (await userActions.enter(cem, club))!;
   assert.deepEqual(
     chat.messages.flatMap(message => (nameIn(message) ? [[nameIn(message), message.late]] : [])),
     [
@@ -361,15 +363,15 @@ storyOfBoth('a text and a delete that are three days late arrive without scrolli
 
 storyOfBoth('all hide what a member wrote on one side of a split after his removal on the other', 2, async cast => {
   const { world, a, b, ada, ben, cem, club } = cast;
-  const laptop = (await deeds.anotherDevice(cem, cast.kind, b))!;
+  const laptop = (await userActions.anotherDevice(cem, cast.kind, b))!;
   await endRound(world);
   await world.servers.isolate(a);
-  await deeds.remove(ada, club, ben.person);
+  await userActions.remove(ada, club, ben.person);
   const { name } = await say(ben, club);
   assert.equal(nameIn((await viewOf(laptop, club)).row!.last!), name);
 
-  const verdict = await judgeAfterRestart(world);
-  assert.deepEqual(verdict.exceptions, new Map([['its author was no member', new Set([name])]]));
+  const verdict = await runOracleAfterRestart(world);
+  assert.deepEqual(verdict.exemptions, new Map([['its author was no member', new Set([name])]]));
 });
 
 storyOfBoth(
@@ -377,26 +379,26 @@ storyOfBoth(
   2,
   async cast => {
     const { world, a, b, ada, ben, cem, club } = cast;
-    const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], true))!;
-    const laptop = (await deeds.anotherDevice(cem, cast.kind, b))!;
-    await deeds.leave(cem, club);
+    const trip = (await userActions.createGroup(ada, 'Trip', [ben.person], true))!;
+    const laptop = (await userActions.anotherDevice(cem, cast.kind, b))!;
+    await userActions.leave(cem, club);
     await endRound(world);
     await world.servers.isolate(a);
-    for (const room of [club, trip]) await deeds.add(ada, room, cem.person);
+    for (const room of [club, trip]) await userActions.add(ada, room, cem.person);
     const [closed, shared] = [await say(ben, club), await say(ben, trip)];
 
-    const verdict = await judgeAfterRestart(world);
+    const verdict = await runOracleAfterRestart(world);
     for (const device of [cem, laptop])
       assert.deepEqual([shown(verdict, device, trip), shown(verdict, device, club)], [[shared.name], ['?']]);
-    assert.deepEqual(verdict.exceptions, new Map([['its writer did not know of the reader', new Set([closed.name])]]));
+    assert.deepEqual(verdict.exemptions, new Map([['its writer did not know of the reader', new Set([closed.name])]]));
   },
 );
 
 storyOfBoth('a listed group comes back to its node from a member who is no admin', 1, async cast => {
   const { world, a, ada, ben, cem } = cast;
   await world.servers.backUp(a);
-  const juniors = await deeds.createListed(ben, 'Juniors');
-  await deeds.join(cem, juniors);
+  const juniors = await userActions.createListed(ben, 'Juniors');
+  await userActions.join(cem, juniors);
   const before = await say(cem, juniors);
   await endRound(world);
   for (const device of [ada, ben]) device.setOnline(false);
@@ -406,41 +408,41 @@ storyOfBoth('a listed group comes back to its node from a member who is no admin
   const after = await say(cem, juniors);
   assert.ok((await viewOf(cem, juniors)).texts.get(after.name)!.every(isSent));
   await ada.recover();
-  assert.ok(await deeds.join(ada, juniors));
-  assert.deepEqual(shown(await judge(world), ada, juniors), [before.name, after.name]);
+  assert.ok(await userActions.join(ada, juniors));
+  assert.deepEqual(shown(await runOracle(world), ada, juniors), [before.name, after.name]);
 });
 
 storyOfBoth('people join a listed group and its admin removes them while its node is away', 2, async cast => {
   const { world, a, b, ada, ben, cem } = cast;
-  const laptop = (await deeds.anotherDevice(ben, cast.kind, a))!;
-  const juniors = await deeds.createListed(ben, 'Juniors');
+  const laptop = (await userActions.anotherDevice(ben, cast.kind, a))!;
+  const juniors = await userActions.createListed(ben, 'Juniors');
   const { name } = await say(ben, juniors);
   await endRound(world);
   ben.kill();
   await world.servers.takeDown(b);
 
-  for (const device of [ada, cem]) assert.ok(await deeds.join(device, juniors));
+  for (const device of [ada, cem]) assert.ok(await userActions.join(device, juniors));
   await world.settle();
   assert.deepEqual([...(await viewOf(cem, juniors)).texts.keys()], [name]);
-  assert.ok(await deeds.remove(laptop, juniors, cem.person));
-  assert.ok(!(await deeds.join(cem, juniors)));
-  assert.ok(!(await deeds.add(ada, juniors, cem.person)), 'only the group’s node makes her an admin');
+  assert.ok(await userActions.remove(laptop, juniors, cem.person));
+  assert.ok(!(await userActions.join(cem, juniors)));
+  assert.ok(!(await userActions.add(ada, juniors, cem.person)), 'only the group’s node makes her an admin');
 
   await endRound(world);
-  assert.ok(await deeds.add(ada, juniors, cem.person));
-  await judge(world);
+  assert.ok(await userActions.add(ada, juniors, cem.person));
+  await runOracle(world);
 });
 
 story('a member carries on a listed group that has lost its node and its admin', 2, async cast => {
   const { world, b, ada, ben, cem } = cast;
-  const juniors = await deeds.createListed(ben, 'Juniors');
+  const juniors = await userActions.createListed(ben, 'Juniors');
   await world.rest();
-  await deeds.join(cem, juniors);
+  await userActions.join(cem, juniors);
   await endRound(world);
   ben.kill();
   await world.servers.takeDown(b);
-  await deeds.expel(ada, ben.person);
-  await deeds.enter(cem, juniors);
+  await userActions.expel(ada, ben.person);
+  await userActions.enter(cem, juniors);
   await world.settle();
   const { opened, groups } = tabOf(cem).parley;
   // While its node is in the network, an admin of the network could still take the group over.
@@ -457,7 +459,7 @@ story('a member carries on a listed group that has lost its node and its admin',
 });
 
 story('an idle page makes no request, although it knows another node', 2, async ({ world, ada, club }) => {
-  await deeds.enter(ada, club);
+  await userActions.enter(ada, club);
   await world.settle(2 * MINUTE);
   const requests: string[] = [];
   world.filters.push(({ line }, pass) => (requests.push(line), pass()));
@@ -485,7 +487,7 @@ story('a text goes to another node before its request to a hanging one has timed
     throw signal!.reason;
   });
 
-  await deeds.write(ada, club);
+  await userActions.write(ada, club);
   for (const request of ['text', 'GET /conversations']) {
     await until(() => hanging.has(request), `the request "${request}"`);
     await world.clock.skip(2.5 * SECOND);

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, before, beforeEach, test } from 'node:test';
-import { severalAtOnce } from 'engine/base/lists';
+import { forEachConcurrently } from 'engine/base/lists';
 import { Device } from 'engine/device';
 import { AccountActions } from 'engine/features/actions/account';
 import { hlcAt, pathOf, readContent } from 'engine/protocol/records';
@@ -175,7 +175,7 @@ test('after a long absence the open chat shows that a text was read meanwhile', 
   await api.write(
     await api.prepare('POST', `${pathOf(chat)}/messages/read`, { position }, 'read', readContent(chat.id, position)),
   );
-  await severalAtOnce(Array(210).fill(club.rooms[3]), 8, async room => void (await club.say(room)));
+  await forEachConcurrently(Array(210).fill(club.rooms[3]), 8, async room => void (await club.say(room)));
 
   proxy.setConnected(true);
 
@@ -190,7 +190,7 @@ test('a chat that is open during a long absence goes on at its first unread text
   await idle(ada);
   proxy.setConnected(false);
   const first = await club.say(room);
-  await severalAtOnce(Array(210).fill(room), 8, async () => void (await club.say(room)));
+  await forEachConcurrently(Array(210).fill(room), 8, async () => void (await club.say(room)));
 
   proxy.setConnected(true);
 

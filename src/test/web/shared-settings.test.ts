@@ -4,7 +4,7 @@ import { hex, unhex } from 'engine/base/bytes';
 import { newChat } from 'engine/sync/chats';
 import { nameOfBrowser } from 'engine/features/devices/device-list';
 import {
-  beats,
+  supersedes,
   decodeEntries,
   encodeEntries,
   entriesIn,
@@ -54,7 +54,8 @@ test('entries have the bytes of the vectors, and merge as they say', () => {
   }
   for (const { name, control, entries, ...message } of messages)
     assert.deepEqual(entriesIn({ ...message, control: unhex(control) }), entries, name);
-  for (const { name, winner, loser } of merges) assert.ok(beats(winner, loser) && !beats(loser, winner), name);
+  for (const { name, winner, loser } of merges)
+    assert.ok(supersedes(winner, loser) && !supersedes(loser, winner), name);
 });
 
 test('a document that has taken a value of the vectors gives the same value', () => {

@@ -62,8 +62,8 @@ export function resolveSlowly(all: readonly Op[]) {
     return counts(add) && permits(add, op) && keyEnds(add).every(end => after(end, op));
   });
 
-  const counting = ops.filter(counts);
-  const inTrunk = (op: Op): boolean => counting.some(one => one === op || after(one, op));
+  const authorized = ops.filter(counts);
+  const inTrunk = (op: Op): boolean => authorized.some(one => one === op || after(one, op));
   const time = (op: Op): number => Number(op.hlc);
   const bans = (op: Op, join: Op): boolean => !isRoster && !isOwn(op) && !byAdmin(join) && !after(named(join)[0]!, op);
   const takenBackBy = (add: Op): Op[] => [
@@ -82,9 +82,9 @@ export function resolveSlowly(all: readonly Op[]) {
   ];
   const admins = ops.filter(byAdmin);
   return {
-    counting: counting.map(({ op_id }) => op_id),
+    authorized: authorized.map(({ op_id }) => op_id),
     heads: admins.flatMap(op => (admins.some(one => after(one, op)) ? [] : op.op_id)).sort(),
-    grants: counting
+    grants: authorized
       .filter(op => adds(op, 'member') || adds(op, 'admin') || isKey(op))
       .map(add => [add.op_id, time(add), Math.max(time(add), Math.min(...takenBackBy(add).map(time)))]),
   };

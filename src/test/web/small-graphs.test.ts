@@ -38,7 +38,7 @@ async function resolveEverywhere(graph: readonly Op[]): Promise<[Op[], GroupStat
     `${from} to ${endedBy ? `${until} by ${endedBy.op_id}` : 'open'}`,
   ]);
   assert.deepEqual(java, {
-    authorized: [...state.counting].sort(),
+    authorized: [...state.authorized].sort(),
     heads: state.heads,
     memberships: Object.fromEntries(memberships),
     storeAgrees: true,
@@ -54,12 +54,12 @@ function exception(scope: Scope, ops: readonly Op[], state: GroupState, removal:
   if (scope === 'closed') return isAfter(ops, add, removal) ? 'newer link' : undefined;
   if (removal.author === SENIOR) return 'removed by the node';
   const adds = ops.filter(one => one.op === 'add' && one.target === USER && !isJoin(one));
-  return adds.some(one => state.counting.has(one.op_id) && isAfter(ops, one, removal)) ? 'added again' : undefined;
+  return adds.some(one => state.authorized.has(one.op_id) && isAfter(ops, one, removal)) ? 'added again' : undefined;
 }
 
 /** Asserts that exactly the excepted adds survive, and returns their exceptions. */
 function checkRemovals(scope: Scope, ops: readonly Op[], state: GroupState): string[] {
-  const removals = ops.filter(op => isRemoval(op) && state.counting.has(op.op_id));
+  const removals = ops.filter(op => isRemoval(op) && state.authorized.has(op.op_id));
   return membershipsOf(state, USER).flatMap(membership => {
     const add = ops.find(({ op_id }) => op_id === membership.add)!;
     const exceptions = removals.flatMap(removal => exception(scope, ops, state, removal, add) ?? []);

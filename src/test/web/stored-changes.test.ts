@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
 import { base64, hex, uint, unhex } from 'engine/base/bytes';
 import { Eraser } from 'engine/features/eraser';
-import { HeldFiles } from 'engine/features/files/held-files';
+import { StoredFiles } from 'engine/features/files/stored-files';
 import { hashOfPoll, pollFormat, voteFor } from 'engine/features/polls/format';
 import {
   type Content,
@@ -370,7 +370,7 @@ test('no old version of a deleted text, its edits, its preview or the key of its
   const unsent = newOutgoing(env, CHAT, { type: TEXT, text: 'secret unsent' });
   await messages.add(CHAT, [text]);
   const source = { chat: CHAT, author: BEN, item, message: text.id, time: 0 };
-  const storePiece = () => new HeldFiles(store).put(source, 0, new Uint8Array(1040), true);
+  const storePiece = () => new StoredFiles(store).put(source, 0, new Uint8Array(1040), true);
   await storePiece();
   assert.equal((await heldBy(name)).pieces, 1);
   await messages.add(

@@ -1,9 +1,9 @@
 /** A club's first three years, with two nodes that really delete what has expired. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as deeds from './histories/user-actions';
+import * as userActions from './histories/user-actions';
 import { type Device, KINDS } from './histories/device';
-import { inWorld, judge } from './histories/oracle';
+import { inWorld, runOracle } from './histories/oracle';
 import { passMonths } from './histories/months';
 import type { Room } from './histories/record';
 import { say, shown } from './histories/story';
@@ -25,27 +25,27 @@ test('after three years, pins, keys and notifications still work', () =>
     const service = await startPushService();
     for (const node of world.servers.nodes) Object.assign(node.settings, service.settings);
     const [a, b] = world.servers.nodes as [Node, Node];
-    const [ada, ben, cem] = (await deeds.found(world, { Ada: 'page', Ben: 'page', Cem: 'page' })) as [
+    const [ada, ben, cem] = (await userActions.found(world, { Ada: 'page', Ben: 'page', Cem: 'page' })) as [
       Device,
       Device,
       Device,
     ];
-    const general = (await deeds.createGroup(ada, 'General', [ben.person, cem.person], true))!;
-    await deeds.makeLink(ada, general);
-    const dialog = await deeds.dialogOf(ben.person, cem.person);
+    const general = (await userActions.createGroup(ada, 'General', [ben.person, cem.person], true))!;
+    await userActions.makeLink(ada, general);
+    const dialog = await userActions.dialogOf(ben.person, cem.person);
 
     await world.settle();
     const rules = await say(cem, general, { name: 'rules' });
-    assert.ok(await deeds.pin(ada, rules, true));
+    assert.ok(await userActions.pin(ada, rules, true));
     await passMonths(world, 250);
-    assert.ok(await deeds.edit(cem, rules));
+    assert.ok(await userActions.edit(cem, rules));
     for (const days of [250, 230]) await passMonths(world, days);
 
     // The dialog's key will be older than the retention, and nobody will be there to grant it again.
     await say(ben, dialog, { name: 'hello' });
     await passMonths(world, 25);
     await say(cem, dialog, { name: 'goodbye' });
-    await deeds.expel(ada, cem.person);
+    await userActions.expel(ada, cem.person);
     await passMonths(world, 200);
     await say(ben, general, { name: 'autumn' });
     const pushes = await service.subscribe((ben.app as Tab).parley, b.url, world.clock.now);
@@ -58,7 +58,7 @@ test('after three years, pins, keys and notifications still work', () =>
     ben.kill();
 
     for (const kind of KINDS) {
-      const phone = (await deeds.anotherDevice(ben, kind, b))!;
+      const phone = (await userActions.anotherDevice(ben, kind, b))!;
       await world.settle();
       const { messages } = await phone.app.scrollThrough(dialog.id);
       assert.deepEqual(
@@ -69,12 +69,12 @@ test('after three years, pins, keys and notifications still work', () =>
       phone.kill();
     }
     for (const kind of KINDS) {
-      const newcomer = (await deeds.newcomer(world, `Newcomer with ${kind}`, kind, a, general))!;
+      const newcomer = (await userActions.newcomer(world, `Newcomer with ${kind}`, kind, a, general))!;
       await world.settle();
       assert.deepEqual(await pinsOn(newcomer, general), ['rules edit 1'], kind);
     }
 
-    const verdict = await judge(world);
-    assert.deepEqual([...verdict.exceptions.keys()], ['it had expired before the device could fetch it']);
+    const verdict = await runOracle(world);
+    assert.deepEqual([...verdict.exemptions.keys()], ['it had expired before the device could fetch it']);
     assert.deepEqual(shown(verdict, ben, dialog), ['hello', 'goodbye']);
   }));

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { nameIn } from './histories/app';
 import { MINUTE } from './histories/clock';
-import * as deeds from './histories/user-actions';
+import * as userActions from './histories/user-actions';
 import { type Device, type Kind, KINDS } from './histories/device';
-import { endRound, judge, judgeAfterRestart } from './histories/oracle';
+import { endRound, runOracle, runOracleAfterRestart } from './histories/oracle';
 import type { Room } from './histories/record';
 import { type Cast, say, shown, story, storyOfBoth } from './histories/story';
 
@@ -21,28 +21,28 @@ const CIRCUMSTANCES: Record<string, (cast: Cast) => Promise<unknown>> = {
 for (const [circumstance, arrange] of Object.entries(CIRCUMSTANCES))
   storyOfBoth(`a clock that is ahead erases no text on a device that ${circumstance}`, 1, async cast => {
     const { world, ada, ben, club } = cast;
-    await deeds.switchTimer(ada, club);
+    await userActions.switchTimer(ada, club);
     await endRound(world);
     await say(ada, club);
 
     ben.setClockError(60 * MINUTE);
     await arrange(cast);
-    await deeds.write(ada, club);
+    await userActions.write(ada, club);
     await world.settle(2 * MINUTE);
 
-    assert.deepEqual(shown(await judgeAfterRestart(world), ben, club).sort(), [...world.record.texts.keys()]);
+    assert.deepEqual(shown(await runOracleAfterRestart(world), ben, club).sort(), [...world.record.texts.keys()]);
   });
 
 storyOfBoth('without a node, a text is hidden on time and erased two hours later', 1, async cast => {
   const { world, ada, ben, club } = cast;
   const textsOfBen = async () => (await ben.app.open(club.id))!.messages.flatMap(message => nameIn(message) ?? []);
-  await deeds.switchTimer(ada, club);
+  await userActions.switchTimer(ada, club);
   const { name, time } = await say(ada, club);
   await CIRCUMSTANCES['starts offline']!(cast);
   await world.settle();
   assert.deepEqual(await textsOfBen(), [name]);
 
-  for (const ms of [deeds.TIMER_MS, 120 * MINUTE]) {
+  for (const ms of [userActions.TIMER_MS, 120 * MINUTE]) {
     await world.clock.skip(ms);
     await world.settle();
     assert.deepEqual(await textsOfBen(), []);
@@ -52,7 +52,7 @@ storyOfBoth('without a node, a text is hidden on time and erased two hours later
   ben.setClockError(time - world.clock.now());
   await world.settle(2 * MINUTE);
   assert.deepEqual(await textsOfBen(), []);
-  assert.deepEqual([...(await judge(world)).exceptions.keys()], ['it has disappeared']);
+  assert.deepEqual([...(await runOracle(world)).exemptions.keys()], ['it has disappeared']);
 });
 
 story(
@@ -61,15 +61,15 @@ story(
   async cast => {
     const { world, a, ada, ben, cem, club } = cast;
     await world.servers.setClockError(a, 60 * MINUTE);
-    await deeds.rename(ada, club);
+    await userActions.rename(ada, club);
     assert.ok(club.titles[0]!.done);
     await world.servers.setClockError(a, 0);
-    assert.ok(await deeds.remove(ada, club, cem.person));
+    assert.ok(await userActions.remove(ada, club, cem.person));
     await world.settle();
 
-    assert.ok(!(await deeds.enter(ben, club))!.members.includes(cem.person.address));
+    assert.ok(!(await userActions.enter(ben, club))!.members.includes(cem.person.address));
     await say(ben, club);
-    await judge(world);
+    await runOracle(world);
   },
   'Java',
 );
@@ -79,10 +79,10 @@ story(
   1,
   async cast => {
     const { world, a, ada, ben, cem } = cast;
-    const trip = (await deeds.createGroup(ada, 'Trip', [ben.person], false))!;
+    const trip = (await userActions.createGroup(ada, 'Trip', [ben.person], false))!;
     await endRound(world);
     await world.servers.setClockError(a, 60 * MINUTE);
-    assert.ok(await deeds.add(ada, trip, cem.person));
+    assert.ok(await userActions.add(ada, trip, cem.person));
     await world.servers.setClockError(a, 0);
     const { name } = await say(ben, trip);
 
@@ -105,9 +105,9 @@ story(
 );
 
 async function textsOnNewDevice(old: Device, kind: Kind, room: Room): Promise<string[]> {
-  const device = (await deeds.anotherDevice(old, kind, old.home))!;
+  const device = (await userActions.anotherDevice(old, kind, old.home))!;
   await old.world.settle();
-  await deeds.enter(device, room);
+  await userActions.enter(device, room);
   await old.world.settle();
-  return (await deeds.enter(device, room))!.messages.flatMap(message => nameIn(message) ?? []);
+  return (await userActions.enter(device, room))!.messages.flatMap(message => nameIn(message) ?? []);
 }

@@ -11,21 +11,21 @@ export const isMediaUrl = (url: string, { href }: URL): boolean =>
   url.startsWith(href) && /^media\/[0-9a-f-]{36}$/.test(url.slice(href.length));
 
 /** From the worker to the page, with a port for the answer. `to` is exclusive, and may be infinite. */
-export interface RangeQuestion {
+export interface RangeRequest {
   readonly media: string;
   readonly from: number;
   readonly to: number;
 }
 
 /** The bytes from `from` on, possibly fewer than were asked for; null if the page has none. */
-export type RangeAnswer = {
+export type RangeResponse = {
   readonly type: string;
   readonly size: number;
   readonly bytes: Uint8Array<ArrayBuffer>;
 } | null;
 
 interface Page {
-  postMessage(question: RangeQuestion, ports: MessagePort[]): void;
+  postMessage(question: RangeRequest, ports: MessagePort[]): void;
 }
 
 /** A page that was closed or frozen never answers. */
@@ -61,10 +61,10 @@ export async function answerRange(request: Request, page: Page | undefined): Pro
   });
 }
 
-function ask(page: Page, question: RangeQuestion): Promise<RangeAnswer> {
+function ask(page: Page, question: RangeRequest): Promise<RangeResponse> {
   const { port1, port2 } = new MessageChannel();
   return new Promise(resolve => {
-    const end = (answer: RangeAnswer): void => {
+    const end = (answer: RangeResponse): void => {
       clearTimeout(timer);
       port1.close();
       resolve(answer);

@@ -225,7 +225,7 @@ export interface Purge {
 /** What a removal would leave behind. */
 export interface Leftovers {
   /** The people whom the person or node has let in, and the new accounts of those. */
-  readonly letIn: readonly Person[];
+  readonly invitees: readonly Person[];
   /** The live links by which the person came. */
   readonly usedLinks: readonly Link[];
   /** Further live links of others that the person or node could know. */
@@ -237,8 +237,8 @@ export interface Leftovers {
 export interface RemoveOptions {
   /** Also revokes `Leftovers.usedLinks`. That is the default. */
   readonly withUsedLinks?: boolean;
-  /** Also removes those in `Leftovers.letIn`. */
-  readonly withLetIn?: boolean;
+  /** Also removes those in `Leftovers.invitees`. */
+  readonly withInvitees?: boolean;
   /** Also revokes `Leftovers.links`. */
   readonly withLinks?: boolean;
   /** Also purges the records of all who are removed; for a node, those of all strangers. */

@@ -44,7 +44,7 @@ export interface View {
 export interface NodeState {
   readonly state: 'well' | 'attention' | 'failing';
   readonly problems: readonly NodeProblem[];
-  readonly survival: readonly SurvivalFact[];
+  readonly survival: readonly RecoveryCheck[];
   readonly node: {
     readonly peer_id: string;
     readonly version: string;
@@ -90,7 +90,7 @@ export interface NodeProblem {
 }
 
 /** One answer to the question whether the network would survive a bad day. */
-export interface SurvivalFact {
+export interface RecoveryCheck {
   readonly code: 'admins' | 'nodes' | 'backup' | 'copy' | 'root_key' | 'restore' | 'version';
   readonly risk: 'ok' | 'note' | 'warning';
   readonly text: string;

@@ -59,11 +59,11 @@ export interface LostAccount {
   /** The accounts that have claimed its place and are still in the network. */
   readonly followers: readonly Person[];
   /** The people whom it or they have let in, and the new accounts of those, the latest first. */
-  readonly letIn: readonly { readonly person: Person; readonly since: Time }[];
+  readonly invitees: readonly { readonly person: Person; readonly since: Time }[];
 }
 
 export interface ReplaceOptions {
-  /** Those of `LostAccount.letIn` who are removed too. */
+  /** Those of `LostAccount.invitees` who are removed too. */
   readonly remove?: readonly Address[];
   /** Undoes what the account has done as an admin of the network since then. */
   readonly undoSince?: Time | undefined;

@@ -1,6 +1,6 @@
 /** The chats of a member of a club, written by people without a browser. */
 import { hex } from 'engine/base/bytes';
-import { chunks, severalAtOnce } from 'engine/base/lists';
+import { chunks, forEachConcurrently } from 'engine/base/lists';
 import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
 import { GRANT, TEXT } from 'engine/protocol/content';
 import { dialogAudience, groupAudience } from 'engine/protocol/e2ee/audience';
@@ -177,7 +177,11 @@ export class Club {
       Array.from({ length: Math.ceil((texts * room.share) / shares) }, (_, i) => ({ room, at: i / room.share })),
     );
     turns.sort((a, b) => a.at - b.at);
-    await severalAtOnce(turns.slice(0, Math.round(texts)), AT_ONCE, async ({ room }) => void (await this.say(room)));
+    await forEachConcurrently(
+      turns.slice(0, Math.round(texts)),
+      AT_ONCE,
+      async ({ room }) => void (await this.say(room)),
+    );
   }
 
   private async replaceMember(): Promise<void> {

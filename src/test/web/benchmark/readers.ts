@@ -1,6 +1,6 @@
 /** What a node sends for one text that all members of a group read. */
 import { setMaxListeners } from 'node:events';
-import { severalAtOnce } from 'engine/base/lists';
+import { forEachConcurrently } from 'engine/base/lists';
 import { readContent } from 'engine/protocol/records';
 import { readEvents } from 'engine/sync/node/events';
 import type { ChatId } from 'model';
@@ -57,7 +57,7 @@ export async function measureReaders(
   };
 
   try {
-    await severalAtOnce(members, AT_ONCE, async member => {
+    await forEachConcurrently(members, AT_ONCE, async member => {
       await new Promise<void>(ready =>
         streams.push(
           listen(member, ready)
@@ -70,7 +70,7 @@ export async function measureReaders(
     const cpu = cpuOfNode();
     await post();
     await until(() => texts.size + failures.length >= members.length, 'the text at all members');
-    if (failures.length === 0) await severalAtOnce(members, AT_ONCE, sendReceipt);
+    if (failures.length === 0) await forEachConcurrently(members, AT_ONCE, sendReceipt);
     const sentAt = performance.now();
     await until(() => performance.now() - Math.max(sentAt, heardAt) > QUIET_MS, 'quiet streams');
     if (failures.length > 0) throw failures[0];

@@ -244,7 +244,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     leftovers: async address => {
       const isNode = overview.nodes.some(one => one.address === address);
       return {
-        letIn: invitedBy(address),
+        invitees: invitedBy(address),
         usedLinks: isNode ? [] : roster.links.slice(0, 1),
         links: roster.links.slice(1, 2),
         nodes: isNode ? [{ address: addressOf(904), name: 'Shed' }] : [],
@@ -269,7 +269,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       wasAdmin: true,
       returnsAsAdmin: true,
       followers: [],
-      letIn: invitedBy(address).map(person => ({ person, since: Date.now() - HOUR })),
+      invitees: invitedBy(address).map(person => ({ person, since: Date.now() - HOUR })),
     }),
     replace: async (address, options) => (
       called('replaceAccount', address, ...(options?.remove ?? [])),

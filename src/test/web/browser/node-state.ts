@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { Refusal } from 'model';
-import type { Authors, NodeState, Operator, Peer, View, SurvivalFact } from 'operator';
+import type { Authors, NodeState, Operator, Peer, View, RecoveryCheck } from 'operator';
 import { ada } from './people';
 
 export const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
@@ -32,7 +32,7 @@ const peer = (id: string, now: number, about: Partial<Peer>): Peer => ({
   ...about,
 });
 
-function fine(code: SurvivalFact['code'], text: string): SurvivalFact {
+function fine(code: RecoveryCheck['code'], text: string): RecoveryCheck {
   return { code, risk: 'ok', text, step: null, help: '/docs/run/disaster-recovery' };
 }
 

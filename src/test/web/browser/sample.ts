@@ -444,12 +444,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     wordsOfPasskey: async () => WORDS,
     setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),
-    readCopy: async (_, passphrase) => {
+    readKeyFile: async (_, passphrase) => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
       return { address: mara.address, replaces: false, use: () => begin('Mara') };
     },
-    saveCopy: async passphrase => {
-      called('saveCopy', passphrase);
+    saveKeyFile: async passphrase => {
+      called('saveKeyFile', passphrase);
       return new Blob(['{}']);
     },
     confirmWords: async words => {

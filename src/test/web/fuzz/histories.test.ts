@@ -43,7 +43,7 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     count('restores and lost disks', result.losses);
     count('verdicts repeated after a pause', result.repeatedVerdicts);
     result.keyExceptions.forEach((grants, exception) => count(`grants with the exception "${exception}"`, grants));
-    result.exceptions.forEach((names, exemption) => count(`texts with the exemption "${exemption}"`, names.size));
+    result.exemptions.forEach((names, exemption) => count(`texts with the exemption "${exemption}"`, names.size));
   } catch (error) {
     count('histories failed', 1);
     failures.push(reportFailure(file, error));

@@ -74,7 +74,7 @@ export class Access {
   }
 }
 
-const isAuthorized = ({ op_id }: Op, ops: readonly Op[]): boolean => resolved(ops)?.counting.has(op_id) ?? false;
+const isAuthorized = ({ op_id }: Op, ops: readonly Op[]): boolean => resolved(ops)?.authorized.has(op_id) ?? false;
 
 const opsOn = (ops: readonly Op[], type: Op['op'], account: Address): Op[] =>
   ops.filter(({ op, role, target }) => op === type && !isLimited(role) && target === account);

@@ -3,7 +3,7 @@
  * its check in `verdict.ts`.
  */
 import { type Device, KINDS } from './device';
-import type { Dice, Table } from './dice';
+import type { SeededRandom, Table } from './seeded-random';
 import type { Person, Room, Text } from './record';
 import type { Step } from './steps';
 import type { World } from './world';
@@ -15,7 +15,7 @@ export type Choice = Step | Step[] | undefined;
  * Chooses the next steps. It must not change the world, not even by opening a chat, since a replay would miss that.
  * @param newText returns an unused name for a text
  */
-export type Chooser = (world: World, dice: Dice, newText: () => string) => Choice;
+export type Chooser = (world: World, rng: SeededRandom, newText: () => string) => Choice;
 
 const NEWCOMERS = ['Eli', 'Fay', 'Gus'];
 const MAX_DEVICES = 7;
@@ -28,17 +28,17 @@ const textsIn = ({ record }: World, room: Room): Text[] =>
 
 /** Chooses for a running device, and a chat in which it lets its user write. */
 export const inChat =
-  (choose: (device: Device, room: Room, dice: Dice, newText: () => string) => Choice): Chooser =>
-  (world, dice, newText) => {
+  (choose: (device: Device, room: Room, rng: SeededRandom, newText: () => string) => Choice): Chooser =>
+  (world, rng, newText) => {
     const mayWrite = (device: Device, room: Room) =>
       room.admin ? device.rowOf(room)?.role : world.record.wasIn(room, device.person);
     const devices = world.devices.filter(device => device.isRunning && !device.person.isOut);
-    const writer = dice.pick(
+    const writer = rng.pick(
       devices.flatMap(device =>
         world.record.rooms.filter(room => mayWrite(device, room)).map(room => ({ device, room })),
       ),
     );
-    return writer && choose(writer.device, writer.room, dice, newText);
+    return writer && choose(writer.device, writer.room, rng, newText);
   };
 
 const write = (action: 'text' | 'file' | 'poll'): Chooser =>
@@ -46,35 +46,35 @@ const write = (action: 'text' | 'file' | 'poll'): Chooser =>
 
 /** Chooses for one of the newest texts of a chat. */
 const onText = (
-  choose: (names: { device: string; text: string }, dice: Dice, newText: () => string) => Choice,
+  choose: (names: { device: string; text: string }, rng: SeededRandom, newText: () => string) => Choice,
   isOwn?: boolean,
 ): Chooser =>
-  inChat((device, room, dice, newText) => {
+  inChat((device, room, rng, newText) => {
     const fits = (text: Text) => isOwn === undefined || isOwn === (text.device.person === device.person);
-    const text = dice.pick(textsIn(device.world, room).filter(fits).slice(-6));
-    return text && choose({ device: device.name, text: text.name }, dice, newText);
+    const text = rng.pick(textsIn(device.world, room).filter(fits).slice(-6));
+    return text && choose({ device: device.name, text: text.name }, rng, newText);
   });
 
 /** Chooses for a connected device of a group's admin. `members` are the others who are in the group by the record. */
 const asAdmin =
-  (choose: (device: Device, room: Room, members: Person[], dice: Dice) => Choice): Chooser =>
-  ({ record, groups, colleagues }, dice) => {
-    const room = dice.pick(groups)!;
-    const device = dice.pick(room.admin!.devices.filter(one => one.isLive));
+  (choose: (device: Device, room: Room, members: Person[], rng: SeededRandom) => Choice): Chooser =>
+  ({ record, groups, colleagues }, rng) => {
+    const room = rng.pick(groups)!;
+    const device = rng.pick(room.admin!.devices.filter(one => one.isLive));
     const isMember = (person: Person) =>
       record.changesOf(room, person).findLast(({ done }) => done)?.isIn ?? record.wasIn(room, person);
     const members = colleagues.filter(person => person !== room.admin && isMember(person));
-    return device && choose(device, room, members, dice);
+    return device && choose(device, room, members, rng);
   };
 
 /** Chooses for a connected device of somebody who is not the admin of a group. */
 const asColleague =
   (action: 'leave' | 'join'): Chooser =>
-  (world, dice) => {
+  (world, rng) => {
     const isMember = action === 'leave';
-    const room = dice.pick(world.groups.filter(({ link, isListed }) => isMember || link || isListed))!;
+    const room = rng.pick(world.groups.filter(({ link, isListed }) => isMember || link || isListed))!;
     const devices = world.colleagues.flatMap(person => (person === room.admin ? [] : person.devices));
-    const device = dice.pick(devices.filter(one => one.isLive && Boolean(one.rowOf(room)?.role) === isMember));
+    const device = rng.pick(devices.filter(one => one.isLive && Boolean(one.rowOf(room)?.role) === isMember));
     return device && { action, device: device.name, chat: room.name };
   };
 
@@ -82,22 +82,22 @@ export const ACTIONS: Table<Chooser> = {
   text: [40, write('text')],
   burst: [
     24,
-    inChat((device, room, dice, newText) => {
-      const names = Array.from({ length: 3 + dice.below(24) }, newText);
+    inChat((device, room, rng, newText) => {
+      const names = Array.from({ length: 3 + rng.below(24) }, newText);
       return names.map(name => ({ action: 'text', device: device.name, chat: room.name, name }));
     }),
   ],
   file: [6, write('file')],
   reply: [12, onText((names, _, newText) => ({ action: 'reply', ...names, name: newText() }))],
   edit: [14, onText(names => ({ action: 'edit', ...names }), true)],
-  reaction: [14, onText((names, dice) => ({ action: 'reaction', ...names, undo: dice.oneIn(3) }))],
+  reaction: [14, onText((names, rng) => ({ action: 'reaction', ...names, undo: rng.oneIn(3) }))],
   poll: [6, write('poll')],
   vote: [
     20,
-    inChat((device, room, dice) => {
+    inChat((device, room, rng) => {
       const polls = textsIn(device.world, room).filter(text => text.isPoll);
-      const poll = dice.pick(polls.slice(-2));
-      return poll && { action: 'vote', device: device.name, text: poll.name, undo: dice.oneIn(3) };
+      const poll = rng.pick(polls.slice(-2));
+      return poll && { action: 'vote', device: device.name, text: poll.name, undo: rng.oneIn(3) };
     }),
   ],
   delete: [8, onText(names => ({ action: 'delete', ...names }), true)],
@@ -106,25 +106,25 @@ export const ACTIONS: Table<Chooser> = {
   rename: [3, asAdmin((device, room) => ({ action: 'rename', device: device.name, chat: room.name }))],
   pin: [
     6,
-    asAdmin((device, room, _, dice) => {
+    asAdmin((device, room, _, rng) => {
       const texts = textsIn(device.world, room);
-      const undo = dice.oneIn(3);
-      const text = dice.pick(undo ? texts.filter(({ pins }) => pins.length > 0) : texts.slice(-6));
+      const undo = rng.oneIn(3);
+      const text = rng.pick(undo ? texts.filter(({ pins }) => pins.length > 0) : texts.slice(-6));
       return text && { action: 'pin', device: device.name, text: text.name, undo };
     }),
   ],
   add: [
     6,
-    asAdmin((device, room, members, dice) => {
-      const person = dice.pick(device.world.colleagues.filter(one => one !== room.admin && !members.includes(one)));
-      const action = dice.oneIn(4) ? 'backdated add' : 'add';
+    asAdmin((device, room, members, rng) => {
+      const person = rng.pick(device.world.colleagues.filter(one => one !== room.admin && !members.includes(one)));
+      const action = rng.oneIn(4) ? 'backdated add' : 'add';
       return person && { action, device: device.name, chat: room.name, person: person.name };
     }),
   ],
   remove: [
     3,
-    asAdmin((device, room, members, dice) => {
-      const person = dice.pick(members);
+    asAdmin((device, room, members, rng) => {
+      const person = rng.pick(members);
       return person && { action: 'remove', device: device.name, chat: room.name, person: person.name };
     }),
   ],
@@ -132,39 +132,39 @@ export const ACTIONS: Table<Chooser> = {
   join: [3, asColleague('join')],
   newcomer: [
     2,
-    (world, dice) => {
+    (world, rng) => {
       const name = NEWCOMERS.find(one => !world.record.people.some(person => person.name === one));
       if (!name || world.devices.length >= MAX_DEVICES) return undefined;
       return {
         action: 'newcomer',
         name,
-        kind: dice.pick(KINDS)!,
-        node: dice.pick(reachableIn(world))!.name,
-        chat: dice.pick([...world.groupsForNewcomers, undefined])?.name ?? null,
-        lostAnswers: dice.below(3),
+        kind: rng.pick(KINDS)!,
+        node: rng.pick(reachableIn(world))!.name,
+        chat: rng.pick([...world.groupsForNewcomers, undefined])?.name ?? null,
+        lostAnswers: rng.below(3),
       };
     },
   ],
   'removal from the network': [
     1,
-    (world, dice) => {
-      const device = dice.pick(world.record.people[0]!.devices.filter(one => one.isLive));
-      const person = dice.pick(world.nonAdmins);
+    (world, rng) => {
+      const device = rng.pick(world.record.people[0]!.devices.filter(one => one.isLive));
+      const person = rng.pick(world.nonAdmins);
       return device && person && { action: 'removal from the network', device: device.name, person: person.name };
     },
   ],
   'another device': [
     1,
-    (world, dice) => {
-      const person = dice.pick(world.colleagues.filter(({ devices }) => devices.length < 2));
+    (world, rng) => {
+      const person = rng.pick(world.colleagues.filter(({ devices }) => devices.length < 2));
       if (!person || world.devices.length >= MAX_DEVICES) return undefined;
-      const node = dice.pick(reachableIn(world))!;
-      return { action: 'another device', person: person.name, kind: dice.pick(KINDS)!, node: node.name };
+      const node = rng.pick(reachableIn(world))!;
+      return { action: 'another device', person: person.name, kind: rng.pick(KINDS)!, node: node.name };
     },
   ],
   'new group': [
     1,
-    asAdmin((device, room, members, dice) => {
+    asAdmin((device, room, members, rng) => {
       if (device.world.groups.length >= MAX_GROUPS) return undefined;
       return {
         action: 'new group',
@@ -172,7 +172,7 @@ export const ACTIONS: Table<Chooser> = {
         name: 'Trip',
         from: room.name,
         members: members.map(({ name }) => name),
-        hasHistory: dice.oneIn(2),
+        hasHistory: rng.oneIn(2),
       };
     }),
   ],

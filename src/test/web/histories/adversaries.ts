@@ -20,7 +20,7 @@ export async function addBackdated(device: Device, room: Room, person: Person): 
   const ops = (await app.untilKilled(app.storedOps([room.id])))?.[room.id] ?? [];
   const parent = ops.find(({ target, role }) => target === author && role === 'admin');
   if (!parent) return false;
-  const deed = Object.assign(change(device, room, person, true), { isBackdated: true });
+  const action = Object.assign(change(device, room, person, true), { isBackdated: true });
   const signer = keySigner(await signingKey(entropyOf(recoveryWords)));
   const api = new Api(new TestEnvironment(world.clock.now), node.url, signer);
   const { peer_id: origin } = await api.node();
@@ -36,7 +36,7 @@ export async function addBackdated(device: Device, room: Room, person: Person): 
     error => (error instanceof ApiError ? error.code : Promise.reject(error)),
   );
   world.tell(`${device.name} backdates an add of ${person.name} to ${room.name} at ${node.name}: ${outcome}`, { room });
-  if (outcome === 'accepted') deed.done = { time: world.clock.now(), node };
+  if (outcome === 'accepted') action.done = { time: world.clock.now(), node };
   return outcome === 'accepted';
 }
 

@@ -1,4 +1,4 @@
-/** A program that runs on a device: a tab with the page, or the Java client. Deeds, faults and views use only this. */
+/** A program that runs on a device: a tab with the page, or the Java client. Actions, faults and views use only this. */
 import type { Poll } from 'engine/features/polls/format';
 import type { Op } from 'engine/protocol/group';
 import type { Address, ChatId, Conversation, Message, MessageId, Problem } from 'model';

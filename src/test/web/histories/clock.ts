@@ -9,7 +9,7 @@ export const MINUTE = 60 * SECOND;
 
 const POLL_MS = 2;
 /** How much time `finish` skips at most. */
-const PATIENCE_MS = 15 * MINUTE;
+const TIMEOUT_MS = 15 * MINUTE;
 
 export class Clock {
   /** They are called after each skip, before any timer runs. */
@@ -84,7 +84,7 @@ export class Clock {
     for (let skipped = 0; ;) {
       await Promise.race([done, this.quiet(() => isDone)]);
       if (isDone) return work;
-      if (skipped > PATIENCE_MS) throw new Error('an action never ends');
+      if (skipped > TIMEOUT_MS) throw new Error('an action never ends');
       const step = Math.min(SECOND / 4 + skipped / 4, 15 * SECOND);
       skipped += step;
       await this.skip(Math.round(step));

@@ -12,7 +12,7 @@ import { endRound } from './oracle';
 import { passMonths } from './months';
 import type { Person, Room, Text } from './record';
 import type { Action, Step } from './steps';
-import { badGateway, killBeforeAnswer, loseAnswer, MESSAGE, WRITE } from './wire';
+import { badGateway, killBeforeResponse, loseResponse, MESSAGE, WRITE } from './wire';
 import type { World } from './world';
 
 const REQUESTS = { requests: /./, writes: WRITE, messages: MESSAGE };
@@ -159,7 +159,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     const room = step.chat === null ? undefined : named(world.groupsForNewcomers, step.chat);
     skipUnless(world.servers.isReachable(node) && !world.record.people.some(({ name }) => name === step.name));
     await userActions.newcomer(world, step.name, step.kind, node, room, device =>
-      device.trap(/^POST \/join|^PUT \/identity/, step.lostAnswers, loseAnswer),
+      device.trap(/^POST \/join|^PUT \/identity/, step.lostAnswers, loseResponse),
     );
   },
   async 'removal from the network'(world, step) {
@@ -198,12 +198,12 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
   'killed before an answer'(world, step) {
     const device = runningDevice(world, step);
     tell(device, `will be killed before the answer to the next of its ${step.to}`);
-    device.trap(REQUESTS[step.to], 1, killBeforeAnswer);
+    device.trap(REQUESTS[step.to], 1, killBeforeResponse);
   },
   'lost answers'(world, step) {
     const device = runningDevice(world, step);
     tell(device, `will lose the answers to its next ${step.count} ${step.to}`);
-    device.trap(REQUESTS[step.to], step.count, loseAnswer);
+    device.trap(REQUESTS[step.to], step.count, loseResponse);
   },
   'bad gateway'(world, step) {
     const device = runningDevice(world, step);

@@ -2,7 +2,7 @@
 import { basename, join, relative } from 'node:path';
 import { inspect } from 'node:util';
 import { replay } from './history';
-import { BrokenPromise } from './oracle';
+import { GuaranteeViolation } from './oracle';
 import { OUTPUT, readHistory, writeHistory } from './recording';
 import { shrink } from './shrink';
 import type { Step } from './steps';
@@ -21,7 +21,7 @@ const summaryOf = (error: string): string => error.split('\n')[0]!.replace(/\w*\
 
 /** Returns the kinds of violation in a failure, such as "lost text" or "different chat". */
 function violationsIn(error: unknown): string[] {
-  if (!(error instanceof BrokenPromise)) return [summaryOf(String(error))];
+  if (!(error instanceof GuaranteeViolation)) return [summaryOf(String(error))];
   return error.findings.map(({ kind, what, text, room }) => {
     if (kind === 'error') return summaryOf(what);
     if (text) return `${kind} text`;
@@ -30,7 +30,7 @@ function violationsIn(error: unknown): string[] {
 }
 
 export function reportFailure(file: string, error: unknown): Failure {
-  console.log(`FAILED ${basename(file)}: ${error instanceof BrokenPromise ? error.message : inspect(error)}`);
+  console.log(`FAILED ${basename(file)}: ${error instanceof GuaranteeViolation ? error.message : inspect(error)}`);
   return { file, violation: violationsIn(error)[0]! };
 }
 

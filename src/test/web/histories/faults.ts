@@ -2,7 +2,7 @@
 import { type Choice, type Chooser, inChat } from './actions';
 import { type Lie, LIES } from './adversaries';
 import type { Device } from './device';
-import type { Dice, Table } from './dice';
+import type { SeededRandom, Table } from './seeded-random';
 import type { Step } from './steps';
 
 const CLOCK_ERROR_SECONDS = [-24 * 3_600, -300, -15, 15, 300, 3_600];
@@ -10,10 +10,10 @@ const NODE_CLOCK_ERROR_SECONDS = [-300, -4, 4, 300];
 
 /** Chooses a fault of a running device. */
 const ofDevice =
-  (choose: (device: Device, dice: Dice) => Choice): Chooser =>
-  (world, dice) => {
-    const device = dice.pick(world.devices.filter(one => one.isRunning));
-    return device && choose(device, dice);
+  (choose: (device: Device, rng: SeededRandom) => Choice): Chooser =>
+  (world, rng) => {
+    const device = rng.pick(world.devices.filter(one => one.isRunning));
+    return device && choose(device, rng);
   };
 
 export const DEVICE_FAULTS: Table<Chooser> = {
@@ -21,7 +21,7 @@ export const DEVICE_FAULTS: Table<Chooser> = {
   killed: [2, ofDevice(({ name }) => ({ action: 'killed', device: name }))],
   'killed while it stores': [
     3,
-    ofDevice(({ name }, dice) => ({ action: 'killed while it stores', device: name, atWrite: 1 + dice.below(20) })),
+    ofDevice(({ name }, rng) => ({ action: 'killed while it stores', device: name, atWrite: 1 + rng.below(20) })),
   ],
   'killed before an answer': [
     2,
@@ -29,21 +29,21 @@ export const DEVICE_FAULTS: Table<Chooser> = {
   ],
   'lost answers': [
     4,
-    ofDevice(({ name }, dice) => ({
+    ofDevice(({ name }, rng) => ({
       action: 'lost answers',
       device: name,
-      count: 1 + dice.below(3),
-      to: dice.oneIn(3) ? 'requests' : 'writes',
+      count: 1 + rng.below(3),
+      to: rng.oneIn(3) ? 'requests' : 'writes',
     })),
   ],
-  'bad gateway': [2, ofDevice(({ name }, dice) => ({ action: 'bad gateway', device: name, count: 1 + dice.below(5) }))],
+  'bad gateway': [2, ofDevice(({ name }, rng) => ({ action: 'bad gateway', device: name, count: 1 + rng.below(5) }))],
   'wrong clock': [
     2,
-    ofDevice(({ name }, dice) => ({ action: 'wrong clock', device: name, seconds: dice.pick(CLOCK_ERROR_SECONDS)! })),
+    ofDevice(({ name }, rng) => ({ action: 'wrong clock', device: name, seconds: rng.pick(CLOCK_ERROR_SECONDS)! })),
   ],
   'lying node': [
     2,
-    ofDevice(({ name }, dice) => ({ action: 'lying node', device: name, lie: dice.pick(Object.keys(LIES) as Lie[])! })),
+    ofDevice(({ name }, rng) => ({ action: 'lying node', device: name, lie: rng.pick(Object.keys(LIES) as Lie[])! })),
   ],
   'two tabs': [
     3,
@@ -54,29 +54,29 @@ export const DEVICE_FAULTS: Table<Chooser> = {
   ],
   recovery: [
     16,
-    (world, dice) => {
-      const device = dice.pick(world.devices.filter(one => !one.isRunning || !one.isOnline || one.clockErrorMs));
+    (world, rng) => {
+      const device = rng.pick(world.devices.filter(one => !one.isRunning || !one.isOnline || one.clockErrorMs));
       return device && { action: 'recovery', device: device.name };
     },
   ],
   'time passes': [
     8,
-    (_, dice) => ({ action: 'time passes', seconds: dice.oneIn(15) ? 2 * 3_600 : dice.pick([3, 12, 35])! }),
+    (_, rng) => ({ action: 'time passes', seconds: rng.oneIn(15) ? 2 * 3_600 : rng.pick([3, 12, 35])! }),
   ],
 };
 
 const ofNode =
   (action: 'backup' | 'restore' | 'split' | 'failover' | 'lost disk'): Chooser =>
-  ({ servers }, dice) => ({ action, node: dice.pick(servers.nodes)!.name });
+  ({ servers }, rng) => ({ action, node: rng.pick(servers.nodes)!.name });
 
 export const NODE_FAULTS: Table<Chooser> = {
   backup: [1, ofNode('backup')],
   restore: [2, ofNode('restore')],
   'node clock': [
     2,
-    ({ servers }, dice) => {
-      const node = dice.pick(servers.nodes)!;
-      const seconds = servers.clockErrorOf(node) === 0 ? dice.pick(NODE_CLOCK_ERROR_SECONDS)! : 0;
+    ({ servers }, rng) => {
+      const node = rng.pick(servers.nodes)!;
+      const seconds = servers.clockErrorOf(node) === 0 ? rng.pick(NODE_CLOCK_ERROR_SECONDS)! : 0;
       return { action: 'node clock', node: node.name, seconds };
     },
   ],
@@ -88,14 +88,14 @@ export const NETWORK_FAULTS: Table<Chooser> = {
   'lost disk': [1, ofNode('lost disk')],
   reunion: [
     6,
-    ({ servers }, dice) => {
-      const node = dice.pick([...servers.isolated]);
+    ({ servers }, rng) => {
+      const node = rng.pick([...servers.isolated]);
       return node && { action: 'reunion', node: node.name };
     },
   ],
   'a node takes a text away unanswered': [
     3,
-    inChat((device, room, dice, newText) => {
+    inChat((device, room, rng, newText) => {
       if (!device.isLive || !device.world.servers.canSpare(device.node)) return undefined;
       const steps: Step[] = [
         { action: 'split', node: device.node.name },
@@ -104,7 +104,7 @@ export const NETWORK_FAULTS: Table<Chooser> = {
         { action: 'failover', node: device.node.name },
       ];
       // It is sent again when it is too old, or at once if the members change meanwhile.
-      if (dice.oneIn(3)) return steps;
+      if (rng.oneIn(3)) return steps;
       return [
         ...steps,
         { action: 'time passes', seconds: 35 },

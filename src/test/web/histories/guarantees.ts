@@ -2,7 +2,7 @@
 import { isSent } from './app';
 import { MINUTE } from './clock';
 import { TIMER_MS } from './user-actions';
-import type { Chronicle, Deed, Person, Room, Standing, Text, Update } from './record';
+import type { HistoryLog, UserAction, Person, Room, MembershipStatus, Text, Update } from './record';
 import type { View } from './view';
 import type { World } from './world';
 
@@ -10,7 +10,7 @@ import type { World } from './world';
  * Why a device may lack a message, or show it differently. The first two are no exemptions, since nothing was promised.
  * Each other one is counted, and a story asserts it by this name. None may concern who gets a key.
  */
-export type Excuse =
+export type Exemption =
   | 'it was never shown as sent'
   | 'it was written for others'
   | 'it has disappeared'
@@ -23,8 +23,8 @@ export type Excuse =
   | 'the tab was killed before it had stored the file'
   | 'its writer did not know of the reader';
 
-export class Promised {
-  private readonly record: Chronicle;
+export class Guarantees {
+  private readonly record: HistoryLog;
 
   /** @param members who is in the chat now, and in the network */
   constructor(
@@ -36,24 +36,24 @@ export class Promised {
     this.record = world.record;
   }
 
-  private standing(person: Person, deed: Deed | Text): Standing {
-    return this.record.standing(this.room, person, deed, 'stamps' in deed ? deed.stamps : []);
+  private membership(person: Person, action: UserAction | Text): MembershipStatus {
+    return this.record.membership(this.room, person, action, 'timestamps' in action ? action.timestamps : []);
   }
 
   /** In a dialog, both must be in the network for a message to be sent or handed back. */
-  private needed({ device }: Deed): Person[] {
+  private needed({ device }: UserAction): Person[] {
     return this.room.admin ? [device.person] : [...this.room.members.get(0)!];
   }
 
   /** Whether the nodes had to take a message. */
-  wasAllowed(deed: Deed): boolean {
-    return this.needed(deed).every(person => this.standing(person, deed) === 'in');
+  wasAllowed(action: UserAction): boolean {
+    return this.needed(action).every(person => this.membership(person, action) === 'in');
   }
 
-  isLostForGood(deed: Deed | Text): boolean {
+  isPermanentlyLost(action: UserAction | Text): boolean {
     return (
-      !this.needed(deed).every(person => this.members.has(person)) &&
-      this.record.mayBeLost(deed, this.world.servers.nodes, 'stamps' in deed ? deed.stamps : [])
+      !this.needed(action).every(person => this.members.has(person)) &&
+      this.record.mayBeLost(action, this.world.servers.nodes, 'timestamps' in action ? action.timestamps : [])
     );
   }
 
@@ -64,7 +64,7 @@ export class Promised {
 
   /** The first attempt of a text that was sent twice gives it its place, and may lack its timer. Nobody can hand it back. */
   mayLackFirstAttempt(text: Text): boolean {
-    return text.stamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.stamps);
+    return text.timestamps.size > 1 && this.record.mayBeLost(text, this.world.servers.nodes, text.timestamps);
   }
 
   private mayDisappear({ disappears, hadTimer }: Text): boolean {
@@ -85,11 +85,11 @@ export class Promised {
   isForbidden(text: Text, person: Person): boolean {
     const cameLater = this.room.changes.some(one => one.person === person && one.isIn && one.time > text.time);
     const isForLater = cameLater && this.isShared(text);
-    return person !== text.device.person && this.standing(person, text) === 'out' && !isForLater;
+    return person !== text.device.person && this.membership(person, text) === 'out' && !isForLater;
   }
 
   /** Why a member need not see a text; undefined if the member must. */
-  excuse(text: Text, reader: Person): Excuse | undefined {
+  exemption(text: Text, reader: Person): Exemption | undefined {
     const [own] = this.views.find(view => view.device === text.device)!.texts.get(text.name) ?? [];
     if (own ? !isSent(own) : !text.done) return 'it was never shown as sent';
     const notCounted = this.notCounted(text, text, reader);
@@ -98,24 +98,24 @@ export class Promised {
     const isHiddenByAll = this.views.every(view => !this.members.has(view.device.person) || !view.texts.has(text.name));
     if (isHiddenByAll && !this.wasAllowed(text) && !this.members.has(text.device.person))
       return 'its author was no member';
-    return this.isLostForGood(text) ? 'the nodes have lost it, and its author is out' : notCounted;
+    return this.isPermanentlyLost(text) ? 'the nodes have lost it, and its author is out' : notCounted;
   }
 
   /** The same for an edit, a reaction, a vote or a delete of a text. */
-  excuseOfChange(change: Deed, text: Text, reader: Person): Excuse | undefined {
+  exemptionOfChange(change: UserAction, text: Text, reader: Person): Exemption | undefined {
     if (!change.done) return 'it was never shown as sent';
-    if (this.isLostForGood(change)) return 'the nodes have lost it, and its author is out';
+    if (this.isPermanentlyLost(change)) return 'the nodes have lost it, and its author is out';
     // An author's delete is not encrypted.
     const isPlain = text.deletes.includes(change) && change.device.person === text.device.person;
     const notCounted = isPlain ? undefined : this.notCounted(change, text, reader);
     return notCounted ?? (this.wasAllowed(change) ? undefined : 'its author was no member');
   }
 
-  private notCounted(deed: Deed, text: Text, reader: Person): Excuse | undefined {
-    if (this.isShared(text) || reader === deed.device.person) return undefined;
-    const standing = this.standing(reader, deed);
-    if (standing === 'in') return undefined;
-    return standing === 'out' ? 'it was written for others' : 'its writer did not know of the reader';
+  private notCounted(action: UserAction, text: Text, reader: Person): Exemption | undefined {
+    if (this.isShared(text) || reader === action.device.person) return undefined;
+    const membership = this.membership(reader, action);
+    if (membership === 'in') return undefined;
+    return membership === 'out' ? 'it was written for others' : 'its writer did not know of the reader';
   }
 }
 

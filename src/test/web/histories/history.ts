@@ -1,7 +1,7 @@
 /** Runs a history in a new world: the setup, the steps, and then the oracle. */
 import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './user-actions';
 import { execute } from './executor';
-import { endRound, inWorld, judgeAfterRestart } from './oracle';
+import { endRound, inWorld, runOracleAfterRestart } from './oracle';
 import type { History, Setup, Step } from './steps';
 import type { World } from './world';
 
@@ -32,14 +32,14 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
       if (await execute(world, step)) executed++;
       else skipped.push(step);
     }
-    const verdict = await judgeAfterRestart(world);
+    const verdict = await runOracleAfterRestart(world);
     const texts = [...world.record.texts.values()];
     const changes = texts.flatMap(({ edits, reactions, deletes }) => [...edits, ...reactions, ...deletes]);
     const votes = texts.flatMap(text => text.votes).length;
     const pins = texts.flatMap(text => text.pins).length;
     return {
       ...verdict,
-      exceptions: world.exemptions,
+      exemptions: world.exemptions,
       repeatedVerdicts: world.repeatedVerdicts,
       executed,
       skipped,

@@ -14,7 +14,7 @@ interface State {
 }
 
 /** What the client tells besides its answers. */
-export interface News {
+export interface ClientUpdate {
   readonly state?: State;
   readonly refused?: Device['refused'][number];
   /** For the story. */
@@ -56,7 +56,7 @@ export class JavaClient extends App {
     return this.state.problems;
   }
 
-  take({ state, refused, notice, error, hasDied }: News): void {
+  take({ state, refused, notice, error, hasDied }: ClientUpdate): void {
     const { device } = this;
     if (this.isDead) return;
     this.state = state ?? this.state;

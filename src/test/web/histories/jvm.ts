@@ -5,7 +5,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { connectToSharedJvm } from '../nodes.mjs';
-import type { JavaClient, News } from './java-client';
+import type { JavaClient, ClientUpdate } from './java-client';
 
 interface Answer {
   readonly result?: unknown;
@@ -41,7 +41,7 @@ export class Jvm {
     const socket = connectToSharedJvm();
     socket.write(`devices\n${JSON.stringify({ aheadMs: this.aheadMs })}\n`);
     createInterface(socket).on('line', text => {
-      const line: Answer & News & { question?: number; client?: number } = JSON.parse(
+      const line: Answer & ClientUpdate & { question?: number; client?: number } = JSON.parse(
         text,
         (_, value) => value ?? undefined,
       );

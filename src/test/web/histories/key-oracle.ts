@@ -1,6 +1,6 @@
 /**
  * Checks what each account could decrypt with every record that any node ever held. Each grant and each encrypted
- * message is judged by the ops that its writer's device had. This oracle has no exemptions.
+ * message is checked against the ops that its writer's device had. This oracle has no exemptions.
  */
 import { entropyOf, secretOf } from 'engine/features/keys/words';
 import { GRANT } from 'engine/protocol/content';
@@ -39,7 +39,7 @@ export interface KeyVerdict {
 
 export class KeyOracle {
   private readonly samples = new Map<Device, Sample[]>();
-  /** By ciphertext, so that a retry is judged as its first attempt. */
+  /** By ciphertext, so that a retry is checked as its first attempt. */
   private readonly posted = new Map<string, Posted>();
 
   constructor(private readonly world: World) {}

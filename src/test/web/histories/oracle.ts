@@ -6,18 +6,18 @@ import { ENGINE } from './engine';
 import { type Finding, type Verdict, verdictOn } from './verdict';
 import { World } from './world';
 
-/** The pauses after which the judge looks again. They are longer than any pause of the engine before a retry. */
-const PATIENCE_MS = [2 * MINUTE, 10 * MINUTE];
-const TOLD_FINDINGS = 3;
+/** The delays after which the oracle checks again. They are longer than any backoff of the engine. */
+const RECHECK_DELAYS_MS = [2 * MINUTE, 10 * MINUTE];
+const MAX_REPORTED_FINDINGS = 3;
 
-export class BrokenPromise extends Error {
+export class GuaranteeViolation extends Error {
   constructor(
     world: World,
     readonly findings: readonly Finding[],
   ) {
     const kinds = [...new Set(findings.map(({ kind }) => kind))];
     const counts = kinds.map(kind => `${findings.filter(one => one.kind === kind).length} ${kind}`);
-    const firsts = kinds.map(kind => findings.find(one => one.kind === kind)!).slice(0, TOLD_FINDINGS);
+    const firsts = kinds.map(kind => findings.find(one => one.kind === kind)!).slice(0, MAX_REPORTED_FINDINGS);
     super([`the promise is broken: ${counts.join(', ')}`, ...firsts.map(one => storyOf(world, one))].join('\n\n'));
     Object.defineProperty(this, 'findings', { enumerable: false });
     findings.forEach(one => world.trace(headOf(one)));
@@ -33,7 +33,7 @@ function storyOf({ story, record }: World, finding: Finding): string {
   const userActions = text
     ? [text, ...text.edits, ...text.reactions, ...text.votes, ...text.deletes, ...text.pins]
     : [];
-  const devices = [device, ...userActions.map(deed => deed.device)];
+  const devices = [device, ...userActions.map(action => action.device)];
   const since = text?.round ?? record.round;
   const lines = story.filter(one => {
     if (one.text) return one.text === text;
@@ -44,26 +44,26 @@ function storyOf({ story, record }: World, finding: Finding): string {
 }
 
 /** Ends all faults, lets time pass, and throws unless every device shows what was promised. */
-export async function judge(world: World): Promise<Verdict> {
+export async function runOracle(world: World): Promise<Verdict> {
   await world.heal();
   await world.settle();
   let verdict = await verdictOn(world);
-  for (const ms of PATIENCE_MS) {
+  for (const ms of RECHECK_DELAYS_MS) {
     if (verdict.findings.length === 0) break;
-    world.trace(`the judge waits, because of ${headOf(verdict.findings[0]!)}`);
+    world.trace(`the oracle waits, because of ${headOf(verdict.findings[0]!)}`);
     world.repeatedVerdicts++;
     await world.settle(ms);
     verdict = await verdictOn(world);
   }
-  if (verdict.findings.length > 0) throw new BrokenPromise(world, verdict.findings);
-  for (const [excuse, names] of verdict.exceptions)
-    world.exemptions.set(excuse, new Set([...(world.exemptions.get(excuse) ?? []), ...names]));
+  if (verdict.findings.length > 0) throw new GuaranteeViolation(world, verdict.findings);
+  for (const [exemption, names] of verdict.exemptions)
+    world.exemptions.set(exemption, new Set([...(world.exemptions.get(exemption) ?? []), ...names]));
   return verdict;
 }
 
 /** After the verdict everybody reads everything, and the next round begins. */
 export async function endRound(world: World): Promise<Verdict> {
-  const verdict = await judge(world);
+  const verdict = await runOracle(world);
   const { members, views } = verdict;
   world.tell('all devices show what they should');
   for (const { device, room } of views.filter(({ row }) => row?.unread)) await device.app.markRead(room.id);
@@ -75,11 +75,11 @@ export async function endRound(world: World): Promise<Verdict> {
 }
 
 /** What was only in memory must not matter. */
-export async function judgeAfterRestart(world: World): Promise<Verdict> {
-  await judge(world);
+export async function runOracleAfterRestart(world: World): Promise<Verdict> {
+  await runOracle(world);
   world.tell('all devices restart');
   world.devices.forEach(device => device.kill());
-  return judge(world);
+  return runOracle(world);
 }
 
 /** Runs a history in a new world. After a failure, a file with this name has all its steps and requests. */

@@ -1,12 +1,12 @@
 /** Generates a random history. Its seed decides the choices, but not the timing. */
 import { ACTIONS } from './actions';
-import { Dice } from './dice';
+import { SeededRandom } from './seeded-random';
 import { DEVICE_FAULTS, NETWORK_FAULTS, NODE_FAULTS } from './faults';
 import type { Setup, Step } from './steps';
 import type { World } from './world';
 
 const ROUNDS = 4;
-const CHOICES_IN_A_ROUND = 100;
+const CHOICES_PER_ROUND = 100;
 
 /** Every third seed has a lone node. */
 const NODES = [3, 1, 2] as const;
@@ -31,7 +31,7 @@ const PAUSE_DAYS = [20, 200, 350];
 /** Two of five seeds last for years. */
 const pauseBefore = (round: number, seed: number): Step =>
   seed % 5 < 2
-    ? { action: 'months pass', days: new Dice(`${seed} ${round}`).pick(PAUSE_DAYS)! }
+    ? { action: 'months pass', days: new SeededRandom(`${seed} ${round}`).pick(PAUSE_DAYS)! }
     : { action: 'end round' };
 
 /** Each choice depends on the state of the world, so the caller must execute a step before it takes the next. */
@@ -41,15 +41,15 @@ export function* randomSteps(world: World, seed: number, isTimeUp: () => boolean
   const newText = () => `t${++texts}`;
   for (let round = 1; round <= ROUNDS; round++) {
     if (round > 1) yield pauseBefore(round, seed);
-    for (let choice = 0; choice < CHOICES_IN_A_ROUND; choice++) {
+    for (let choice = 0; choice < CHOICES_PER_ROUND; choice++) {
       if (isTimeUp()) return;
       // Each choice has its own dice, so another timing changes no later choice.
-      const dice = new Dice(`${seed} ${round} ${choice}`);
-      const choose = dice.pickFrom(dice.below(5) < 2 ? faults : ACTIONS, seed % 4 === 0 ? STORMY : {});
-      const steps = [choose(world, dice, newText) ?? []].flat();
+      const rng = new SeededRandom(`${seed} ${round} ${choice}`);
+      const choose = rng.pickFrom(rng.below(5) < 2 ? faults : ACTIONS, seed % 4 === 0 ? STORMY : {});
+      const steps = [choose(world, rng, newText) ?? []].flat();
       const last = steps.pop();
       yield* steps;
-      if (last) yield dice.oneIn(2) ? { ...last, wait: 'quiet' } : last;
+      if (last) yield rng.oneIn(2) ? { ...last, wait: 'quiet' } : last;
     }
   }
 }

@@ -1,4 +1,4 @@
-/** The judge's own record of what people did, and of what the nodes have lost. Times are those of the world's clock. */
+/** The oracle's own record of what people did, and of what the nodes have lost. Times are those of the world's clock. */
 import type { Address, ChatId, Time } from 'model';
 import type { Node } from '../nodes.mjs';
 import type { Device } from './device';
@@ -26,7 +26,7 @@ export interface Loss extends Moment {
 }
 
 /** Something that a user did in a chat. */
-export interface Deed extends Moment {
+export interface UserAction extends Moment {
   readonly device: Device;
   /** The members that the device showed then. */
   readonly shown: ReadonlySet<Address>;
@@ -35,20 +35,20 @@ export interface Deed extends Moment {
 }
 
 /** Somebody comes into a chat, or goes. */
-export interface Change extends Deed {
+export interface Change extends UserAction {
   readonly person: Person;
   readonly isIn: boolean;
   readonly isBackdated?: boolean;
 }
 
 /** A new value of something that has one value at a time: the words of a text, a person's reaction or vote, a title. */
-export interface Update extends Deed {
+export interface Update extends UserAction {
   readonly value: string;
   /** The value that the device showed then. */
   readonly replaces: string;
 }
 
-export interface Text extends Deed {
+export interface Text extends UserAction {
   readonly room: Room;
   /** Its first word, which no other text has. Its edits begin with it too. */
   readonly name: string;
@@ -61,10 +61,10 @@ export interface Text extends Deed {
   readonly edits: Update[];
   readonly reactions: Update[];
   readonly votes: Update[];
-  readonly deletes: Deed[];
-  readonly pins: (Deed & { readonly isPinned: boolean })[];
+  readonly deletes: UserAction[];
+  readonly pins: (UserAction & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
-  readonly stamps: Set<Time>;
+  readonly timestamps: Set<Time>;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
   disappears?: Time;
   /** Set once it has expired on the nodes: the devices that showed it then. */
@@ -91,7 +91,7 @@ export interface Room {
 }
 
 /** `either`: the record allows both. */
-export type Standing = 'in' | 'out' | 'either';
+export type MembershipStatus = 'in' | 'out' | 'either';
 
 /** How a node has accepted a message. */
 interface Receipt {
@@ -102,7 +102,7 @@ interface Receipt {
   readonly hadConditions: boolean;
 }
 
-export class Chronicle {
+export class HistoryLog {
   /** A round ends with a verdict. Then all nodes and devices know all that has happened. */
   round = 0;
   readonly people: Person[] = [];
@@ -112,13 +112,13 @@ export class Chronicle {
   private readonly receipts = new Map<string, Receipt>();
 
   /** Notes that a node has taken a message. */
-  stamped(author: Person, stamp: Time, receipt: Receipt): void {
-    const key = `${author.name} ${stamp}`;
+  stamped(author: Person, timestamp: Time, receipt: Receipt): void {
+    const key = `${author.name} ${timestamp}`;
     if (!this.receipts.has(key)) this.receipts.set(key, receipt);
   }
 
-  private receiptOf({ device }: Deed, stamp: Time): Partial<Receipt> {
-    return this.receipts.get(`${device.person.name} ${stamp}`) ?? {};
+  private receiptOf({ device }: UserAction, timestamp: Time): Partial<Receipt> {
+    return this.receipts.get(`${device.person.name} ${timestamp}`) ?? {};
   }
 
   wasIn(room: Room, person: Person, round = this.round): boolean {
@@ -154,7 +154,7 @@ export class Chronicle {
   }
 
   /** Whether a person must be in a chat when this round ends. Of changes at two nodes, either may win. */
-  outcome(room: Room, person: Person): Standing {
+  outcome(room: Room, person: Person): MembershipStatus {
     const changes = this.changesOf(room, person).filter(change => this.isRevoked(room, change) !== 'yes');
     const last = changes.at(-1);
     if (!last) return this.wasIn(room, person) ? 'in' : 'out';
@@ -167,37 +167,37 @@ export class Chronicle {
    * Whether the writer of a message has counted a person as a reader. She knows of a change if her device showed it, or
    * if the node that took the message had it, since that node refuses a message for other readers.
    */
-  standing(room: Room, person: Person, deed: Deed, stamps: Iterable<Time> = []): Standing {
-    const all = new Set([...stamps].map(stamp => this.standingAt(room, person, deed, stamp)));
-    if (all.size === 0) return this.standingAt(room, person, deed, Infinity);
+  membership(room: Room, person: Person, action: UserAction, timestamps: Iterable<Time> = []): MembershipStatus {
+    const all = new Set([...timestamps].map(timestamp => this.membershipAt(room, person, action, timestamp)));
+    if (all.size === 0) return this.membershipAt(room, person, action, Infinity);
     return all.size === 1 ? [...all][0]! : 'either';
   }
 
-  private standingAt(room: Room, person: Person, deed: Deed, stamp: Time): Standing {
-    const wasIn = this.wasIn(room, person, deed.round);
-    const isShown = deed.shown.has(person.address);
-    const { node, time = stamp, hadConditions } = this.receiptOf(deed, stamp);
-    const changes = this.changesOf(room, person, deed.round).filter(change => change.time <= time);
+  private membershipAt(room: Room, person: Person, action: UserAction, timestamp: Time): MembershipStatus {
+    const wasIn = this.wasIn(room, person, action.round);
+    const isShown = action.shown.has(person.address);
+    const { node, time = timestamp, hadConditions } = this.receiptOf(action, timestamp);
+    const changes = this.changesOf(room, person, action.round).filter(change => change.time <= time);
     const last = changes.at(-1);
     if (!last) {
       // A new device knows only what its node has.
-      const isMisled = deed.device.round === deed.round && this.losses.some(({ round }) => round === deed.round);
+      const isMisled = action.device.round === action.round && this.losses.some(({ round }) => round === action.round);
       return isMisled && isShown !== wasIn ? 'either' : wasIn ? 'in' : 'out';
     }
     if (this.isRevoked(room, last) !== 'no') return 'either';
-    const wasSeen = changes.length === 1 && last.time < deed.time && isShown === last.isIn && isShown !== wasIn;
+    const wasSeen = changes.length === 1 && last.time < action.time && isShown === last.isIn && isShown !== wasIn;
     if (!wasSeen && !(hadConditions && this.wereAt(node, changes, time))) return 'either';
     return last.isIn ? 'in' : 'out';
   }
 
   /** Whether all nodes may have lost a message. Until its round has ended, only the node that took it surely has it. */
-  mayBeLost(deed: Deed, nodes: readonly Node[], stamps: Iterable<Time> = []): boolean {
-    const losses = this.losses.filter(({ time }) => time >= deed.time);
-    const first = Math.min(...stamps);
-    const { node: took, time = first } = this.receiptOf(deed, first);
+  mayBeLost(action: UserAction, nodes: readonly Node[], timestamps: Iterable<Time> = []): boolean {
+    const losses = this.losses.filter(({ time }) => time >= action.time);
+    const first = Math.min(...timestamps);
+    const { node: took, time = first } = this.receiptOf(action, first);
     const atOnce = losses.some(
-      ({ node, since, round }) => round === deed.round && (took ?? node) === node && since.time <= time,
+      ({ node, since, round }) => round === action.round && (took ?? node) === node && since.time <= time,
     );
-    return atOnce || nodes.every(node => losses.some(loss => loss.node === node && loss.since.round <= deed.round));
+    return atOnce || nodes.every(node => losses.some(loss => loss.node === node && loss.since.round <= action.round));
   }
 }

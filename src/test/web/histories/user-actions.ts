@@ -1,11 +1,11 @@
-/** What people do with their devices. Each deed goes into the record and the story. */
+/** What people do with their devices. Each action goes into the record and the story. */
 import { optionsIn, pollText } from 'engine/features/polls/format';
 import type { Address } from 'model';
 import type { Node } from '../nodes.mjs';
 import { type App, isSent, nameIn, type OpenChat, type Shown } from './app';
 import { MINUTE } from './clock';
 import { Device, type Kind } from './device';
-import type { Deed, Person, Room, Text } from './record';
+import type { UserAction, Person, Room, Text } from './record';
 import type { About, World } from './world';
 
 /** The only timer that people set. */
@@ -22,9 +22,9 @@ export const reactionIn = (world: World, { reactions = [] }: Shown, person: Pers
 export const voteIn = ({ voters = [] }: Shown, { address }: Person): string =>
   voters.flatMap((people, option) => (people.includes(address) ? option : [])).join();
 
-/** Tells a deed, and does it. It counts as not done if the program refuses it, or is killed first. */
-async function attempt(deed: Deed, what: string, about: About, work: (app: App) => Promise<unknown>) {
-  const { device } = deed;
+/** Logs an action and performs it. It counts as not done if the program refuses it, or is killed first. */
+async function attempt(action: UserAction, what: string, about: About, work: (app: App) => Promise<unknown>) {
+  const { device } = action;
   const { world, app } = device;
   if (!app) return false;
   const { node } = device;
@@ -34,11 +34,11 @@ async function attempt(deed: Deed, what: string, about: About, work: (app: App) 
     return `is refused: ${JSON.stringify(error.problem)}`;
   });
   if (outcome !== 'done' || app.isDead) world.tell(`  which ${outcome ?? 'ends with the program'}`, about);
-  else deed.done = { time: world.clock.now(), node: device.node };
-  return deed.done !== undefined;
+  else action.done = { time: world.clock.now(), node: device.node };
+  return action.done !== undefined;
 }
 
-const deedOf = (device: Device, shown: readonly Address[] = []): Deed => ({
+const actionOf = (device: Device, shown: readonly Address[] = []): UserAction => ({
   device,
   ...device.world.moment,
   shown: new Set(shown),
@@ -46,8 +46,8 @@ const deedOf = (device: Device, shown: readonly Address[] = []): Deed => ({
 
 const peopleIn = (dialog: Room): Person[] => [...dialog.members.get(0)!];
 
-const deedIn = (device: Device, room: Room, chat: OpenChat): Deed =>
-  deedOf(device, room.admin ? chat.members : peopleIn(room).map(({ address }) => address));
+const actionIn = (device: Device, room: Room, chat: OpenChat): UserAction =>
+  actionOf(device, room.admin ? chat.members : peopleIn(room).map(({ address }) => address));
 
 /** Opens a chat. The result is undefined if the user cannot write there. */
 export async function enter(device: Device, room: Room): Promise<OpenChat | undefined> {
@@ -56,7 +56,7 @@ export async function enter(device: Device, room: Room): Promise<OpenChat | unde
   if (room.admin ? !device.rowOf(room)?.role : !world.record.wasIn(room, person)) return undefined;
   const peer = !room.admin && peopleIn(room).find(one => one !== person)!;
   if (peer && !device.rowOf(room))
-    await attempt(deedOf(device), `looks for ${peer.name}`, { room }, () => app.startDialog(peer.address));
+    await attempt(actionOf(device), `looks for ${peer.name}`, { room }, () => app.startDialog(peer.address));
   return app.open(room.id);
 }
 
@@ -76,8 +76,8 @@ export async function write(
   const quoted = original && chat.offers('reply', original.id) ? original : undefined;
   const poll = more.isPoll && { question: `${name} poll`, options: [...'abcdef'], several: true };
   const text: Text = {
-    ...deedIn(device, room, chat),
-    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], pins: [], stamps: new Set() },
+    ...actionIn(device, room, chat),
+    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], pins: [], timestamps: new Set() },
     words: poll ? pollText(poll) : name,
     isPoll: Boolean(poll),
     replyTo: quoted && more.replyTo,
@@ -107,7 +107,7 @@ export async function edit(device: Device, text: Text): Promise<boolean> {
   if (!found) return false;
   const { chat, message, words, about } = found;
   const value = `${text.name} edit ${text.edits.length + 1}`;
-  const update = { ...deedIn(device, text.room, chat), value, replaces: words };
+  const update = { ...actionIn(device, text.room, chat), value, replaces: words };
   text.edits.push(update);
   await attempt(update, `changes "${words}" to "${value}"`, about, () => chat.edit(message.id, value));
   return true;
@@ -121,7 +121,7 @@ export async function react(device: Device, text: Text, revokes = false): Promis
   if (!found || !fresh) return false;
   const { chat, message, about } = found;
   const replaces = reactionIn(world, message, person);
-  const update = { ...deedIn(device, text.room, chat), value: revokes && replaces ? '' : fresh, replaces };
+  const update = { ...actionIn(device, text.room, chat), value: revokes && replaces ? '' : fresh, replaces };
   text.reactions.push(update);
   await attempt(update, `sets the reaction to ${text.name} from "${replaces}" to "${update.value}"`, about, () =>
     chat.react(message.id, update.value),
@@ -137,7 +137,7 @@ export async function vote(device: Device, poll: Text, revokes = false): Promise
   const { chat, message, about } = found;
   const replaces = message.votes!.own.join();
   const options = revokes && replaces ? [] : fresh;
-  const update = { ...deedIn(device, poll.room, chat), value: options.join(), replaces };
+  const update = { ...actionIn(device, poll.room, chat), value: options.join(), replaces };
   poll.votes.push(update);
   await attempt(update, `sets the vote in ${poll.name} from "${replaces}" to "${update.value}"`, about, () =>
     chat.vote(message.id, options),
@@ -148,18 +148,18 @@ export async function vote(device: Device, poll: Text, revokes = false): Promise
 export async function erase(device: Device, text: Text): Promise<boolean> {
   const found = await offered(device, text, 'delete');
   if (!found) return false;
-  const deed = deedIn(device, text.room, found.chat);
-  text.deletes.push(deed);
-  await attempt(deed, `deletes ${text.name}`, found.about, () => found.chat.delete(found.message.id));
+  const action = actionIn(device, text.room, found.chat);
+  text.deletes.push(action);
+  await attempt(action, `deletes ${text.name}`, found.about, () => found.chat.delete(found.message.id));
   return true;
 }
 
 export async function pin(device: Device, text: Text, isPinned: boolean): Promise<boolean> {
   const found = await offered(device, text, 'react');
   if (!found || !isSent(found.message)) return false;
-  const deed = { ...deedOf(device), isPinned };
-  text.pins.push(deed);
-  await attempt(deed, `${isPinned ? 'pins' : 'unpins'} ${text.name}`, found.about, () =>
+  const action = { ...actionOf(device), isPinned };
+  text.pins.push(action);
+  await attempt(action, `${isPinned ? 'pins' : 'unpins'} ${text.name}`, found.about, () =>
     found.chat.pin(found.message.id, isPinned),
   );
   return true;
@@ -170,7 +170,7 @@ export async function switchTimer(device: Device, room: Room): Promise<boolean> 
   if (!chat) return false;
   const seconds = chat.hasTimer ? 0 : TIMER_MS / 1_000;
   room.timerSince ??= device.world.clock.now();
-  await attempt(deedOf(device), `sets the timer of ${room.name} to ${seconds} s`, { room }, () =>
+  await attempt(actionOf(device), `sets the timer of ${room.name} to ${seconds} s`, { room }, () =>
     chat.setTimer(seconds),
   );
   return true;
@@ -180,14 +180,14 @@ export async function rename(device: Device, room: Room): Promise<boolean> {
   const chat = await enter(device, room);
   if (!chat) return false;
   const value = `${room.name} ${room.titles.length + 2}`;
-  const update = { ...deedOf(device), value, replaces: chat.title };
+  const update = { ...actionOf(device), value, replaces: chat.title };
   room.titles.push(update);
   await attempt(update, `renames ${room.name} to "${value}"`, { room }, app => app.rename(room.id, value));
   return true;
 }
 
 export function change(device: Device, room: Room, person: Person, isIn: boolean) {
-  room.changes.push({ ...deedOf(device), person, isIn });
+  room.changes.push({ ...actionOf(device), person, isIn });
   return room.changes.at(-1)!;
 }
 
@@ -211,19 +211,24 @@ export const join = (device: Device, room: Room) =>
 
 /** Removes a person from the network. */
 export async function expel(device: Device, person: Person): Promise<void> {
-  person.removal = { ...deedOf(device), person, isIn: false };
+  person.removal = { ...actionOf(device), person, isIn: false };
   for (const room of device.world.record.rooms) room.changes.push(person.removal);
   await attempt(person.removal, `removes ${person.name} from the network`, {}, app => app.expel(person.address));
 }
 
 export async function createGroup(device: Device, name: string, others: readonly Person[], hasHistory: boolean) {
-  const deed = deedOf(device);
+  const action = actionOf(device);
   let id = '';
   const what = `creates ${name} ${hasHistory ? 'with' : 'without'} history for ${others.map(one => one.name).join(', ')}`;
   const addresses = others.map(({ address }) => address);
-  const isDone = await attempt(deed, what, {}, async app => (id = await app.createGroup(name, addresses, hasHistory)));
+  const isDone = await attempt(
+    action,
+    what,
+    {},
+    async app => (id = await app.createGroup(name, addresses, hasHistory)),
+  );
   if (!isDone) return undefined;
-  const changes = [device.person, ...others].map(person => ({ ...deed, person, isIn: true }));
+  const changes = [device.person, ...others].map(person => ({ ...action, person, isIn: true }));
   const room: Room = { id, name, admin: device.person, hasHistory, members: new Map(), changes, titles: [] };
   device.world.record.rooms.push(room);
   return room;
@@ -232,10 +237,10 @@ export async function createGroup(device: Device, name: string, others: readonly
 /** The device's node creates the group, and maintains it. */
 export async function createListed(device: Device, name: string): Promise<Room> {
   const { person, world } = device;
-  const deed = deedOf(device);
+  const action = actionOf(device);
   let id = '';
-  await attempt(deed, `creates the listed group ${name}`, {}, async app => (id = await app.createListed(name)));
-  const changes = [{ ...deed, person, isIn: true }];
+  await attempt(action, `creates the listed group ${name}`, {}, async app => (id = await app.createListed(name)));
+  const changes = [{ ...action, person, isIn: true }];
   world.record.rooms.push({
     id,
     name,
@@ -250,7 +255,7 @@ export async function createListed(device: Device, name: string): Promise<Room> 
 }
 
 export const makeLink = (device: Device, room: Room) =>
-  attempt(deedOf(device), `makes a link to ${room.name}`, { room }, async app => {
+  attempt(actionOf(device), `makes a link to ${room.name}`, { room }, async app => {
     room.link = await app.makeLink(room.id);
     room.linkSince = device.world.clock.now();
   });
@@ -282,7 +287,7 @@ export async function newcomer(
   await device.start();
   prepare?.(device);
   if (room) await join(device, room);
-  else await attempt(deedOf(device), 'joins the network', {}, app => app.join(world.networkLink, name));
+  else await attempt(actionOf(device), 'joins the network', {}, app => app.join(world.networkLink, name));
   if (!device.isRunning) await device.recover();
   const account = await device.app.finish(device.app.account());
   if (!account) return void device.kill();
@@ -296,7 +301,7 @@ export async function anotherDevice({ world, person }: Device, kind: Kind, home:
   const device = new Device(world, person, home, kind);
   await device.start();
   const signIn = (app: App) => app.signIn(person.recoveryWords);
-  if (!(await attempt(deedOf(device), `is set up at ${home.name}`, { device }, signIn))) return void device.kill();
+  if (!(await attempt(actionOf(device), `is set up at ${home.name}`, { device }, signIn))) return void device.kill();
   person.devices.push(device);
   return device;
 }

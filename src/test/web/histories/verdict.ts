@@ -5,8 +5,8 @@ import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
 import type { KeyVerdict } from './key-oracle';
-import { type Excuse, possibleValues, Promised } from './guarantees';
-import type { Deed, Person, Room, Text } from './record';
+import { type Exemption, possibleValues, Guarantees } from './guarantees';
+import type { UserAction, Person, Room, Text } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
@@ -17,7 +17,7 @@ export interface Finding extends About {
 
 export interface Verdict extends KeyVerdict {
   /** The names of the texts that some member's device lacks, or shows without a change, by an exception. */
-  readonly exceptions: Map<Excuse, Set<string>>;
+  readonly exemptions: Map<Exemption, Set<string>>;
   /** How many times a device showed a text. */
   deliveries: number;
   readonly members: Map<Room, Set<Person>>;
@@ -27,7 +27,7 @@ export interface Verdict extends KeyVerdict {
 export async function verdictOn(world: World): Promise<Verdict> {
   const verdict: Verdict = {
     ...(await world.keys.verdict()),
-    exceptions: new Map(),
+    exemptions: new Map(),
     deliveries: 0,
     members: new Map(),
     views: [],
@@ -38,13 +38,13 @@ export async function verdictOn(world: World): Promise<Verdict> {
     }),
   );
   for (const { device, error } of world.errors) verdict.findings.push({ kind: 'error', device, what: inspect(error) });
-  for (const device of world.devices) checkStanding(device, verdict);
+  for (const device of world.devices) checkMembership(device, verdict);
   for (const room of world.record.rooms) new RoomVerdict(world, room, verdict).check();
   return verdict;
 }
 
 /** A device is connected and has no problem, unless it says rightly that its user was removed. */
-function checkStanding(device: Device, { findings }: Verdict): void {
+function checkMembership(device: Device, { findings }: Verdict): void {
   const { person } = device;
   const { problems, connection } = device.app;
   const isRemoved = problems.some(one => one.code === 'not_invited' && one.removed);
@@ -63,7 +63,7 @@ class RoomVerdict {
   /** The view of the group's admin, with which the others must agree. */
   private readonly admins: View | undefined;
   private readonly members: Set<Person>;
-  private readonly promised: Promised;
+  private readonly guarantees: Guarantees;
 
   constructor(
     private readonly world: World,
@@ -76,7 +76,7 @@ class RoomVerdict {
     this.admins = this.views.find(view => view.device === room.admin?.devices[0]);
     const isListed = (one: Person) => this.admins?.members.includes(one.address) ?? room.members.get(0)!.has(one);
     this.members = new Set(people.filter(person => isListed(person) && !person.isOut));
-    this.promised = new Promised(world, room, this.members, this.views);
+    this.guarantees = new Guarantees(world, room, this.members, this.views);
     verdict.members.set(room, this.members);
   }
 
@@ -84,10 +84,10 @@ class RoomVerdict {
     this.verdict.findings.push({ kind, device, room: this.room, text, what });
   }
 
-  private except(excuse: Excuse, { name }: Text): void {
-    const { exceptions } = this.verdict;
-    if (excuse === 'it was never shown as sent' || excuse === 'it was written for others') return;
-    exceptions.set(excuse, (exceptions.get(excuse) ?? new Set<string>()).add(name));
+  private exempt(exemption: Exemption, { name }: Text): void {
+    const { exemptions } = this.verdict;
+    if (exemption === 'it was never shown as sent' || exemption === 'it was written for others') return;
+    exemptions.set(exemption, (exemptions.get(exemption) ?? new Set<string>()).add(name));
   }
 
   check(): void {
@@ -95,13 +95,13 @@ class RoomVerdict {
     if (this.admins) this.checkGroup(this.admins);
     for (const text of this.texts) {
       for (const message of this.views.flatMap(view => view.texts.get(text.name) ?? []).filter(isSent)) {
-        text.stamps.add(message.time);
+        text.timestamps.add(message.time);
         text.disappears = Math.min(text.disappears ?? Infinity, message.disappears ?? Infinity);
       }
       for (const view of this.views) this.checkCopies(text, view);
       const holders = ofMembers.filter(({ device }) => text.keptBy?.has(device) ?? true);
       if (ofMembers.some(view => !holders.includes(view) && !view.texts.has(text.name)))
-        this.except('it had expired before the device could fetch it', text);
+        this.exempt('it had expired before the device could fetch it', text);
       for (const view of holders) this.checkText(text, view);
       this.checkAgreement(text, holders);
       this.checkPin(text, ofMembers);
@@ -140,19 +140,21 @@ class RoomVerdict {
   private checkCopies(text: Text, view: View): void {
     const copies = view.texts.get(text.name) ?? [];
     if (copies.length > 1) this.find('doubled', view, `it shows ${text.name} ${copies.length} times`, text);
-    if (copies.length > 0 && this.promised.isForbidden(text, view.device.person))
+    if (copies.length > 0 && this.guarantees.isForbidden(text, view.device.person))
       this.find('leaked', view, `it shows ${text.name}, which was not written for its user`, text);
   }
 
   private checkText(text: Text, view: View): void {
-    const { promised, world } = this;
+    const { guarantees, world } = this;
     const { person } = view.device;
     const [message] = view.texts.get(text.name) ?? [];
     if (!message) {
       if (text.deletes.length > 0) return;
-      const excuse = promised.excuse(text, person);
-      if (excuse) return this.except(excuse, text);
-      const isClosed = view.messages.some(({ content, time }) => content.type === 'closed' && text.stamps.has(time));
+      const exemption = guarantees.exemption(text, person);
+      if (exemption) return this.exempt(exemption, text);
+      const isClosed = view.messages.some(
+        ({ content, time }) => content.type === 'closed' && text.timestamps.has(time),
+      );
       const what = view.row ? `it does not show ${text.name}` : `its list lacks the chat of ${text.name}`;
       return this.find(isClosed ? 'unreadable' : 'lost', view, what, text);
     }
@@ -162,7 +164,7 @@ class RoomVerdict {
     if (!isSent(message) || message.content.type !== 'text') return;
 
     const differs = (what: string) => this.find('different', view, `${text.name} ${what}`, text);
-    const mustCount = (change: Deed) => !promised.excuseOfChange(change, text, person);
+    const mustCount = (change: UserAction) => !guarantees.exemptionOfChange(change, text, person);
     const { text: words, replyTo: quote } = message.content;
     if (text.deletes.some(mustCount)) differs('was deleted, but is shown');
     if (!possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
@@ -184,32 +186,32 @@ class RoomVerdict {
     const end = message.disappears ?? Infinity;
     if (end < world.clock.now() - MINUTE || (end === Infinity && text.hadTimer)) differs('does not disappear');
     else if (end === Infinity && text.disappears !== Infinity) {
-      if (promised.mayLackFirstAttempt(text)) this.except('the nodes have lost its first attempt', text);
+      if (guarantees.mayLackFirstAttempt(text)) this.exempt('the nodes have lost its first attempt', text);
       else differs('disappears only on other devices');
     }
     if (view.files.get(text.name) !== text.file) {
-      if (text.keptBy) this.except('it had expired before the device could fetch it', text);
-      else if (promised.isLostForGood(text)) this.except('the nodes have lost it, and its author is out', text);
-      else if (promised.mayLackFile(text)) this.except('the nodes have lost its file, and Java keeps no copy', text);
+      if (text.keptBy) this.exempt('it had expired before the device could fetch it', text);
+      else if (guarantees.isPermanentlyLost(text)) this.exempt('the nodes have lost it, and its author is out', text);
+      else if (guarantees.mayLackFile(text)) this.exempt('the nodes have lost its file, and Java keeps no copy', text);
       else this.find('unreadable', view, `the file of ${text.name} is ${view.files.get(text.name)}`, text);
     }
   }
 
   private isStuck(text: Text, { delivery }: Shown): boolean {
-    if (delivery?.state === 'lost') return !this.promised.isLostForGood(text);
+    if (delivery?.state === 'lost') return !this.guarantees.isPermanentlyLost(text);
     if (delivery?.state !== 'failed') return delivery?.state === 'waiting' || delivery?.state === 'sending';
-    if (delivery.problem.code === 'file_lost' && text.stamps.size === 0) {
-      this.except('the tab was killed before it had stored the file', text);
+    if (delivery.problem.code === 'file_lost' && text.timestamps.size === 0) {
+      this.exempt('the tab was killed before it had stored the file', text);
       return false;
     }
-    return [text, ...text.edits, ...text.deletes].every(deed => this.promised.wasAllowed(deed));
+    return [text, ...text.edits, ...text.deletes].every(action => this.guarantees.wasAllowed(action));
   }
 
   /** Where the record allows several outcomes, all devices for which no exception holds must show the same. */
   private checkAgreement(text: Text, views: readonly View[]): void {
-    const { promised } = this;
-    const hasOnePlace = !promised.mayLackFirstAttempt(text);
-    if (!hasOnePlace) this.except('the nodes have lost its first attempt', text);
+    const { guarantees } = this;
+    const hasOnePlace = !guarantees.mayLackFirstAttempt(text);
+    if (!hasOnePlace) this.exempt('the nodes have lost its first attempt', text);
     const faceOf = ({ content, time, reactions = [], voters = [] }: Shown) =>
       [
         content.type === 'text' && content.text,
@@ -220,16 +222,17 @@ class RoomVerdict {
     const faces = views.flatMap(view => {
       const [message] = view.texts.get(text.name) ?? [];
       const { person } = view.device;
-      if (message ? message.delivery?.state === 'failed' : promised.excuse(text, person) || !text.deletes[0]) return [];
-      const excuse = [...text.edits, ...text.reactions, ...text.votes, ...text.deletes]
-        .map(change => promised.excuseOfChange(change, text, person))
-        .concat(text.stamps.size > 1 ? promised.excuse(text, person) : undefined)
+      if (message ? message.delivery?.state === 'failed' : guarantees.exemption(text, person) || !text.deletes[0])
+        return [];
+      const exemption = [...text.edits, ...text.reactions, ...text.votes, ...text.deletes]
+        .map(change => guarantees.exemptionOfChange(change, text, person))
+        .concat(text.timestamps.size > 1 ? guarantees.exemption(text, person) : undefined)
         .find(one => one && one !== 'it was never shown as sent' && one !== 'its author was no member');
-      return { view, excuse, face: message ? faceOf(message) : 'deleted' };
+      return { view, exemption, face: message ? faceOf(message) : 'deleted' };
     });
-    const model = faces.find(({ excuse }) => !excuse) ?? faces[0];
-    for (const { view, excuse, face } of faces.filter(one => one.face !== model!.face)) {
-      if (excuse) this.except(excuse, text);
+    const model = faces.find(({ exemption }) => !exemption) ?? faces[0];
+    for (const { view, exemption, face } of faces.filter(one => one.face !== model!.face)) {
+      if (exemption) this.exempt(exemption, text);
       else this.find('different', view, `it shows "${face}", but ${model!.view.device.name} "${model!.face}"`, text);
     }
   }
@@ -258,8 +261,8 @@ class RoomVerdict {
       const gone = texts.filter(({ name }) => !view.texts.has(name));
       if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)
         this.find('doubled', view, `it shows ${lines('deleted')} deleted texts of ${author.name}`);
-      const excused = (text: Text) => this.promised.excuse(text, view.device.person) !== undefined;
-      if (lines('closed') > texts.filter(excused).length || lines('missing') > gone.filter(excused).length)
+      const isExempt = (text: Text) => this.guarantees.exemption(text, view.device.person) !== undefined;
+      if (lines('closed') > texts.filter(isExempt).length || lines('missing') > gone.filter(isExempt).length)
         this.find(
           'unreadable',
           view,
@@ -281,7 +284,7 @@ class RoomVerdict {
     );
     const overlooks = (what: string, text: Text) =>
       mayHaveRejoined
-        ? this.except('the nodes have lost its reader’s first join', text)
+        ? this.exempt('the nodes have lost its reader’s first join', text)
         : this.find('list', view, what, text);
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
@@ -289,7 +292,7 @@ class RoomVerdict {
       one => one?.content.type === 'text' && questionOrText(one.content.text),
     );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
-    if (shown !== previewed && !(lastText && this.promised.hasDisappeared(lastText))) {
+    if (shown !== previewed && !(lastText && this.guarantees.hasDisappeared(lastText))) {
       const what = `the preview is ${JSON.stringify(row.last?.content)}, the last text "${shown}"`;
       if (previewed) this.find('list', view, what, lastText);
       else if (mustBePreviewed) overlooks(what, lastText);

@@ -21,12 +21,12 @@ export const MESSAGE = /^POST .*\/messages$/;
 
 export const jsonIn = ({ body }: RequestInit) => JSON.parse(Buffer.from(body as string).toString());
 
-export const loseAnswer: Filter = async (_, pass) => {
+export const loseResponse: Filter = async (_, pass) => {
   await (await pass()).body?.cancel();
   throw new TypeError('fetch failed');
 };
 
-export const killBeforeAnswer: Filter = ({ app }, pass) => pass().finally(() => app.device.kill());
+export const killBeforeResponse: Filter = ({ app }, pass) => pass().finally(() => app.device.kill());
 
 export const badGateway: Filter = async () => new Response('Bad Gateway', { status: 502 });
 

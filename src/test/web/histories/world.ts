@@ -3,8 +3,8 @@ import { Clock, SECOND } from './clock';
 import type { Device } from './device';
 import { Jvm } from './jvm';
 import { KeyOracle } from './key-oracle';
-import type { Excuse } from './guarantees';
-import { Chronicle, type Moment, type Person, type Room, type Text } from './record';
+import type { Exemption } from './guarantees';
+import { HistoryLog, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Filter } from './wire';
 
@@ -20,7 +20,7 @@ const STEP_MS = 30 * SECOND;
 const MAX_STEPS = 20;
 
 export class World {
-  readonly record = new Chronicle();
+  readonly record = new HistoryLog();
   readonly keys = new KeyOracle(this);
   readonly servers: Servers;
   readonly jvm = new Jvm();
@@ -33,7 +33,7 @@ export class World {
   /** The story with all requests. */
   readonly log: string[] = [];
   /** The names of the texts that any passing verdict has exempted. */
-  readonly exemptions = new Map<Excuse, Set<string>>();
+  readonly exemptions = new Map<Exemption, Set<string>>();
   /** How often the oracle had findings, and looked again after a pause. */
   repeatedVerdicts = 0;
   networkLink = '';

@@ -25,19 +25,19 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const answered = signal<Access | undefined>(undefined);
   const newUrl = signal<string | undefined>(undefined);
   /** Once there is a user, the connection to the node stores the answer. */
-  async function askAccess(): Promise<void> {
+  async function fetchAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
     const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', credentials: 'omit' })
       .then(response => (response.ok ? response.json() : undefined))
       .catch(() => undefined);
     if (info) answered.value = info.access;
-    else device.env.after(ASK_AGAIN_MS, () => void askAccess());
+    else device.env.after(ASK_AGAIN_MS, () => void fetchAccess());
     if (info?.former_urls)
       newUrl.value = await import('./sync/node/node-list')
         .then(({ newUrlIn }) => newUrlIn(device.env, info, device.base.href))
         .catch(tolerate(device.env));
   }
-  void askAccess();
+  void fetchAccess();
 
   return {
     access: computed(() => stored.get('current')?.access ?? answered.value),

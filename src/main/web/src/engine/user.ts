@@ -24,7 +24,7 @@ import { keySigner } from './protocol/signing';
 import type { WireSignal } from './protocol/wire';
 import type { Account, Message } from './store/documents';
 import { Messages } from './store/messages/messages';
-import { Room } from './store/room';
+import { StorageMonitor } from './store/storage-monitor';
 import { CONNECTING, type Status } from './store/status';
 import type { Store } from './store/store';
 import { Backfill } from './sync/backfill';
@@ -86,7 +86,7 @@ export class User {
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly progress: Progress;
-  readonly room: Room;
+  readonly room: StorageMonitor;
   readonly contacts: Contacts;
   readonly deletions: Deletions;
   readonly files: Files;
@@ -121,7 +121,7 @@ export class User {
     arrived: (arrival: Arrival) => void,
   ) {
     const end = this.end.signal;
-    this.room = new Room(session.store, end);
+    this.room = new StorageMonitor(session.store, end);
     const board = (this.board = new StatusBoard(session.store.tabs, this.room));
     this.status = board.status;
     const people = (this.people = new People(session, address => this.contacts.has(address)));
@@ -139,8 +139,8 @@ export class User {
     this.keySharer = new KeySharer(this);
     const opener = new Opener(session, keys, this.audiences);
     const reader = new Reader(session, opener, grants);
-    const takeShared = async (all: readonly Message[]) => (await this.map()).take(all);
-    const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, takeShared));
+    const ingestShared = async (all: readonly Message[]) => (await this.map()).take(all);
+    const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, ingestShared));
     this.history = new History(session, groups, chats, ingest);
     const clock = new Clock(session.env, this.end.signal);
     this.contents = new Contents(session, people, messages, clock);
@@ -180,8 +180,16 @@ export class User {
       arrived,
     );
     const identity = (this.identityWatch = new IdentityWatch(session, this.identity, board, end));
-    const events = new EventHandler(session, people, identity, roster, groups, chats, ingest, reupload, (chat, news) =>
-      session.background(arrivals.announce(chat, news)),
+    const events = new EventHandler(
+      session,
+      people,
+      identity,
+      roster,
+      groups,
+      chats,
+      ingest,
+      reupload,
+      (chat, incoming) => session.background(arrivals.announce(chat, incoming)),
     );
     const failover = new Failover(session, network, end);
     const signalled = (wire: WireSignal): void => this.typing.take(wire);

@@ -1,6 +1,6 @@
 /** In a private network the app has that network's name: above the list, in the tab, and when it is installed. */
 import { effect, signal } from '@preact/signals';
-import { keepFilesAtHand } from '../engine/browser/offline';
+import { enableOfflineCache } from '../engine/browser/offline';
 import type { Parley } from '../model';
 import { isIphone } from './notifications/install';
 
@@ -30,7 +30,7 @@ export function followAppName(parley: Parley): void {
   effect(() => {
     // The server tells strangers no name, so the service worker puts it into the manifest.
     const name = parley.network.value?.name;
-    if (name) keepFilesAtHand();
+    if (name) enableOfflineCache();
     const query = name && hasWorker.value ? `?${new URLSearchParams({ name })}` : '';
     const href = isIphone() ? 'client/iphone.webmanifest' : `client/manifest.webmanifest${query}`;
     if (manifest.getAttribute('href') !== href) manifest.setAttribute('href', href);

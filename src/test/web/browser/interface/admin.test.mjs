@@ -87,7 +87,7 @@ test('an admin changes a role, and removes a person with what was selected', () 
     await page.getByRole('button', { name: /Options for .Ada/ }).waitFor({ state: 'detached' });
     await expect
       .poll(() => changes(page))
-      .toStrictEqual([`setNetworkRole ${ADA} member`, `removeFromNetwork ${ADA} withUsedLinks withLetIn withLinks`]);
+      .toStrictEqual([`setNetworkRole ${ADA} member`, `removeFromNetwork ${ADA} withUsedLinks withInvitees withLinks`]);
   }));
 
 test('settings apply at once, but a shorter time is confirmed first', () =>

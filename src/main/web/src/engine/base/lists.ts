@@ -10,7 +10,7 @@ export function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Works on up to `limit` items at a time. After a failure it begins no more, and fails when the others have ended. */
-export async function severalAtOnce<T>(
+export async function forEachConcurrently<T>(
   items: readonly T[],
   limit: number,
   work: (item: T) => Promise<void>,

@@ -49,7 +49,7 @@ export function installWorker(
 }
 
 /** Lets the worker serve the files of this page, also if the page is the one that has installed it. */
-export function keepFilesAtHand(): void {
+export function enableOfflineCache(): void {
   const container = workers();
   if (container && !container.controller) void container.ready.then(({ active }) => active?.postMessage('claim'));
 }

@@ -69,7 +69,7 @@ export class Deletions {
     const { outgoing } = this.session.store.tables;
     const unsent = outgoing.ids.peek().filter(one => outgoing.at(one).peek()!.chat === id);
     const prepared = Promise.all([
-      this.presentMessages(id),
+      this.snapshotMessages(id),
       this.latest.get(id)?.commit().catch(tolerate(this.session.env)),
     ]);
     let decide: (erase: boolean) => void;
@@ -103,7 +103,7 @@ export class Deletions {
   }
 
   /** Describes the messages that a chat has at this moment. */
-  private async presentMessages(id: ChatId): Promise<Deleted> {
+  private async snapshotMessages(id: ChatId): Promise<Deleted> {
     const { store, api } = this.session;
     const [chat, number] = [this.chats.at(id).peek()!, this.chats.numberOf(id)!];
     const now = Math.round(this.session.env.now() + api.clockErrorMs);

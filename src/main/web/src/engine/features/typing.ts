@@ -12,7 +12,7 @@ import { checkSignal, type WireSignal } from '../protocol/wire';
 
 const SHOWN_MS = 7_000;
 /** Nodes ignore a signal that is signed less than 3 seconds after the last one. */
-const PAUSE_MS = 4_000;
+const THROTTLE_MS = 4_000;
 const FRESH_MS = 30_000;
 /** The people who are shown as typing at one time, in all chats. */
 const MAX_TYPING = 64;
@@ -62,7 +62,7 @@ export class Typing {
     const { api, store, self } = this.session;
     const chat = store.tables.chat.at(id).peek();
     if (!this.isOn || !chat?.accepted || chat.kind === 'channel' || chat.peer === self) return;
-    if (Math.abs(this.session.env.now() - this.sentAt) < PAUSE_MS) return;
+    if (Math.abs(this.session.env.now() - this.sentAt) < THROTTLE_MS) return;
     this.sentAt = this.session.env.now();
     api
       .prepare('POST', `${pathOf(chat)}/signal`, {}, 'signal', signalContent(id, chat.peer))
@@ -74,13 +74,13 @@ export class Typing {
   take(wire: WireSignal): void {
     const { chat_id: chat, author, ts } = wire;
     const isFresh = Math.abs(ts - this.session.env.now() - this.session.api.clockErrorMs) <= FRESH_MS;
-    if (!this.isOn || !isFresh || !this.isNews(author, ts) || !this.mayType(author, chat)) return;
+    if (!this.isOn || !isFresh || !this.isNewSignal(author, ts) || !this.mayType(author, chat)) return;
     checkSignal(wire);
     this.show({ chat, author, ts });
     this.session.store.tabs.broadcast({ typing: { chat, author, ts } });
   }
 
-  private isNews(author: Address, ts: Time): boolean {
+  private isNewSignal(author: Address, ts: Time): boolean {
     return ts > (this.latest.get(author) ?? 0);
   }
 
@@ -94,7 +94,7 @@ export class Typing {
   private show(typist: Typist): void {
     const { author, ts } = typist;
     const isShown = this.timers.has(author);
-    if (!this.isNews(author, ts) || (!isShown && this.timers.size >= MAX_TYPING)) return;
+    if (!this.isNewSignal(author, ts) || (!isShown && this.timers.size >= MAX_TYPING)) return;
     this.latest.set(author, ts);
     this.timers.get(author)?.();
     this.timers.set(

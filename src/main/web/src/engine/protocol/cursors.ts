@@ -9,21 +9,21 @@ export const isCursor = (text: unknown): text is string =>
 export const hlcOf = (cursor: string): string => cursor.split('-')[0]!;
 
 /** The sort position before all messages with this cursor. */
-export const placeOf = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
+export const orderBefore = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
 
 /** Whether a cursor is older than another. Undefined stands for the place after the newest message. */
 export const isBefore = (cursor: string | undefined, other: string | undefined): boolean =>
-  cursor !== undefined && (other === undefined || placeOf(cursor) < placeOf(other));
+  cursor !== undefined && (other === undefined || orderBefore(cursor) < orderBefore(other));
 
 /** Sorts messages as the node does. A sender can choose the stamp, but not 64 bits of the id. */
 export const orderOf = ({ hlc, id }: { readonly hlc: string; readonly id: MessageId }): string =>
-  `${placeOf(hlc)}-${id.slice(0, 16)}`;
+  `${orderBefore(hlc)}-${id.slice(0, 16)}`;
 
 /** The sort position after all messages. */
 export const LAST = '~';
 
 /** The sort position after all messages with this hlc. */
-export const orderAfter = (hlc: string): string => placeOf(hlc) + LAST;
+export const orderAfter = (hlc: string): string => orderBefore(hlc) + LAST;
 
 /** What a device and a node compare of a range of messages. */
 export interface Digest {

@@ -57,9 +57,9 @@ export interface GroupState {
   /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
   /** The ids of the ops that count, the oldest first. */
-  readonly counting: ReadonlySet<string>;
+  readonly authorized: ReadonlySet<string>;
   /** The ids of the ops that end a grant. A member's leave does so, although it is not among the ops that count. */
-  readonly ends: ReadonlySet<string>;
+  readonly terminators: ReadonlySet<string>;
   /** The depths of the ops whose ancestors are all present, by id. */
   readonly complete: ReadonlyMap<string, number>;
 }
@@ -71,7 +71,7 @@ export const membershipsOf = (state: GroupState, user: Address): readonly Member
 
 /** Whether an op is authorized, or is a leave that ends a membership. */
 export const hasEffect = (state: GroupState, { op, op_id }: Op): boolean =>
-  state.counting.has(op_id) || (op === 'remove' && state.ends.has(op_id));
+  state.authorized.has(op_id) || (op === 'remove' && state.terminators.has(op_id));
 
 export const isByNode = (op: Op, { listed, create }: GroupState): boolean => listed && op.author === create.author;
 

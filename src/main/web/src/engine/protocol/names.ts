@@ -19,7 +19,7 @@ export const clean = (text: string): string =>
 export const isName = (text: string): boolean => text !== '' && text === text.trim() && !text.match(HIDDEN);
 
 /** Letters of other alphabets that look like Latin ones, in lower case. */
-const TWINS = new Map(
+const HOMOGLYPHS = new Map(
   [
     'aаαɑ',
     'bьЬ',
@@ -59,7 +59,7 @@ export function skeleton(name: string): string {
     // The Greek capital looks like a Y, but its small letter like a u.
     .replace(/Υ/g, 'Y')
     .toLowerCase();
-  return Array.from(letters, letter => TWINS.get(letter) ?? letter)
+  return Array.from(letters, letter => HOMOGLYPHS.get(letter) ?? letter)
     .join('')
     .replace(/rn/g, 'm')
     .replace(/vv/g, 'w');

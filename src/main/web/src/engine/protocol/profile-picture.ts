@@ -12,7 +12,7 @@ export function pictureUrl(bytes: Uint8Array | undefined): string | undefined {
 }
 
 /** Refuses to publish a picture that others would not show. */
-export function requireFitting(bytes: Uint8Array | undefined): void {
+export function requireValidPicture(bytes: Uint8Array | undefined): void {
   if (!bytes || profilePictureIn(bytes)) return;
   const isLarge = bytes.length > MAX_PROFILE_BYTES;
   throw new Refusal(isLarge ? { code: 'file_too_large', limit: MAX_PROFILE_BYTES } : { code: 'file_unreadable' });

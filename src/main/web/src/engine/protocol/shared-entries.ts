@@ -37,7 +37,7 @@ export interface Entry {
 export const idOf = ({ kind, key }: Pick<Entry, 'kind' | 'key'>): string => `${kind} ${key}`;
 
 /** Hex digits sort as their bytes do. */
-export const beats = (one: Entry, other: Entry | undefined): boolean =>
+export const supersedes = (one: Entry, other: Entry | undefined): boolean =>
   !other || one.time > other.time || (one.time === other.time && one.value > other.value);
 
 function encode({ kind, key, time, value }: Entry): Uint8Array {

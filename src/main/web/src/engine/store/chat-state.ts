@@ -7,7 +7,7 @@ import type { Deleted } from './chat/deletion';
 import type { ListedUnread } from './chat/reading';
 import type { Chat, Message, Outgoing } from './documents';
 
-type Stamped = Pick<Message, 'author' | 'hlc'>;
+type Timestamped = Pick<Message, 'author' | 'hlc'>;
 
 /** A message with a stamp from this period may still be on its way. */
 export const IN_TRANSIT_MS = 60_000;
@@ -16,13 +16,13 @@ export const IN_TRANSIT_MS = 60_000;
 export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
   closed ? type === TEXT : messageKind(type).shown !== 'no' && !erased?.hasDisappeared;
 
-const stampOf = ({ hlc, author }: Stamped): string => `${hlc} ${author}`;
-const stampSets = new WeakMap<Deleted, ReadonlySet<string>>();
+const deletionKeyOf = ({ hlc, author }: Timestamped): string => `${hlc} ${author}`;
+const deletionKeySets = new WeakMap<Deleted, ReadonlySet<string>>();
 
-export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Stamped): boolean {
+export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Timestamped): boolean {
   if (!deleted) return false;
-  if (!stampSets.has(deleted)) stampSets.set(deleted, new Set(deleted.also));
-  return compareHlc(message.hlc, deleted.upTo) <= 0 || stampSets.get(deleted)!.has(stampOf(message));
+  if (!deletionKeySets.has(deleted)) deletionKeySets.set(deleted, new Set(deleted.also));
+  return compareHlc(message.hlc, deleted.upTo) <= 0 || deletionKeySets.get(deleted)!.has(deletionKeyOf(message));
 }
 
 /**
@@ -31,7 +31,7 @@ export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Stamped):
  * last minute. The messages after it are named one by one.
  * @param newest the messages on this device since `IN_TRANSIT_MS` before `now`, and the one before them
  */
-export function deleteAll(chat: Chat, newest: readonly Stamped[], now: Time): Deleted {
+export function deleteAll(chat: Chat, newest: readonly Timestamped[], now: Time): Deleted {
   const known = [...newest, ...(chat.last ? [chat.last] : [])].sort((a, b) => compareHlc(a.hlc, b.hlc));
   const isPast = (hlc: string): boolean => compareHlc(hlc, hlcAt(now + 1)) < 0;
   const past = known.map(({ hlc }) => hlc).filter(isPast);
@@ -39,8 +39,8 @@ export function deleteAll(chat: Chat, newest: readonly Stamped[], now: Time): De
   const limit = past.find(hlc => compareHlc(hlc, settled) > 0) ?? past.at(-1) ?? (known.length > 0 ? settled : '0');
   const { joined = '0', deleted } = chat;
   const upTo = [limit, deleted?.upTo ?? '0', isPast(joined) ? joined : '0'].reduce(laterHlc);
-  const also = [...new Set([...(deleted?.also ?? []), ...known.map(stampOf)])];
-  return { upTo, also: also.filter(stamp => compareHlc(stamp.split(' ')[0]!, upTo) > 0), time: now };
+  const also = [...new Set([...(deleted?.also ?? []), ...known.map(deletionKeyOf)])];
+  return { upTo, also: also.filter(deletionKey => compareHlc(deletionKey.split(' ')[0]!, upTo) > 0), time: now };
 }
 
 /** Whether a message in the outbox belongs to a deletion that can still be undone. */
@@ -54,14 +54,14 @@ export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, '
 export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compareHlc(hlc, rejoined) >= 0;
 
 /** Whether a message cannot be decrypted because it was written for the members before the user joined. */
-export const isClosedToNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
+export const isUndecryptableForNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
   message.closed !== undefined && isBeforeJoining(chat, message);
 
 /** The hlc after which messages can be unread. */
 export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =>
   [position, joined, deleted?.upTo ?? '0'].reduce(laterHlc);
 
-export const isUnread = (chat: Chat, message: Stamped & Pick<Message, 'type'>, self: Address): boolean =>
+export const isUnread = (chat: Chat, message: Timestamped & Pick<Message, 'type'>, self: Address): boolean =>
   message.author !== self &&
   messageKind(message.type).isUnread === true &&
   compareHlc(message.hlc, unreadAfter(chat)) > 0 &&

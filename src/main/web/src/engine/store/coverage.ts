@@ -32,12 +32,12 @@ export async function addCovered({ env, tables }: Store, periods: readonly Perio
 }
 
 /** The newest missing period, until the user has dismissed it. It is reactive. */
-export function untoldPeriod(store: Store): Period | undefined {
+export function undismissedPeriod(store: Store): Period | undefined {
   const newest = missingPeriods(store).at(-1);
   return newest && newest.to > (store.tables.coverage.get(CURRENT)?.told ?? 0) ? newest : undefined;
 }
 
 export async function dismissMissing(store: Store): Promise<void> {
-  const told = untoldPeriod(store)?.to;
+  const told = undismissedPeriod(store)?.to;
   if (told) await store.tables.coverage.change(CURRENT, old => old && { ...old, told });
 }

@@ -8,7 +8,7 @@ import { TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
-import { deleteUnsent, markSent } from './held';
+import { deleteUnsent, markSent } from './files';
 import { upgradeOutgoing } from './legacy';
 import type { RowCipher, Sealed } from './row-cipher';
 import { documentRow, openMessage, openWaiting, Rows, shredCopies, type Waiting, waitingTag } from './rows';

@@ -220,7 +220,7 @@ export interface Chat
   readonly peer?: Address | undefined;
 }
 
-export interface StandingRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
+export interface PendingKeyRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
   /** This device has answered it, or has seen that enough others have. */
   readonly isAnswered?: boolean | undefined;
 }
@@ -247,7 +247,7 @@ export interface FailedSearch {
 /** The key requests in a chat. */
 export interface KeyRequests {
   /** The newest one of each user. */
-  readonly standing: readonly StandingRequest[];
+  readonly standing: readonly PendingKeyRequest[];
   /** The last one of this device. */
   readonly sent?: SentRequest | undefined;
   readonly failedSearch?: FailedSearch | undefined;

@@ -54,7 +54,7 @@ export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: T
   const known = new Set(old.ops.map(({ op_id }) => op_id));
   const hadEffect = (op: Op): boolean => (before ? hasEffect(before, op) : known.has(op.op_id));
   const banned = bannedJoins(after, ops);
-  const news = ops.filter(
+  const incoming = ops.filter(
     op => hasEffect(after, op) && !hadEffect(op) && !log.receipts[op.op_id] && !banned.has(op.op_id),
   );
 
@@ -65,7 +65,7 @@ export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: T
     ...log.access.map(({ shown }) => shown),
   ].reduce((max, time) => (time <= latest ? Math.max(max, time) : max), Math.max(read + 1, log.since - TOLERANCE_MS));
   const end = Math.max(now, Math.min(earliest, latest));
-  const lines = news
+  const lines = incoming
     .map(op => ({ op, shown: earliest <= timeOf(op.hlc) && timeOf(op.hlc) <= latest ? timeOf(op.hlc) : end }))
     .sort((a, b) => a.shown - b.shown || compareHlc(a.op.hlc, b.op.hlc));
 
@@ -92,7 +92,7 @@ export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: T
     ...lost.map(user => ({ user, hasAccess: false, ...times })),
   ]);
   const removals = ops.filter(op => isBan(op, after) && (hadEffect(op) || op.op_id in receipts));
-  const returned = isRoster ? [] : returnedMembers(log, after, ops, news, removals);
+  const returned = isRoster ? [] : returnedMembers(log, after, ops, incoming, removals);
   return { ...old, ops, log: { ...next, access, returned } };
 }
 
@@ -125,11 +125,11 @@ function returnedMembers(
   log: GroupLog,
   state: GroupState,
   ops: readonly Op[],
-  news: readonly Op[],
+  incoming: readonly Op[],
   removals: readonly Op[],
 ): Address[] {
-  const [members, former, isNew] = [membersOf(state), new Set(log.members), new Set(news)];
-  const confirmed = news.flatMap(({ op, author, target }) =>
+  const [members, former, isNew] = [membersOf(state), new Set(log.members), new Set(incoming)];
+  const confirmed = incoming.flatMap(({ op, author, target }) =>
     op === 'add' && author !== target && state.admins.includes(author) ? target : [],
   );
   const returned = new Set(without(log.returned, confirmed).filter(user => members.has(user)));

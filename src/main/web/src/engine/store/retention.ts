@@ -3,14 +3,15 @@ import { DAY } from '../base/time';
 import type { Store } from './store';
 
 /** Unless a private network says otherwise. */
-const USUAL_DAYS = 30;
-export const FOR_EVER_DAYS = 36_500;
+const DEFAULT_DAYS = 30;
+export const UNLIMITED_DAYS = 36_500;
 
 const messageDays = ({ tables }: Store): number =>
-  (tables.network.at('current').peek()?.roster?.settings.messageDays ?? USUAL_DAYS) || Infinity;
+  (tables.network.at('current').peek()?.roster?.settings.messageDays ?? DEFAULT_DAYS) || Infinity;
 
 /** For how many days a node may still deliver a message. No node can make this device assume less than is usual. */
-export const keptDays = (store: Store): number => Math.min(FOR_EVER_DAYS, Math.max(USUAL_DAYS, messageDays(store)));
+export const retentionDays = (store: Store): number =>
+  Math.min(UNLIMITED_DAYS, Math.max(DEFAULT_DAYS, messageDays(store)));
 
 /** After how long nodes delete a message. */
 export const expiryMs = (store: Store): number => messageDays(store) * DAY;

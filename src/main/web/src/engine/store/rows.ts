@@ -2,9 +2,9 @@
 import type { ChatId, MessageId, Time } from '../../model';
 import { filesOf, TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
-import { encryptedFiles, heldName } from '../protocol/files/item';
+import { encryptedFiles, storedFileName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, SignedCopy } from './documents';
-import { deleteNamed } from './held';
+import { deleteNamed } from './files';
 import { upgradeChanges } from './legacy';
 import { OUTBOX_SLOT, type RowCipher, type Sealed } from './row-cipher';
 import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
@@ -23,7 +23,7 @@ export interface Waiting {
 }
 
 /** Messages that are never shown are sorted after `LAST`, so that no page of a chat has to skip them. */
-export const isAside = ({ type, closed, erased }: Message): boolean =>
+export const isNeverShown = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
 
 export const openMessage = (cipher: RowCipher, row: Sealed): Message => upgradeChanges(cipher.open<Message>(row));
@@ -33,7 +33,7 @@ export const openWaiting = (cipher: RowCipher, row: Sealed): Waiting => upgradeC
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
   return {
     chat,
-    order: (isAside(message) ? LAST : '') + orderOf(message),
+    order: (isNeverShown(message) ? LAST : '') + orderOf(message),
     ...(message.closed && { closed: chat }),
     ...(due !== undefined && { due }),
     tag: cipher.tag('message', message.id),
@@ -184,7 +184,7 @@ export class Rows {
   /** Deletes the files of a message, after it was erased or deleted. */
   async deleteFiles(chat: ChatId, message: Message): Promise<void> {
     for (const file of encryptedFiles(filesOf(message)))
-      await deleteNamed(this.tx, heldName({ chat, author: message.author }, file));
+      await deleteNamed(this.tx, storedFileName({ chat, author: message.author }, file));
   }
 
   /** Makes the earlier versions of a message, and of the changes that waited for it, unreadable. */

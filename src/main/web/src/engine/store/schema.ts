@@ -50,9 +50,9 @@ export interface StoredSigned extends Sealed {
 }
 
 /** A file of which the device has pieces. Nothing of it is secret, so it is not sealed. */
-export interface HeldFile {
+export interface StoredFile {
   readonly number?: number;
-  /** See `heldName`. Absent while the file is being encrypted. */
+  /** See `storedFileName`. Absent while the file is being encrypted. */
   readonly name?: string;
   /** The number of the chat's document. */
   readonly chat: number;
@@ -86,7 +86,7 @@ export interface Schema extends DBSchema {
   search: { key: [number, string]; value: StoredBlock; indexes: { slot: number } };
   inventory: { key: [number, string]; value: InventoryEntry; indexes: { invalid: 1 } };
   signed: { key: string; value: StoredSigned; indexes: { ts: Time; slot: number } };
-  held: { key: number; value: HeldFile; indexes: { name: string; unsent: string } };
+  held: { key: number; value: StoredFile; indexes: { name: string; unsent: string } };
   /** Encrypted as on the nodes, by the number of their file and their index. */
   pieces: { key: [number, number]; value: Uint8Array };
   /** The keys of the rows. A browser keeps a Blob in a file of its own, and deletes that file with the Blob. */

@@ -5,7 +5,7 @@ import { reportOrRethrow } from '../base/errors';
 import { pacer } from '../base/pace';
 import { computedFor, computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
-import { whileDue } from '../base/while-due';
+import { retryWhileDue } from '../base/retry';
 import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
 import { require } from '../protocol/wire';
@@ -77,7 +77,10 @@ export class Backfill {
         this.unfinished.value.length === 0,
     );
     const isDue = computed(() => canFetch.value && this.unfinished.value.length > 0);
-    const stops = [whileDue(this.session, isDue, signal => this.fetchAll(signal)), this.noteCoverage(hasEverything)];
+    const stops = [
+      retryWhileDue(this.session, isDue, signal => this.fetchAll(signal)),
+      this.noteCoverage(hasEverything),
+    ];
     return () => stops.forEach(stop => stop());
   }
 

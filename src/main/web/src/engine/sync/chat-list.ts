@@ -3,9 +3,9 @@ import { computed, signal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 import { within, withJitter } from '../base/environment';
 import { reportOrRethrow, tolerate } from '../base/errors';
-import { severalAtOnce } from '../base/lists';
+import { forEachConcurrently } from '../base/lists';
 import { MINUTE } from '../base/time';
-import { whileDue } from '../base/while-due';
+import { retryWhileDue } from '../base/retry';
 import { compareHlc, dialogId, laterHlc, timeOf } from '../protocol/records';
 import { isAddress, isHash, isHlc, type WireConversation } from '../protocol/wire';
 import { accepts, unreadAfter } from '../store/chat-state';
@@ -56,7 +56,7 @@ export class ChatList {
   start(board: StatusBoard): () => void {
     const { env } = this.session;
     const isDue = computed(() => board.isListening.value && !this.tables.node.get('current')?.listed);
-    return whileDue(this.session, isDue, async () => {
+    return retryWhileDue(this.session, isDue, async () => {
       const epoch = this.session.store.epoch.peek();
       try {
         await this.read();
@@ -94,21 +94,21 @@ export class ChatList {
 
       const named = name(listed.map(({ peer, last }) => peer ?? last?.author));
       const taken = this.createDialogs(listed).then(() =>
-        severalAtOnce(listed, AT_ONCE, one => this.take(one).catch(skip)),
+        forEachConcurrently(listed, AT_ONCE, one => this.take(one).catch(skip)),
       );
-      await Promise.all([named, this.beforeAllElse(taken)]);
+      await Promise.all([named, this.withPriority(taken)]);
       const chats = listed.flatMap(({ chat_id: id }) => this.tables.chat.at(id).peek() ?? []);
       chats.forEach(({ id }) => unlisted.delete(id));
       await name(chats.flatMap(({ peer, last, addedBy }) => (peer ? [] : [last?.author, addedBy])));
     }
-    await this.tellAgain(unlisted);
+    await this.resendReadMarks(unlisted);
     // Events of identities may have been missed too.
     await this.people.refresh(known).catch(retry);
     await roster;
     if (failure) throw failure;
   }
 
-  private async beforeAllElse(work: Promise<unknown>): Promise<void> {
+  private async withPriority(work: Promise<unknown>): Promise<void> {
     this.isBusy.value = true;
     await within(this.session.env, HEAD_START_MS, work).finally(() => (this.isBusy.value = false));
     await work;
@@ -132,12 +132,12 @@ export class ChatList {
   }
 
   private async createDialogs(listed: readonly WireConversation[]): Promise<void> {
-    const news = listed.filter(({ chat_id: id, peer }) => peer && !this.tables.chat.at(id).peek());
+    const incoming = listed.filter(({ chat_id: id, peer }) => peer && !this.tables.chat.at(id).peek());
     const create = ({ chat_id: id, peer }: WireConversation): [ChatId, Edit<'chat'>] => [
       id,
       old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()),
     ];
-    if (news.length > 0) await this.tables.chat.changeAll(new Map(news.map(create)));
+    if (incoming.length > 0) await this.tables.chat.changeAll(new Map(incoming.map(create)));
   }
 
   private async take(listed: WireConversation): Promise<void> {
@@ -163,7 +163,7 @@ export class ChatList {
       ...chat,
       accepted: chat.accepted || (listed.accepted && accepts(chat, position)),
       position: laterHlc(chat.position, position),
-      ...(isAhead && this.chats.tellsReads && { untold: true }),
+      ...(isAhead && this.chats.sendsReadReceipts && { untold: true }),
     };
     // The node does not know what was read or deleted on this device.
     const after = unreadAfter(next);
@@ -173,10 +173,10 @@ export class ChatList {
   }
 
   /** A node that lacks a whole chat lacks its read position too. */
-  private async tellAgain(ids: ReadonlySet<ChatId>): Promise<void> {
+  private async resendReadMarks(ids: ReadonlySet<ChatId>): Promise<void> {
     const isLost = (chat: Chat): boolean =>
       chat.position !== '0' && timeOf(chat.position) >= floorOf(this.session, chat);
-    const lost = [...ids].filter(id => this.chats.tellsReads && isLost(this.tables.chat.at(id).peek()!));
+    const lost = [...ids].filter(id => this.chats.sendsReadReceipts && isLost(this.tables.chat.at(id).peek()!));
     if (lost.length > 0)
       await this.tables.chat.changeAll(new Map(lost.map(id => [id, old => old && { ...old, untold: true }])));
   }

@@ -31,7 +31,7 @@ import { isFormerDialog, type Session } from './session';
 /** The maximum number of read positions kept for a group: the highest ones. Also those that one request asks for. */
 const MAX_READINGS = 256;
 /** The least time between two read receipts for a chat. */
-export const RECEIPT_PAUSE_MS = 3_000;
+export const RECEIPT_INTERVAL_MS = 3_000;
 
 interface MembersPage {
   readonly members: readonly { readonly address: Address; readonly read?: WireReading }[];
@@ -52,17 +52,17 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Tim
 });
 
 export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>, max = MAX_READINGS): Chat {
-  const news = [...readings].filter(
+  const incoming = [...readings].filter(
     ([reader, { position, ts }]) =>
       isAddress(reader) &&
       isHlc(position) &&
       Number.isSafeInteger(ts) &&
       compareHlc(chat.reads[reader]?.position ?? '0', position) < 0,
   );
-  if (news.length === 0) return chat;
+  if (incoming.length === 0) return chat;
   const reads = Object.entries({
     ...chat.reads,
-    ...Object.fromEntries(news.map(([reader, { position, ts }]) => [reader, { position, time: ts }])),
+    ...Object.fromEntries(incoming.map(([reader, { position, ts }]) => [reader, { position, time: ts }])),
   });
   if (reads.length > max) reads.sort(([, a], [, b]) => compareHlc(b.position, a.position));
   return { ...chat, reads: Object.fromEntries(reads.slice(0, max)) };
@@ -114,10 +114,10 @@ export const withoutRole = (chat: Chat): Chat => ({ ...chat, role: undefined, jo
  * add of somebody else, which arrives on time.
  */
 function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts, self: Address, now: Time): boolean {
-  const news = ops.slice(known.all).filter(({ op_id }) => state.counting.has(op_id));
-  if (state.counting.size !== known.counting + news.length) return true;
+  const incoming = ops.slice(known.all).filter(({ op_id }) => state.authorized.has(op_id));
+  if (state.authorized.size !== known.counting + incoming.length) return true;
   const added = new Set(ops.slice(0, known.all).flatMap(({ op, target }) => (op === 'add' ? target : [])));
-  return news.some(({ op, role, target, hlc }) => {
+  return incoming.some(({ op, role, target, hlc }) => {
     if (op !== 'add' || isLimited(role)) return false;
     return target === self || added.has(target) || now - timeOf(hlc) > IN_TRANSIT_MS;
   });
@@ -141,7 +141,7 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
     timer: state.timer || undefined,
     history: state.history || undefined,
     readableFrom: state.history || joins.length === 0 ? undefined : Math.min(...joins),
-    derivedFrom: { all: ops.length, counting: state.counting.size },
+    derivedFrom: { all: ops.length, counting: state.authorized.size },
     lastOp: ops.reduce((latest, { ts }) => Math.max(latest, ts), 0),
     joinLost: undefined,
   };
@@ -256,16 +256,18 @@ export class Chats {
    * Asks how far the members of a group have read, page by page. Events tell only of those who have read up to a
    * message of the user, and no further.
    */
-  async askReads(id: ChatId, isEnough = (): boolean => false): Promise<ReadonlyMap<Address, WireReading>> {
+  async fetchReadMarks(id: ChatId, isEnough = (): boolean => false): Promise<ReadonlyMap<Address, WireReading>> {
     const { api, self, store } = this.session;
     const readings = new Map<Address, WireReading>();
     // A node cannot make this go on for ever: each member has an op.
     const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MAX_READINGS);
     for (let page = 0, after = ''; page < pages && !isEnough(); page++) {
       const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MAX_READINGS}${after}`);
-      const news = new Map(members.flatMap(({ address, read }) => (read && address !== self ? [[address, read]] : [])));
-      news.forEach((read, address) => readings.set(address, read));
-      await this.readBy(id, news);
+      const incoming = new Map(
+        members.flatMap(({ address, read }) => (read && address !== self ? [[address, read]] : [])),
+      );
+      incoming.forEach((read, address) => readings.set(address, read));
+      await this.readBy(id, incoming);
       if (!isAddress(next)) break;
       after = `&after=${next}`;
     }
@@ -282,7 +284,7 @@ export class Chats {
   }
 
   /** Whether the user sends read receipts. */
-  get tellsReads(): boolean {
+  get sendsReadReceipts(): boolean {
     return this.session.store.tables.settings.at('settings').peek()?.tellReads ?? true;
   }
 
@@ -310,7 +312,7 @@ export class Chats {
 
   private async pauseReceipts(id: ChatId): Promise<void> {
     this.paused.add(id);
-    await sleep(this.session.env, RECEIPT_PAUSE_MS, this.end);
+    await sleep(this.session.env, RECEIPT_INTERVAL_MS, this.end);
     this.paused.delete(id);
     if (!this.end.aborted && this.table.at(id).peek()?.untold) this.session.background(this.sendReadReceipts());
   }

@@ -20,7 +20,7 @@ import { type Chats, withoutRole } from './chats';
 import type { Groups } from './groups';
 import type { Reupload } from './reupload';
 import type { IdentityWatch } from './identity-watch';
-import type { Incoming, TakeEvents } from './inbox';
+import type { Incoming, HandleEvents } from './inbox';
 import type { Ingest } from './ingest';
 import { isTemporary } from './node/problems';
 import type { People } from './people';
@@ -56,14 +56,14 @@ export class EventHandler {
   }
 
   /** Events that need the node and don't get its answer are not repeated: the list and a comparison bring the same. */
-  readonly take: TakeEvents = async (queue, events, cursor) => {
+  readonly take: HandleEvents = async (queue, events, cursor) => {
     try {
-      if (queue === PEOPLE) return await this.takeIdentities(recordsOf(events, 'identity'));
+      if (queue === PEOPLE) return await this.handleIdentities(recordsOf(events, 'identity'));
       const ops = recordsOf<WireMember>(events, 'member');
-      if (ops.length > 0) await this.takeOps(queue, ops);
+      if (ops.length > 0) await this.handleOps(queue, ops);
       for (const read of recordsOf<WireRead>(events, 'read')) await this.chats.read(read);
       const wires = recordsOf<WireMessage>(events, 'message');
-      if (wires.length > 0) await this.takeMessages(queue, wires, cursor);
+      if (wires.length > 0) await this.handleMessages(queue, wires, cursor);
     } catch (e) {
       reportOrRethrow(this.session.env, e);
       // Invalid events of a hostile node are dropped.
@@ -73,22 +73,22 @@ export class EventHandler {
     }
   };
 
-  private async takeIdentities(identities: readonly WireIdentity[]): Promise<void> {
+  private async handleIdentities(identities: readonly WireIdentity[]): Promise<void> {
     await this.people.learnAll(identities, true);
     const addresses = identities.map(({ address }) => address);
     if (addresses.includes(this.session.self)) this.identity.check();
     await this.roster.identitiesChanged(addresses);
   }
 
-  private async takeOps(id: ChatId, ops: readonly WireMember[]): Promise<void> {
+  private async handleOps(id: ChatId, ops: readonly WireMember[]): Promise<void> {
     for (const { op_id } of ops) this.session.api.siblings.saw(op_id);
     // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
     const isRoster = id === this.roster.id || (ops[0]!.kind === 'network' && !this.tables.chat.at(id).peek());
-    await (isRoster ? this.roster.take(ops) : this.takeGroupOps(id, ops));
+    await (isRoster ? this.roster.take(ops) : this.handleGroupOps(id, ops));
     this.reupload.retry();
   }
 
-  private async takeGroupOps(id: ChatId, events: readonly WireMember[]): Promise<void> {
+  private async handleGroupOps(id: ChatId, events: readonly WireMember[]): Promise<void> {
     const { self, background } = this.session;
     const known = new Set((await this.tables.group.read(id))?.ops.map(({ op_id }) => op_id));
     const { ops } = await this.groups.arrived(id, events);
@@ -98,7 +98,7 @@ export class EventHandler {
       if (!known.has(last.op_id)) await this.tables.chat.change(id, old => old && withoutRole(old));
       return;
     }
-    if (!events.every(({ op_id }) => resolved(ops)?.counting.has(op_id))) await this.groups.refresh(id);
+    if (!events.every(({ op_id }) => resolved(ops)?.authorized.has(op_id))) await this.groups.refresh(id);
     // While the node lacked an add of the user, it sent no events of the group.
     if (events.some(({ op_id, op, target }) => op === 'add' && target === self && known.has(op_id)))
       await this.tables.chat.change(id, old => old && withRecheck(old));
@@ -110,7 +110,7 @@ export class EventHandler {
     if (addedBy && events.some(({ target }) => target === self)) background(this.people.askAll([addedBy]));
   }
 
-  private async takeMessages(
+  private async handleMessages(
     id: ChatId,
     wires: readonly WireMessage[],
     cursor: () => string | undefined,
@@ -124,24 +124,28 @@ export class EventHandler {
     const authors = wires.filter(one => !one.to && one.author !== self && isAddress(one.author)).map(one => one.author);
     const named = this.people.meet(authors).catch(tolerate(this.session.env));
     const added = await this.ingest.take(id, wires, { cursor });
-    const news = await this.newsAmong(id, wires, added);
+    const incoming = await this.unannouncedAmong(id, wires, added);
     // Only the announcement waits for the names, and for the roster that says who is no stranger.
-    background(Promise.all([named, this.roster.settled()]).then(() => this.arrived(id, news)));
+    background(Promise.all([named, this.roster.settled()]).then(() => this.arrived(id, incoming)));
   }
 
   /** A page may have brought a message just before its event. It is news all the same. */
-  private async newsAmong(id: ChatId, wires: readonly WireMessage[], added: readonly Message[]): Promise<Message[]> {
+  private async unannouncedAmong(
+    id: ChatId,
+    wires: readonly WireMessage[],
+    added: readonly Message[],
+  ): Promise<Message[]> {
     const { self, store } = this.session;
     const byId = new Map(added.map(message => [message.id, message]));
-    const news: Message[] = [];
+    const incoming: Message[] = [];
     for (const { msg_id, hlc, author, to } of wires) {
       if (author === self || to || !isHlc(hlc)) continue;
       const isRecent = timeOf(hlc) >= this.startedAt && isHash(msg_id);
       const message =
         byId.get(msg_id) ?? (isRecent ? await store.db.message(this.tables.chat.numberOf(id)!, msg_id) : undefined);
-      if (message && !this.announced.has(message.id)) news.push(message);
+      if (message && !this.announced.has(message.id)) incoming.push(message);
       if (message) this.announced.set(message.id, true);
     }
-    return news;
+    return incoming;
   }
 }

@@ -90,7 +90,7 @@ export class GroupWriter {
    */
   private seen(state: GroupState, ops: readonly Op[]): string[] {
     const own = ops
-      .filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id))
+      .filter(({ author, op_id }) => author === this.session.self && state.authorized.has(op_id))
       .sort((a, b) => b.ts - a.ts)[0];
     const heads = state.heads.slice(0, MAX_HEADS);
     const all = own && heads.length < MAX_HEADS ? [...new Set([...heads, own.op_id])] : heads;

@@ -161,12 +161,12 @@ export class Groups {
     const { group: table, chat: chats } = this.session.store.tables;
     let group = await table.read(chat);
     const known = new Map(group?.ops.map(op => [op.op_id, op]));
-    const isNews = ({ op_id: id, hlc }: WireOp): boolean => {
+    const isNew = ({ op_id: id, hlc }: WireOp): boolean => {
       const old = known.get(id);
       // More ops cannot be resolved anyway.
       return old ? !isSigned(old) || old.hlc !== hlc : known.size <= MAX_OPS;
     };
-    const proven = (await keepValid(this.session.env, ops.filter(isNews), op => checkOp(op, chat))).map(signedOpOf);
+    const proven = (await keepValid(this.session.env, ops.filter(isNew), op => checkOp(op, chat))).map(signedOpOf);
     if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
       group = await table.change(chat, (old = NOTHING) => {
         // The list in memory is resolved already.

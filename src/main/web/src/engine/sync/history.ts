@@ -4,7 +4,7 @@
  */
 import { type ChatId, Refusal, type Time } from '../../model';
 import { TEXT } from '../protocol/content';
-import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, placeOf } from '../protocol/cursors';
+import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, orderBefore } from '../protocol/cursors';
 import { compareHlc, hlcAt, pathOf, timeOf } from '../protocol/records';
 import { require, type WireMessage } from '../protocol/wire';
 import { unreadAfter } from '../store/chat-state';
@@ -207,7 +207,7 @@ export class History {
   }
 
   private async isEqual(id: ChatId, part: Part): Promise<boolean> {
-    const { from, before } = placesOf(part);
+    const { from, before } = orderRangeOf(part);
     const { count, hash } = digestOf(await inventoryOf(this.session.store.db, this.table.numberOf(id)!, from, before));
     return count === part.count && hash === part.hash;
   }
@@ -221,7 +221,7 @@ export class History {
     require(Array.isArray(page.messages) && page.messages.length <= 2 * LARGEST_PAGE, 'a page of messages');
     const range = rangeOf(page.next, before, since);
     const edit = (old: Chat): Chat => this.withSynced(old, round, range);
-    await this.ingest.take(id, page.messages, { range: placesOf(range), edit, ...(pause && { pause }) });
+    await this.ingest.take(id, page.messages, { range: orderRangeOf(range), edit, ...(pause && { pause }) });
     return page;
   }
 
@@ -241,9 +241,9 @@ function rangeOf(next: unknown, before: string | undefined, since: Time): Pick<P
   return { from, before };
 }
 
-const placesOf = ({ from, before }: Pick<Part, 'from' | 'before'>) => ({
-  from: placeOf(from),
-  before: before === undefined ? LAST : placeOf(before),
+const orderRangeOf = ({ from, before }: Pick<Part, 'from' | 'before'>) => ({
+  from: orderBefore(from),
+  before: before === undefined ? LAST : orderBefore(before),
 });
 
 function partsOf(

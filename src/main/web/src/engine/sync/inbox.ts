@@ -21,7 +21,7 @@ export interface Incoming {
  * Stores events of one queue. It fails only if they must come again.
  * @param cursor returns the cursor that holds once they are stored, for a transaction that can store both
  */
-export type TakeEvents = (
+export type HandleEvents = (
   queue: string,
   events: readonly Incoming[],
   cursor: () => string | undefined,
@@ -47,7 +47,7 @@ export class Inbox {
   /** @param failed is called if events could not be stored. The cursor then stays before them. */
   constructor(
     private readonly session: Session,
-    private readonly take: TakeEvents,
+    private readonly take: HandleEvents,
     private readonly failed: () => void,
   ) {}
 

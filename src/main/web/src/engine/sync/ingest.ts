@@ -13,12 +13,12 @@ import { timeOf } from '../protocol/records';
 import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
 import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
-import type { Along, Messages } from '../store/messages/messages';
+import type { ExtraWrites, Messages } from '../store/messages/messages';
 import { REUPLOAD_MS } from '../store/signed';
 import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
-import { takeKeyRequests } from './e2ee/standing-requests';
+import { storeKeyRequests } from './e2ee/pending-requests';
 import { Undecrypted } from './e2ee/undecrypted';
 import type { Groups } from './groups';
 import type { Reader } from './reader';
@@ -28,7 +28,7 @@ import type { Session } from './session';
 const OPENED_AT_ONCE = 500;
 
 export interface IngestOptions
-  extends Pick<Along, 'edit' | 'cursor'>, Pick<Listing, 'range'>, Pick<Message, 'renewedPins'> {
+  extends Pick<ExtraWrites, 'edit' | 'cursor'>, Pick<Listing, 'range'>, Pick<Message, 'renewedPins'> {
   readonly pause?: () => Promise<void>;
 }
 
@@ -47,7 +47,7 @@ function restrictRenewed(message: Message): Message {
 export class Ingest {
   readonly undecrypted: Undecrypted;
 
-  /** @param takeShared gets the messages with the settings that the user's devices share */
+  /** @param ingestShared gets the messages with the settings that the user's devices share */
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
@@ -56,7 +56,7 @@ export class Ingest {
     private readonly keys: KeyStore,
     private readonly grants: GrantReader,
     private readonly messages: Messages,
-    private readonly takeShared: (messages: readonly Message[]) => Promise<void>,
+    private readonly ingestShared: (messages: readonly Message[]) => Promise<void>,
   ) {
     this.undecrypted = new Undecrypted(session);
   }
@@ -79,12 +79,12 @@ export class Ingest {
       // The stream also brings what others hand back from the time before the user joined.
       .filter(({ author, hlc }) => author === this.session.self || timeOf(hlc) >= (chat.readableFrom ?? 0));
     const known = await knownAmong(this.session.store.db, this.tables.chat.numberOf(id)!, listed.map(positionOf));
-    const news = listed.filter(wire => !known.has(positionOf(wire)));
-    const genuine = await this.reader.verify(chat, news, pause);
+    const incoming = listed.filter(wire => !known.has(positionOf(wire)));
+    const genuine = await this.reader.verify(chat, incoming, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
     const opened = await this.reader.open(chat, genuine, pause);
     const valid = renewedPins ? opened.map(message => restrictRenewed({ ...message, renewedPins })) : opened;
-    const invalid = range ? news.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
+    const invalid = range ? incoming.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
     const own = genuine.filter(
       ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - REUPLOAD_MS,
     );
@@ -127,12 +127,12 @@ export class Ingest {
       await this.groups.refresh(id).catch(tolerate(this.session.env));
   }
 
-  private async store(chat: Chat, messages: readonly Message[], along?: Along): Promise<Message[]> {
+  private async store(chat: Chat, messages: readonly Message[], along?: ExtraWrites): Promise<Message[]> {
     if (messages.length === 0 && !along) return [];
     const { self } = this.session;
     const shared = messages.filter(({ type, encrypted, closed }) => type === SHARED && encrypted && !closed);
-    if (shared.length > 0 && chat.peer === self) await this.takeShared(shared);
-    await takeKeyRequests(
+    if (shared.length > 0 && chat.peer === self) await this.ingestShared(shared);
+    await storeKeyRequests(
       this.session,
       chat.id,
       messages.filter(({ type, encrypted }) => type === KEY_REQUEST && !encrypted),

@@ -11,7 +11,7 @@ import { OpVerifier } from './op-verifier';
 import type { Session } from './session';
 
 const ATTEMPTS = 4;
-const PAUSE_MS = 1_000;
+const BACKOFF_MS = 1_000;
 /** The maximum number of ops in one request. */
 const BATCH = 100;
 /** The most ops of links and nodes that one change names. */
@@ -29,7 +29,7 @@ export interface SendOptions {
   /** The ops are meant to make void what they don't name. */
   readonly undo?: boolean;
   /** Called before `count` more ops of links and nodes are named. It rejects to prevent that. */
-  readonly beforeNaming?: (count: number) => Promise<void>;
+  readonly beforeReferencing?: (count: number) => Promise<void>;
 }
 
 interface Answer {
@@ -78,7 +78,7 @@ export async function sendOps(
   chat: ChatId,
   changes: readonly Change[],
   seen: readonly string[],
-  { known = [], undo, beforeNaming }: SendOptions = {},
+  { known = [], undo, beforeReferencing }: SendOptions = {},
 ): Promise<WireOp[]> {
   const verifier = new OpVerifier(api, chat, known);
   if (changes.length > 0) await verifier.verify(seen);
@@ -115,7 +115,7 @@ export async function sendOps(
     if (!refusal) continue;
     const unseen = unseenIn(refusal).filter(id => !named.has(id));
     if (unseen.length === 0 || named.size + unseen.length > MAX_NAMED || ++rounds > MAX_ROUNDS) throw refusal;
-    await beforeNaming?.(unseen.length);
+    await beforeReferencing?.(unseen.length);
     await verifier.verify(unseen);
     unseen.forEach(id => named.add(id));
     names = [...new Set([...names, ...unseen])];
@@ -165,7 +165,7 @@ export async function postOps(api: Api, path: string, body: object): Promise<Ans
       throw new ApiError(409, rejected.code ?? 'refused', detail, 0, undefined, results, { ...rejected });
     } catch (e) {
       if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;
-      await sleep(api.env, attempt * PAUSE_MS);
+      await sleep(api.env, attempt * BACKOFF_MS);
     }
   }
 }

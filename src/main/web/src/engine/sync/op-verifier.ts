@@ -10,7 +10,7 @@ import type { Api } from './node/api';
 
 const PAGE = 500;
 /** Keeps the request line short. */
-const IDS_A_REQUEST = 50;
+const IDS_PER_REQUEST = 50;
 /** Behind a load balancer, the node that answers may not have an op yet. */
 const ATTEMPTS = 3;
 /** A hostile node could send ancestors for ever. */
@@ -37,9 +37,9 @@ export class OpVerifier {
     for (let missing = this.walk(ids); missing.length > 0; missing = this.walk(missing)) {
       if (attempts === 0) throw new Refusal({ code: 'node_withholds', chat: this.chat });
       if (this.downloaded.length > MAX_DOWNLOADED) throw new Refusal({ code: 'group_too_large' });
-      const asked = missing.slice(0, IDS_A_REQUEST);
+      const asked = missing.slice(0, IDS_PER_REQUEST);
       // Pages grow along a chain of unknown ops. Many ids at once are joins, whose ancestors are few.
-      limit = asked.length === IDS_A_REQUEST ? IDS_A_REQUEST : Math.min(PAGE, Math.max(asked.length, 4 * limit));
+      limit = asked.length === IDS_PER_REQUEST ? IDS_PER_REQUEST : Math.min(PAGE, Math.max(asked.length, 4 * limit));
       await this.download(asked, limit);
       attempts = asked.some(id => this.ops.has(id)) ? ATTEMPTS : attempts - 1;
     }

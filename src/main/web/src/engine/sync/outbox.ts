@@ -40,7 +40,7 @@ import {
 import { viewOf } from '../store/messages/stored';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
-import { isMovedOn, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
+import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
 import type { Ingest } from './ingest';
@@ -57,7 +57,7 @@ const CLOCK_CHECK_MS = 30_000;
 const UPLOAD_VALID_MS = HOUR;
 
 /** The pause without an answer, or after a chat's members have changed faster than a message could follow. */
-const PAUSE_MS = 2_000;
+const BACKOFF_MS = 2_000;
 
 /** The type and the two lengths in an encrypted content. */
 const FRAME_BYTES = 9;
@@ -112,7 +112,7 @@ export class Outbox {
   /** Makes the key for a text that the user is typing. */
   async prepare(chat: Chat): Promise<void> {
     // Grants reveal that the user types, and the first one in a dialog would create that dialog for the other user.
-    if (!chat.accepted || !this.chats.tellsReads || !(chat.peer ? chat.last : chat.role)) return;
+    if (!chat.accepted || !this.chats.sendsReadReceipts || !(chat.peer ? chat.last : chat.role)) return;
     if (!this.session.api.isClockWrong)
       await this.sealer.prepare(chat, this.sharingOf(chat, { content: { type: TEXT, text: '' } }, []));
   }
@@ -129,7 +129,7 @@ export class Outbox {
         this.board.report('outbox', undefined);
       } catch (e) {
         if (asked?.role && hasCode(e, 'not_member')) await this.chats.refused(asked, isRemoval(e));
-        const pause = await this.pauseAfter(e, outgoing);
+        const pause = await this.backoffAfter(e, outgoing);
         if (pause !== undefined) return pause;
       }
     }
@@ -139,17 +139,17 @@ export class Outbox {
   }
 
   /** For how long a chat pauses after an error; undefined if its next message can be sent. */
-  private async pauseAfter(e: unknown, outgoing: Outgoing): Promise<number | undefined> {
+  private async backoffAfter(e: unknown, outgoing: Outgoing): Promise<number | undefined> {
     const { env, store } = this.session;
     if (e instanceof Unreachable || (hasCode(e, 'not_invited') && !isRemoval(e))) {
       this.listener.unreachable();
-      return PAUSE_MS;
+      return BACKOFF_MS;
     }
     // The message waits until this device has the user's new secret, or the node has the user's join again.
     if (!this.ready.includes(outgoing.id)) return reportIfUnexpected(env, e);
-    if (isMovedOn(e)) {
-      this.board.report('outbox', { code: 'busy', until: env.now() + PAUSE_MS });
-      return PAUSE_MS;
+    if (isPreconditionFailure(e)) {
+      this.board.report('outbox', { code: 'busy', until: env.now() + BACKOFF_MS });
+      return BACKOFF_MS;
     }
     const problem = problemOf(env, e, store.tables.network.at('current').peek()?.roster?.settings.quota);
     const isOfDevice = problem.code === 'clock' || problem.code === 'storage_full';
@@ -169,7 +169,7 @@ export class Outbox {
       } catch (e) {
         // It would be gone from the chat by now.
         if (hasCode(e, 'erased', 'expired')) return void (await discard(this.session, id, () => true));
-        if (!isMovedOn(e) || refusals >= MAX_REFUSALS) throw e;
+        if (!isPreconditionFailure(e) || refusals >= MAX_REFUSALS) throw e;
         await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
       }
     }

@@ -6,7 +6,7 @@ import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
 import { Unreachable } from './node/api';
 import { isWaiting } from './node/problems';
 import { identityOf, type People } from './people';
-import { requireFitting } from '../protocol/profile-picture';
+import { requireValidPicture } from '../protocol/profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from '../protocol/records';
 import type { Session } from './session';
 import type { Account } from '../store/documents';
@@ -153,7 +153,7 @@ export class OwnIdentity {
   }
 
   async setPicture(picture: Uint8Array | undefined): Promise<void> {
-    requireFitting(picture);
+    requireValidPicture(picture);
     await this.change(old => ({ ...old, picture: picture ? base64(picture) : '' }));
     // Without a connection it is published with the next one.
     await this.check().catch(e => e instanceof Unreachable || Promise.reject(e));

@@ -189,10 +189,10 @@ export class People {
    */
   async learnAll(identities: readonly WireIdentity[], areFresh = false): Promise<void> {
     const { person } = this.session.store.tables;
-    const news = identities.filter(
+    const incoming = identities.filter(
       one => isBase64(one.blob) && isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN),
     );
-    const valid = await keepValid(this.session.env, news, one => checkIdentity(one, this.session.env.now()));
+    const valid = await keepValid(this.session.env, incoming, one => checkIdentity(one, this.session.env.now()));
     // Of several versions, the last one is stored.
     valid.sort((a, b) => a.ts - b.ts);
     const edit = (one: WireIdentity) => (old: Known | undefined) => ({

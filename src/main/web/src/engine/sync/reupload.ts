@@ -95,7 +95,7 @@ export class Reupload {
   }
 
   /** Begins a run. Resolves when it is done with the ops, or has failed. */
-  opsReturned(): Promise<void> {
+  opsReuploaded(): Promise<void> {
     this.pauseMs = INITIAL_BACKOFF_MS;
     return new Promise(resolve => {
       this.waiting.push(resolve);
@@ -137,9 +137,9 @@ export class Reupload {
     const rejoined = this.rejoined.peek();
     const scope = { since: node.checkedUpTo ?? 0, chats: new Set([...(node.unreturned ?? []), ...rejoined]) };
     try {
-      const refused = await this.returnOps(scope).finally(() => waiting.forEach(resolve => resolve()));
+      const refused = await this.reuploadOps(scope).finally(() => waiting.forEach(resolve => resolve()));
       await expireSigned(store.db, began - REUPLOAD_MS);
-      const unreturned = [...new Set([...refused, ...(await this.returnMessages(scope))])];
+      const unreturned = [...new Set([...refused, ...(await this.reuploadMessages(scope))])];
       const isSame = (old: NodeState): boolean => old.epoch === node.epoch && old.servedBy === node.servedBy;
       await this.tables.node.change('current', old =>
         old && isSame(old) ? { ...old, checkedUpTo: began - OVERLAP_MS, unreturned } : old,
@@ -154,7 +154,7 @@ export class Reupload {
   }
 
   /** Returns the chats of which the node has refused some for now. */
-  private async returnOps({ since, chats }: Scope): Promise<ChatId[]> {
+  private async reuploadOps({ since, chats }: Scope): Promise<ChatId[]> {
     const roster = this.tables.network.at('current').peek()?.roster;
     const isDue = (id: ChatId): boolean => {
       const { peer, lastOp = 0 } = this.tables.chat.at(id).peek()!;
@@ -187,7 +187,7 @@ export class Reupload {
   }
 
   /** Returns the chats of which the node still lacks messages or files. */
-  private async returnMessages({ since, chats }: Scope): Promise<ChatId[]> {
+  private async reuploadMessages({ since, chats }: Scope): Promise<ChatId[]> {
     const { db } = this.session.store;
     const own: Pick<WireMessage, 'msg_id' | 'chat_id'>[] = [];
     const files: OwnFile[] = [];
@@ -207,7 +207,7 @@ export class Reupload {
       own.map(({ msg_id }) => msg_id).filter(id => missing.has(id)),
       MAX_RECORDS,
     ))
-      for (const id of await this.returnCopies(ids)) refused.add(id);
+      for (const id of await this.reuploadCopies(ids)) refused.add(id);
     await this.markUndelivered(own, refused);
     const lost = await this.missing(
       'files',
@@ -234,7 +234,7 @@ export class Reupload {
   }
 
   /** Returns those that the node has refused for now. */
-  private async returnCopies(ids: readonly MessageId[]): Promise<MessageId[]> {
+  private async reuploadCopies(ids: readonly MessageId[]): Promise<MessageId[]> {
     const { db } = this.session.store;
     // They are read only now, since the user may have deleted a text meanwhile.
     const copies = (await Promise.all(ids.map(id => signedCopyOf(db, id)))).flatMap(copy => copy ?? []);

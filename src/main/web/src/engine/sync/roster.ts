@@ -70,7 +70,7 @@ export class Roster {
         const { ops } = await this.groups.arrived(id, events);
         const state = resolved(ops);
         await this.derive(id);
-        return events.every(({ op_id }) => state?.counting.has(op_id) || state?.ends.has(op_id));
+        return events.every(({ op_id }) => state?.authorized.has(op_id) || state?.terminators.has(op_id));
       }));
     if (!events.every(({ role }) => role === 'invitation')) await this.network.refreshIfPrivate();
     if (events.some(({ op, terms }) => op === 'configure' && terms)) this.configures.value++;
@@ -104,7 +104,7 @@ export class Roster {
 
   /**
    * What the roster's ops on this device say, and the cursor after them. They are fetched if the device has none. There
-   * is no cursor without a roster, or if the device cannot follow it: then `goneAmong` must make up for that.
+   * is no cursor without a roster, or if the device cannot follow it: then `departedAmong` must make up for that.
    */
   async stored(): Promise<{ readonly changes?: KeyChanges; readonly cursor?: string }> {
     const { id } = this;
@@ -116,7 +116,7 @@ export class Roster {
   }
 
   /** Those of these people whom the node calls gone, or whom earlier ops have shown to be out. */
-  goneAmong(people: readonly Address[]): Address[] {
+  departedAmong(people: readonly Address[]): Address[] {
     return this.id ? people.filter(one => this.people.at(one).peek().outside) : [];
   }
 
@@ -125,7 +125,7 @@ export class Roster {
     if (!id) throw new Refusal({ code: 'not_invited' });
     const [leaves] = await Promise.all([this.fetchLeaves(), this.groups.fetchRoster(id)]);
     const { ops } = await this.groups.add(id, leaves);
-    await (resolved(ops) ? this.derive(id) : this.believeNode(id));
+    await (resolved(ops) ? this.derive(id) : this.trustNodeListing(id));
     this.groups.require(id, ops);
     return keyChangesOf(id, ops)!;
   }
@@ -144,7 +144,7 @@ export class Roster {
     return leaves;
   }
 
-  private async believeNode(id: ChatId): Promise<void> {
+  private async trustNodeListing(id: ChatId): Promise<void> {
     const listed: Address[] = [];
     for await (const page of listedPeople(this.session, id)) listed.push(...page.map(({ address }) => address));
     await this.storeMembers(id, listed);

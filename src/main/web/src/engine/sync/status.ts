@@ -2,7 +2,7 @@
 import { computed, signal, type Signal } from '@preact/signals';
 import type { Problem, Time } from '../../model';
 import { clampDays } from '../base/time';
-import type { Room } from '../store/room';
+import type { StorageMonitor } from '../store/storage-monitor';
 import { CONNECTING, type Status } from '../store/status';
 import type { WriteNotice } from '../store/store';
 import type { Tabs } from '../store/tabs';
@@ -39,7 +39,7 @@ export class StatusBoard {
 
   constructor(
     private readonly tabs: Tabs<WriteNotice>,
-    private readonly room: Pick<Room, 'ranOut'>,
+    private readonly room: Pick<StorageMonitor, 'ranOut'>,
   ) {}
 
   change(status: Partial<Status>): void {

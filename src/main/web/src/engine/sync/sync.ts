@@ -53,10 +53,10 @@ export interface Parts {
 export class Sync {
   private readonly connection: Connection;
   private inbox: Inbox | undefined;
-  private cancelSecondLook: Cancel | undefined;
+  private cancelResync: Cancel | undefined;
   /** The peer id of the node that has answered last. */
   private peer: string | undefined;
-  private waitingPauseMs = FIRST_WAITING_PAUSE_MS;
+  private approvalBackoffMs = FIRST_WAITING_PAUSE_MS;
 
   constructor(private readonly parts: Parts) {
     this.connection = new Connection(
@@ -81,13 +81,13 @@ export class Sync {
     const stopWatching = this.parts.failover.start(() => this.switched());
     const askAgain = (): void => {
       if (document.hidden || !this.parts.board.status.peek().problems.some(isWaitingForApproval)) return;
-      this.waitingPauseMs = FIRST_WAITING_PAUSE_MS;
+      this.approvalBackoffMs = FIRST_WAITING_PAUSE_MS;
       this.retry();
     };
     globalThis.document?.addEventListener('visibilitychange', askAgain, { signal: end });
     end.addEventListener('abort', () => {
       stopWatching();
-      this.cancelSecondLook?.();
+      this.cancelResync?.();
       this.inbox?.close();
     });
     await this.connection.run(end);
@@ -133,7 +133,7 @@ export class Sync {
     if (problem.code !== 'not_invited' || problem.lost) return undefined;
     if (problem.waiting) identity.introduce();
     if (!problem.waiting || globalThis.document?.hidden) return MAX_REFUSED_BACKOFF_MS;
-    return Math.min(LAST_WAITING_PAUSE_MS, (this.waitingPauseMs += WAITING_STEP_MS));
+    return Math.min(LAST_WAITING_PAUSE_MS, (this.approvalBackoffMs += WAITING_STEP_MS));
   }
 
   /** Opens the stream, and meanwhile asks who the node is. It is not read until that is known. */
@@ -172,8 +172,8 @@ export class Sync {
       if (type === 'resync') {
         inbox = this.newInbox();
         gap = gap !== 'lost' && record?.reason === 'too_much' ? 'skipped' : 'lost';
-      } else if (type === 'node') await this.takeStatus(record ?? {});
-      else if (type === 'signal') this.takeSignal(record);
+      } else if (type === 'node') await this.handleStatus(record ?? {});
+      else if (type === 'signal') this.handleSignal(record);
       else if (type === 'ready') {
         await session.activity.track(this.begin(peer, String(record?.node), id, gap));
         gap = undefined;
@@ -199,7 +199,7 @@ export class Sync {
     return (this.inbox = inbox);
   }
 
-  private async takeStatus(wire: WireStatus): Promise<void> {
+  private async handleStatus(wire: WireStatus): Promise<void> {
     const { board, session } = this.parts;
     const status = statusOf(wire);
     const { messageDays } = status;
@@ -210,7 +210,7 @@ export class Sync {
     session.background(session.api.node(true));
   }
 
-  private takeSignal(signal: WireSignal | undefined): void {
+  private handleSignal(signal: WireSignal | undefined): void {
     try {
       if (isHash(signal?.chat_id)) this.parts.signalled(signal);
     } catch (e) {
@@ -236,14 +236,14 @@ export class Sync {
       if (old.servedBy !== servedBy) return { ...next, servedBy, messageDays, checkedUpTo: undefined };
       return old.messageDays === messageDays ? next : { ...next, messageDays };
     });
-    if (gap) this.lookAgainIfBalanced();
+    if (gap) this.resyncIfLoadBalanced();
   }
 
   /** Behind a load balancer, the node that compares may lack what the stream's node had when the stream began. */
-  private lookAgainIfBalanced(): void {
+  private resyncIfLoadBalanced(): void {
     const { api, env, background } = this.parts.session;
-    this.cancelSecondLook?.();
-    this.cancelSecondLook = env.after(SIBLINGS_AGREE_MS, () => {
+    this.cancelResync?.();
+    this.cancelResync = env.after(SIBLINGS_AGREE_MS, () => {
       if (api.siblings.isBalanced)
         background(this.node.change('current', old => old && { ...old, epoch: hex(env.random(8)), listed: false }));
     });
@@ -256,7 +256,7 @@ export class Sync {
       () => board.report('start', undefined),
       e => (isTemporary(e) ? this.renew() : board.report('start', problemOf(session.env, e))),
     );
-    await Promise.all([reupload.opsReturned(), refreshed, checking ?? identity.checked()]);
+    await Promise.all([reupload.opsReuploaded(), refreshed, checking ?? identity.checked()]);
     if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
 }

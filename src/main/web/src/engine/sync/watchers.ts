@@ -1,7 +1,7 @@
 /** Small tasks that keep the device in step with its node. Each function returns how to stop it. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
-import { keepFilesAtHand } from '../browser/offline';
+import { enableOfflineCache } from '../browser/offline';
 import type { Status } from '../store/status';
 import type { Chats } from './chats';
 import { othersIn } from './node/failover';
@@ -18,7 +18,7 @@ export function followNode({ api, store }: Session): () => void {
       if (url !== api.url) api.abortRunning();
       url = api.url;
     }),
-    computed(() => othersIn(list.value, api.base).length > 0).subscribe(any => any && keepFilesAtHand()),
+    computed(() => othersIn(list.value, api.base).length > 0).subscribe(any => any && enableOfflineCache()),
   ];
   return () => stops.forEach(stop => stop());
 }

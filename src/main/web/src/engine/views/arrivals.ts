@@ -46,9 +46,9 @@ export class Arrivals {
    */
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
     const stored = this.session.store.tables.chat.at(chat).peek()!;
-    const isNews = (message: Message): boolean =>
+    const isNew = (message: Message): boolean =>
       isShown(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
-    const messages = arrived.filter(message => isNews(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
+    const messages = arrived.filter(message => isNew(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);

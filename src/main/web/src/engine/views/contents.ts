@@ -30,7 +30,7 @@ interface Reader {
 }
 
 /** Messages that are written at about the same time can overtake each other. That is not worth a mark. */
-const OVERTAKING_MS = 10_000;
+const REORDER_TOLERANCE_MS = 10_000;
 
 const NONE: readonly Outgoing[] = [];
 
@@ -108,7 +108,7 @@ export class Contents {
       own: isOwn(this.session, message.author),
       time: timeOf(message.hlc),
       encrypted: message.encrypted,
-      ...(message.late && message.late - timeOf(message.hlc) > OVERTAKING_MS && { late: true }),
+      ...(message.late && message.late - timeOf(message.hlc) > REORDER_TOLERANCE_MS && { late: true }),
       ...this.shown(message, view, quoteOf),
     };
   }

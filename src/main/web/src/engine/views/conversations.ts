@@ -14,7 +14,7 @@ import { compareHlc, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import {
   isBeforeJoining,
-  isClosedToNewcomer,
+  isUndecryptableForNewcomer,
   isHeld,
   isShown,
   listedUnreadOf,
@@ -197,11 +197,11 @@ export class Conversations {
   /** A member who has changed to a new key since the group's last message. The old key's leave has loaded the ops. */
   private returningTo({ id, last }: Chat): string | undefined {
     const { successors } = this;
-    const isNews = (old: string): boolean => successors.of(old)!.time > timeOf(last?.hlc ?? '0');
-    const ops = successors.replaced.value.some(isNews) ? this.session.store.tables.group.get(id)?.ops : undefined;
+    const isNew = (old: string): boolean => successors.of(old)!.time > timeOf(last?.hlc ?? '0');
+    const ops = successors.replaced.value.some(isNew) ? this.session.store.tables.group.get(id)?.ops : undefined;
     const state = ops && resolved(ops);
     const vacancies = state ? vacanciesIn(state, ops, successors) : [];
-    return vacancies.find(({ old, next }) => isNews(old) && !this.people.at(next).value.outside)?.old;
+    return vacancies.find(({ old, next }) => isNew(old) && !this.people.at(next).value.outside)?.old;
   }
 
   private isMentioned(chat: Chat): boolean {
@@ -224,7 +224,7 @@ export class Conversations {
         delivery,
       };
     }
-    if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
+    if (!last || isUndecryptableForNewcomer(chat, last)) return this.joiningOf(chat);
     if (last.disappears !== undefined) {
       // It may not be erased yet.
       this.clock.watch(last.disappears);

@@ -30,21 +30,21 @@ export function progressOf(outgoing: Outgoing, offline: boolean, done: number): 
 /**
  * Who has read a sent message; undefined if nobody is known to have.
  * @param group absent in a dialog, and while the ops are not loaded
- * @param keptMs how long nodes keep messages
+ * @param retentionMs how long nodes keep messages
  */
 export function readingOf(
   chat: Chat,
   { hlc, encrypted, shared }: Pick<Preview, 'hlc' | 'encrypted' | 'shared'>,
   group: GroupState | undefined,
   people: People,
-  keptMs: number,
+  retentionMs: number,
 ): Extract<Delivery, { state: 'read' }> | undefined {
   // A read position also passes the messages that its reader cannot decrypt.
   const canRead = (reader: Address): boolean =>
     !encrypted || !group || shared === true || roleOf(group, reader, BigInt(hlc)) !== undefined;
   // It also passes those that expired before the reader came.
   const includes = ({ position, time }: Reading): boolean =>
-    position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + keptMs);
+    position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + retentionMs);
   // A position at the reader's own join only accepts the group.
   const hasOnlyJoined = (reader: Address, { position }: Reading): boolean =>
     group !== undefined && membershipsOf(group, reader).some(({ from }) => String(from) === position);
@@ -71,7 +71,7 @@ export function watchReads({ env, store, background }: Session, chats: Chats, id
     const last = view.messages.value.findLast(({ content }) => content.type === 'text');
     return isUnread.value && !last?.own ? last?.id : undefined;
   });
-  const ask = (): void => background(chats.askReads(id, () => !isUnread.peek()));
+  const ask = (): void => background(chats.fetchReadMarks(id, () => !isUnread.peek()));
   const atOpening = answer.peek();
   const stops = [
     store.epoch.subscribe(ask),

@@ -48,7 +48,7 @@ export class GroupView {
   /** The ops that count and have a title, oldest first. */
   private readonly titles = computed(() =>
     this.ops.value
-      .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.counting.has(op_id))
+      .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.authorized.has(op_id))
       .filter(op => op.op === 'create' || !isByNode(op, this.state.value!))
       .sort((a, b) => compareHlc(a.hlc, b.hlc)),
   );
@@ -246,7 +246,7 @@ export class GroupView {
   }
 
   /** Of a node's ops in its listed group, only the create and the changes of readers get a line. */
-  private isUpkeep({ op: { op, target, author }, wasMember }: OpEvent, state: GroupState): boolean {
+  private isHousekeeping({ op: { op, target, author }, wasMember }: OpEvent, state: GroupState): boolean {
     if (op === 'create') return founderOf(state) === undefined;
     if (op === 'add') return wasMember || target === author;
     if (op !== 'remove' || !wasMember || isOwn(this.session, target)) return true;
@@ -260,13 +260,13 @@ export class GroupView {
   private show(event: OpEvent, state: GroupState): Message[] {
     const { op, shown, wasMember } = event;
     if (isLimited(op.role) || op.op === 'purge') return [];
-    if (isByNode(op, state) && this.isUpkeep(event, state)) return [];
+    if (isByNode(op, state) && this.isHousekeeping(event, state)) return [];
     if (isByNode(op, state) && op.op === 'remove')
       return [this.line(op.op_id, op.target, shown, { type: 'member', change: 'lost_access' })];
     if (op.op === 'configure') return this.configured(event);
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     // A device that has found its join lost joins again, and then the first join comes back too.
-    if (wasMember && op.role === 'member' && this.linkMakerOf(op)) return [];
+    if (wasMember && op.role === 'member' && this.linkCreatorOf(op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
     // A new group says only what is on.
@@ -318,7 +318,7 @@ export class GroupView {
   }
 
   /** The maker of the link that has signed a join, even if the join is void now. */
-  private linkMakerOf({ op, author, prev = [] }: Op): Address | undefined {
+  private linkCreatorOf({ op, author, prev = [] }: Op): Address | undefined {
     const link = op === 'add' && prev.length === 1 ? this.byId.value.get(prev[0]!) : undefined;
     return link?.role === 'invitation' && link.target === author ? link.author : undefined;
   }
@@ -326,7 +326,7 @@ export class GroupView {
   private lineOf(event: OpEvent, state: GroupState): Message {
     const { op, shown } = event;
     const old = this.replacedBy(event, state);
-    const inviter = isByNode(op, state) && op.op === 'add' ? op.author : this.linkMakerOf(op);
+    const inviter = isByNode(op, state) && op.op === 'add' ? op.author : this.linkCreatorOf(op);
     const addedBy = state.listed && inviter === state.create.author ? op.target : inviter;
     // Nobody lets people into a listed group: they come by themselves.
     const by = addedBy ?? op.author;

@@ -15,7 +15,7 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
   /** Whether the browser has granted persistent storage. */
   const persists = signal(true);
 
-  async function askPersistence(): Promise<void> {
+  async function requestPersistence(): Promise<void> {
     const storage = globalThis.navigator?.storage;
     if (storage) persists.value = (await storage.persisted?.().catch(tolerate(session.env))) ?? false;
   }
@@ -28,7 +28,7 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
     return talks.some(({ answered }) => answered) ? { copyDue: 'answered' } : {};
   }
 
-  session.background(askPersistence());
+  session.background(requestPersistence());
   return computed(() => {
     const me = account.get('me')!;
     const { address, passkey, name, entropy, secondEntropy, push, lockOut, lockedOut } = me;

@@ -79,7 +79,7 @@ export class OpenChat {
     const { id, joined, rejoined } = chat;
     const { chats, session } = this.parts;
     await chats.accept(id);
-    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? joined, chats.tellsReads);
+    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? joined, chats.sendsReadReceipts);
     session.background(chats.sendReadReceipts());
   }
 }

@@ -4,7 +4,7 @@ import type { ChatId, Fetching, Period, Time } from '../../model';
 import { computedList } from '../base/signals';
 import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
-import { dismissMissing, untoldPeriod } from '../store/coverage';
+import { dismissMissing, undismissedPeriod } from '../store/coverage';
 import type { Backfill } from '../sync/backfill';
 import { syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
@@ -28,19 +28,19 @@ export class Progress {
     const unfinished = new Set(this.backfill.unfinished.value);
     const left = chats.filter(id => unfinished.has(id) && this.conversations.listOf(id).value === 'accepted');
     if (left.length === 0) return undefined;
-    const reached = left.reduce((newest, id) => Math.max(newest, this.lacksBefore(id)), 0);
+    const reached = left.reduce((newest, id) => Math.max(newest, this.incompleteUpTo(id)), 0);
     return { done: chats.length - left.length, of: chats.length, reached };
   }
 
   /** The time of the newest message that a chat may lack. */
-  private lacksBefore(id: ChatId): Time {
+  private incompleteUpTo(id: ChatId): Time {
     const chat = this.session.store.tables.chat.get(id)!;
     const from = syncedFrom(this.session, chat);
     return from ? timeOf(hlcOf(from)) : chat.time;
   }
 
   get missing(): Period | undefined {
-    return untoldPeriod(this.session.store);
+    return undismissedPeriod(this.session.store);
   }
 
   dismissMissing(): void {

@@ -6,7 +6,7 @@ import type { Conversations } from './conversations';
 import type { Progress } from './progress';
 import type { MessageSearchParts } from './search-messages';
 
-const PAUSE_MS = 150;
+const DEBOUNCE_MS = 150;
 
 /** Whether a name has all that was typed, in any order. */
 const isIn = (name: string, wanted: string): boolean => wanted.split(/\s+/).every(part => fold(name).includes(part));
@@ -68,7 +68,7 @@ export class Search {
     const unfetched = parts.progress.of(this.among(parts, filter).map(({ id }) => id));
     this.found.value = { text, filter, searching: true, conversations, people, messages: [], unfetched };
     const isCurrent = (): boolean => run === this.run;
-    parts.session.env.after(PAUSE_MS, () => {
+    parts.session.env.after(DEBOUNCE_MS, () => {
       if (!isCurrent()) return;
       parts.session.background(
         import('./search-messages').then(part =>

@@ -2,9 +2,9 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { reportIfUnexpected } from '../base/errors';
-import { LAST, orderAfter, orderOf, placeOf } from '../protocol/cursors';
+import { LAST, orderAfter, orderOf, orderBefore } from '../protocol/cursors';
 import type { Message } from '../store/documents';
-import { isAside } from '../store/rows';
+import { isNeverShown } from '../store/rows';
 import type { History } from '../sync/history';
 import { isComplete, syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
@@ -132,7 +132,7 @@ export class Window {
       const stored = chat.at(this.chat).peek()!;
       if (isComplete(this.session, stored)) return true;
       const from = syncedFrom(this.session, stored);
-      if (from !== undefined && placeOf(from) <= (order ?? (await this.oneStepBack()))) return false;
+      if (from !== undefined && orderBefore(from) <= (order ?? (await this.oneStepBack()))) return false;
       try {
         await this.history.fetchEarlier(this.chat, texts);
       } catch (e) {
@@ -156,7 +156,12 @@ export class Window {
     const last = known.at(-1) && orderOf(known.at(-1)!);
     const isAfter = (message: Message): boolean => last === undefined || orderOf(message) > last;
     const isOfOthers = (message: Message): boolean => message.author !== this.session.self;
-    if (last && !this.after.peek() && messages.some(one => isAfter(one) && isOfOthers(one)) && this.mayLackAfter(last))
+    if (
+      last &&
+      !this.after.peek() &&
+      messages.some(one => isAfter(one) && isOfOthers(one)) &&
+      this.mayHaveGapAfter(last)
+    )
       this.session.background(this.catchUp(last));
     const fitting = messages.filter(message =>
       isAfter(message)
@@ -171,11 +176,11 @@ export class Window {
   }
 
   /** Whether events were missed, and the chat was not compared back to a sort position since. */
-  private mayLackAfter(order: string): boolean {
+  private mayHaveGapAfter(order: string): boolean {
     const stored = this.session.store.tables.chat.at(this.chat).peek()!;
     const from = syncedFrom(this.session, stored);
     const isOpening = this.before.peek() === 'loading';
-    return !isOpening && !isComplete(this.session, stored) && (from === undefined || placeOf(from) > order);
+    return !isOpening && !isComplete(this.session, stored) && (from === undefined || orderBefore(from) > order);
   }
 
   /** Goes on after the last message without a gap. Else the user would seem to have read what is not there yet. */
@@ -198,7 +203,7 @@ export class Window {
 }
 
 /** The window has what a page from the database has. */
-const isKept = (message: Message): boolean => !isAside(message);
+const isKept = (message: Message): boolean => !isNeverShown(message);
 
 /** Merges two lists in order; for duplicates, `others` wins. */
 function merge(messages: readonly Message[], others: readonly Message[]): Message[] {

@@ -69,7 +69,7 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
     const groups = list(await removal);
     showToast(t(groups ? 'remove.doneExcept' : 'remove.done', { name, groups }));
   };
-  const { usedLinks = [], letIn = [], links = [], nodes = [] } = left ?? {};
+  const { usedLinks = [], invitees = [], links = [], nodes = [] } = left ?? {};
   const option = (key: keyof RemoveOptions, label: string, detail: string): JSX.Element => (
     <CheckRow
       key={key}
@@ -93,7 +93,8 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
       {nodes.length > 0 && <Strip>{t('remove.nodes', { names: list(nodes.map(nameOfNode)) })}</Strip>}
       <Card>
         {usedLinks.length > 0 && option('withUsedLinks', t('remove.usedLink'), t('remove.usedLink.text'))}
-        {letIn.length > 0 && option('withLetIn', t(`remove.${kind}.letIn`, { count: letIn.length }), someNames(letIn))}
+        {invitees.length > 0 &&
+          option('withInvitees', t(`remove.${kind}.letIn`, { count: invitees.length }), someNames(invitees))}
         {links.length > 0 && option('withLinks', t('remove.links', { count: links.length }), t(`remove.${kind}.links`))}
         {option('purge', t(`remove.${kind}.purge`), t(`remove.${kind}.purge.text`))}
       </Card>

@@ -50,7 +50,7 @@ function ReplaceAccount({
   const name = nameOf(lost ?? person);
 
   const replace = async (): Promise<void> => {
-    const shown = remove.filter(one => value!.letIn.some(({ person }) => person.address === one));
+    const shown = remove.filter(one => value!.invitees.some(({ person }) => person.address === one));
     const replacing = admin.replace(lost!.address, { remove: shown, undoSince, confirmed });
     await attempt(replacing).finally(markChanged);
     const url = (await replacing).url!;
@@ -102,9 +102,9 @@ function ReplaceAccount({
       {undoSince !== undefined && (
         <Field type="date" label={t('replace.undo.since')} max={todayValue()} value={day} onInput={setDay} />
       )}
-      {lost && value && value.letIn.length > 0 && (
+      {lost && value && value.invitees.length > 0 && (
         <Card label={t('replace.letIn')} hint={t('replace.letIn.hint')}>
-          {value.letIn.map(({ person: one, since }) => (
+          {value.invitees.map(({ person: one, since }) => (
             <CheckRow
               key={one.address}
               label={<Name person={one} />}

@@ -25,7 +25,7 @@ import { searchedChat } from './search-state';
 const NewAccountPrompt = lazy(async () => (await import('../lost/prompts')).NewAccountPrompt);
 const DepartedPrompt = lazy(async () => (await import('../lost/prompts')).DepartedPrompt);
 const ReturnedPrompt = lazy(async () => (await import('../lost/prompts')).ReturnedPrompt);
-const CarryOnStrip = lazy(async () => (await import('./carry-on')).CarryOnStrip);
+const NoAdminStrip = lazy(async () => (await import('./no-admin')).NoAdminStrip);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The chat that is open. Give it the chat's id as its key. */
@@ -47,7 +47,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         {columns.value === 1 && <OfflineStrip />}
         <RepairStrips chat={chat} />
         <HousekeepingStrip chat={chat} />
-        {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <CarryOnStrip chat={chat} />}
+        {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <NoAdminStrip chat={chat} />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />

@@ -66,7 +66,7 @@ const ENDINGS: Record<string, readonly string[]> = {
 };
 
 /** For example "2026-12-27 10.57.03", in local time. A file's name cannot have colons. */
-function stampOf(time: Time): string {
+function timestampOf(time: Time): string {
   const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
 }
@@ -76,7 +76,7 @@ function nameFor(message: Message, index: number, { kind, type }: Format): strin
   const file = filesOf(message)[index]!;
   // Translations have soft hyphens.
   const plain = file.name || describeFiles([file]).replaceAll('\u00ad', '');
-  const name = kindOf(file) === 'voice' ? `${plain} ${stampOf(message.time)}` : plain;
+  const name = kindOf(file) === 'voice' ? `${plain} ${timestampOf(message.time)}` : plain;
   if (kind === 'other' || (kind === 'playable' && kindOf(file) === 'document')) return name;
   const subtype = type.split('/')[1]!;
   const endings = ENDINGS[subtype] ?? [subtype];

@@ -113,12 +113,12 @@ export function useFiles(chat: ChatId): Files {
     waiting: inChat(waiting.value, chat),
     problem,
     add: chosen => {
-      const news = [...(chosen ?? [])];
-      if (news.length === 0) return;
+      const incoming = [...(chosen ?? [])];
+      if (incoming.length === 0) return;
       const room = Math.max(0, MAX_FILES - now.attached.length);
       setProblem(null);
-      set([...now.attached, ...news.slice(0, room).map(attach)]);
-      if (news.length > room)
+      set([...now.attached, ...incoming.slice(0, room).map(attach)]);
+      if (incoming.length > room)
         void now.lastRead.then(() => fail(new Refusal({ code: 'too_many_files', limit: MAX_FILES })));
     },
     remove,

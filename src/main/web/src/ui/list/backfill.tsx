@@ -7,7 +7,7 @@ import { t } from '../shared/texts';
 import { date } from '../shared/time';
 
 /** Shorter work is not worth telling. */
-const PATIENCE_MS = 1_500;
+const GRACE_MS = 1_500;
 
 /** How far the device is with fetching its messages. It is no live region, since it changes all the time. */
 export function FetchProgress(): JSX.Element | null {
@@ -17,7 +17,7 @@ export function FetchProgress(): JSX.Element | null {
   const [hasWaited, setHasWaited] = useState(false);
   useEffect(() => {
     setHasWaited(false);
-    const timer = isFetching ? setTimeout(() => setHasWaited(true), PATIENCE_MS) : undefined;
+    const timer = isFetching ? setTimeout(() => setHasWaited(true), GRACE_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isFetching]);
   if (!isFetching || !hasWaited) return null;

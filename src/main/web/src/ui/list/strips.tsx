@@ -12,7 +12,7 @@ import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { copyDiagnostics } from '../shared/errors';
 import { lazy } from '../shared/lazy';
-import { putOffReminder } from '../shared/recovery-words';
+import { snoozeReminder } from '../shared/recovery-words';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
@@ -57,7 +57,7 @@ export function Notices(): JSX.Element {
   const isDue = parley.me.value?.copyDue && !isOutside(parley) && parley.settings.value.remindAfter <= Date.now();
   const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     currentTarget.closest('.list')!.querySelector('h1')!.focus();
-    putOffReminder(parley);
+    snoozeReminder(parley);
   };
   const reminderActions = (
     <>

@@ -7,7 +7,7 @@ import type { Target } from './convert';
 const PIXELS = 1280 * 720;
 const BITRATE = 2_000_000;
 /** Below this, a video is not worth watching. */
-const LEAST_BITRATE = 250_000;
+const MIN_BITRATE = 250_000;
 /** Room for the sound, which is usually copied. */
 const SOUND_BITRATE = 200_000;
 /** An encoder does not hit its bit rate exactly. */
@@ -19,7 +19,7 @@ const SMALL_FACTOR = 1.5;
 const MAX_COPY_BYTES = 256 * 1024 * 1024;
 
 const usualBitrate = ({ width, height }: NewFile): number =>
-  Math.max(LEAST_BITRATE, BITRATE * Math.min(1, (width * height) / PIXELS));
+  Math.max(MIN_BITRATE, BITRATE * Math.min(1, (width * height) / PIXELS));
 
 export function isWorthShrinking(video: NewFile, largest: number): boolean {
   const copyBytes = ((usualBitrate(video) + SOUND_BITRATE) * video.milliseconds) / 8_000;
@@ -32,7 +32,7 @@ function targetOf(video: NewFile, largest: number): Target | undefined {
   const bitrate = Math.round(
     Math.min(usualBitrate(video), (MARGIN * 8_000 * bytes) / video.milliseconds - SOUND_BITRATE),
   );
-  if (bitrate < LEAST_BITRATE) return undefined;
+  if (bitrate < MIN_BITRATE) return undefined;
   const scale = Math.min(1, Math.sqrt((PIXELS * bitrate) / BITRATE / (video.width * video.height)));
   // H.264 needs even sides.
   const scaled = (side: number): number => 2 * Math.max(1, Math.round((side * scale) / 2));

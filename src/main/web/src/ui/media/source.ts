@@ -27,7 +27,7 @@ export function blobSource(blob: Blob, signal: AbortSignal): Source {
 const BLOB_BYTES = 16 * 1024 * 1024;
 
 /** Such a file is played from a blob. Firefox cannot seek far ahead in a streamed recording that has no index. */
-const isAtHand = (state: FileState, size: number): boolean =>
+const isAvailableLocally = (state: FileState, size: number): boolean =>
   size <= SLICE_BYTES || state.state === 'here' || (state.state === 'absent' && state.stored && size <= BLOB_BYTES);
 
 /** Streams a message's file if it can. A file whose first bytes are not those of a playable format gets no URL. */
@@ -35,7 +35,7 @@ export async function fileSource(file: ChatFile, size: number, signal: AbortSign
   try {
     const [{ kind, type }, canStream] = await Promise.all([
       file.format(),
-      !isAtHand(file.state.peek(), size) && hasWorker(),
+      !isAvailableLocally(file.state.peek(), size) && hasWorker(),
     ]);
     if (kind !== 'playable') return 'unplayable';
     if (!canStream) return await wholeFile(file, type, signal);

@@ -1,12 +1,12 @@
 /** The page's side of `media-range.ts`: gives a file a URL whose ranges the service worker asks this page for. */
 import { pageBase } from '../../base-url';
 import { SLICE_BYTES } from '../../file-format';
-import { newMediaUrl, type RangeAnswer, type RangeQuestion } from '../../media-range';
+import { newMediaUrl, type RangeResponse, type RangeRequest } from '../../media-range';
 import type { ChatFile } from '../../model';
 import { reportUnexpected } from '../shared/errors';
 
 /** The first answer after a jump has one piece, so that playing starts at once. Further ones grow to this many. */
-const MOST_SLICES = 4;
+const MAX_SLICES = 4;
 /** On the first visit, the worker may still be installing. */
 const CONTROL_TIMEOUT_MS = 3_000;
 
@@ -42,16 +42,16 @@ export class Stream {
     private readonly type: string,
     signal: AbortSignal,
   ) {
-    const listen = async ({ data, ports }: MessageEvent<RangeQuestion | undefined>): Promise<void> => {
+    const listen = async ({ data, ports }: MessageEvent<RangeRequest | undefined>): Promise<void> => {
       if (data?.media === this.url) ports[0]!.postMessage(signal.aborted ? null : await this.answer(data));
     };
     navigator.serviceWorker.addEventListener('message', event => void listen(event), { signal });
   }
 
-  private async answer({ from, to }: RangeQuestion): Promise<RangeAnswer> {
+  private async answer({ from, to }: RangeRequest): Promise<RangeResponse> {
     const { file, size, type } = this;
     this.wasAsked = true;
-    this.slices = from === this.next ? Math.min(this.slices + 1, MOST_SLICES) : 1;
+    this.slices = from === this.next ? Math.min(this.slices + 1, MAX_SLICES) : 1;
     const end = (this.next = Math.min(to, size, (Math.floor(from / SLICE_BYTES) + this.slices) * SLICE_BYTES));
     try {
       const bytes = from < end ? await file.read(from, end) : new Uint8Array();

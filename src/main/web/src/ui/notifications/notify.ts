@@ -2,7 +2,7 @@
 import { notificationIcons, pageBase } from '../../base-url';
 import type { Arrival, ChatId, MessageId, Parley } from '../../model';
 import { go } from '../shared/route';
-import { wordingOf } from './wording';
+import { notificationText } from './notification-text';
 
 /** The notifications that were shown without a service worker. */
 const shown = new Map<ChatId, Notification>();
@@ -29,7 +29,7 @@ export function notify(parley: Parley, { chat, message }: Arrival): void {
   const isMentioned = !chat.peer && content.type === 'text' && content.mentions?.some(({ me }) => me);
   if (!wanted || (chat.muted && !isMentioned) || document.visibilityState === 'visible') return;
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
-  const { title, body } = wordingOf({ chat, message }, notifyWithText);
+  const { title, body } = notificationText({ chat, message }, notifyWithText);
   void show(title, body, chat.id, id);
 }
 

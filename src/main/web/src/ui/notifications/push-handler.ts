@@ -2,16 +2,16 @@
 import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
 import { type Environment, timeoutSignal } from '../../engine/base/environment';
 import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
-import { NewsReader, type WireNews } from '../../engine/views/push/news';
+import { PushReader, type WireNotification } from '../../engine/views/push/push-reader';
 import { preferred, setLanguage, t } from '../shared/texts';
-import { wordingOf } from './wording';
+import { notificationText } from './notification-text';
 
 /** Browsers give a worker little time for a push. */
-const PATIENCE_MS = 8_000;
+const TIMEOUT_MS = 8_000;
 /** The key of the ids that were announced, so that a dismissed notification does not come back. */
 const ANNOUNCED_KEY = 'announced';
 
-const idOf = ({ msg_id, hlc }: WireNews): string => msg_id ?? hlc;
+const idOf = ({ msg_id, hlc }: WireNotification): string => msg_id ?? hlc;
 
 /** What one push has come to. */
 interface Outcome {
@@ -37,12 +37,14 @@ export class PushHandler {
   }
 
   /** Pushes are handled one at a time, so that an older message never replaces a newer one. */
-  handle(end = timeoutSignal(this.env, PATIENCE_MS)): Promise<void> {
+  handle(end = timeoutSignal(this.env, TIMEOUT_MS)): Promise<void> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
       await Promise.race([this.useLanguage(), late]);
       const outcome = { hasShown: false, hasRung: false, isComplete: false };
-      const work = NewsReader.use(this.env, this.database, this.base, end, reader => this.showNews(reader, outcome));
+      const work = PushReader.use(this.env, this.database, this.base, end, reader =>
+        this.showNotifications(reader, outcome),
+      );
       await Promise.race([work.catch(tolerate(this.env)), late]);
       if (!outcome.hasShown || !outcome.isComplete) await this.showGeneral(outcome);
     });
@@ -57,12 +59,12 @@ export class PushHandler {
   }
 
   /** Shows what is new, and corrects the notifications that are still there. */
-  private async showNews(reader: NewsReader, outcome: Outcome): Promise<void> {
+  private async showNotifications(reader: PushReader, outcome: Outcome): Promise<void> {
     const list = await reader.list();
     const announced = (await this.recall(ANNOUNCED_KEY)).split(' ');
     const present = await this.registration.getNotifications();
-    const isNew = (one: WireNews): boolean => !announced.includes(idOf(one));
-    const shownFor = ({ chat_id, msg_id = chat_id }: WireNews) => present.find(({ data }) => data === msg_id);
+    const isNew = (one: WireNotification): boolean => !announced.includes(idOf(one));
+    const shownFor = ({ chat_id, msg_id = chat_id }: WireNotification) => present.find(({ data }) => data === msg_id);
     await this.remember(ANNOUNCED_KEY, list.map(idOf).join(' '));
     // These were read on another device, or can no longer be checked for a delete.
     for (const one of present)
@@ -83,20 +85,20 @@ export class PushHandler {
   }
 
   private async showOne(
-    reader: NewsReader,
-    wire: WireNews,
+    reader: PushReader,
+    wire: WireNotification,
     old: Notification | undefined,
     isNew: boolean,
     outcome: Outcome,
   ): Promise<void> {
-    const news = await reader.read(wire);
-    const isDeleted = news?.message.content.type === 'deleted';
-    if (!news || (isDeleted && outcome.hasShown)) return old?.close();
-    const { title, body } = wordingOf(news, reader.showsText);
+    const pushed = await reader.read(wire);
+    const isDeleted = pushed?.message.content.type === 'deleted';
+    if (!pushed || (isDeleted && outcome.hasShown)) return old?.close();
+    const { title, body } = notificationText(pushed, reader.showsText);
     if (old?.body === body && outcome.hasShown) return;
     // A page in the background has rung for what it shows.
     const rings = isNew && !old && !isDeleted && !outcome.hasRung;
-    await this.show(title, { body, tag: news.chat.id, data: news.message.id }, rings);
+    await this.show(title, { body, tag: pushed.chat.id, data: pushed.message.id }, rings);
     outcome.hasShown = true;
     outcome.hasRung ||= rings;
   }

@@ -12,14 +12,14 @@ import { canPush } from './permission';
 /** The page's part in the notifications of the service worker. */
 export function useNotifications(): void {
   const parley = useParley();
-  useEffect(() => language.subscribe(leaveLanguage), []);
+  useEffect(() => language.subscribe(storeLanguageForWorker), []);
   useEffect(closeWhenVisible, []);
   useEffect(() => closeWhenRead(parley), []);
   useEffect(() => openPressedChats(parley), []);
 }
 
 /** With a passphrase, the worker cannot read the settings. */
-function leaveLanguage(code: string): void {
+function storeLanguageForWorker(code: string): void {
   if (!canPush()) return;
   caches
     .open(pushCache(pageBase()))

@@ -13,7 +13,7 @@ import { NonOperatorPage } from './non-operator-page';
 import { Verdict } from './summary';
 import { t } from './texts';
 
-const PAUSE_MS = 5_000;
+const POLL_MS = 5_000;
 
 /** Polls the node while the page is visible. */
 function pollWhileVisible(controls: Controls): () => void {
@@ -23,7 +23,7 @@ function pollWhileVisible(controls: Controls): () => void {
     clearTimeout(timer);
     await controls.refresh();
     clearTimeout(timer);
-    if (!ended && !document.hidden) timer = window.setTimeout(() => void ask(), PAUSE_MS);
+    if (!ended && !document.hidden) timer = window.setTimeout(() => void ask(), POLL_MS);
   };
   const look = (): void => (document.hidden ? clearTimeout(timer) : void ask());
   document.addEventListener('visibilitychange', look);

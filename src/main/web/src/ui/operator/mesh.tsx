@@ -8,7 +8,7 @@ import { t } from './texts';
 /** The maximum number of peers in the picture; more labels would not fit. */
 const MOST = 8;
 /** With more peers than this, their names would overlap. */
-const MOST_NAMED = 4;
+const MAX_NAMED = 4;
 const CENTRE = { x: 50, y: 50 };
 const RADIUS = { x: 36, y: 34 };
 const NEAREST = 0.8;
@@ -28,7 +28,7 @@ function place(peer: Peer, index: number, count: number): { x: number; y: number
   return { x: CENTRE.x + RADIUS.x * far * Math.cos(angle), y: CENTRE.y + RADIUS.y * far * Math.sin(angle) };
 }
 
-const shapeOf = (peers: number): string => (peers < 3 ? 'flat' : peers > MOST_NAMED ? 'crowded' : '');
+const shapeOf = (peers: number): string => (peers < 3 ? 'flat' : peers > MAX_NAMED ? 'crowded' : '');
 
 const at = ({ x, y }: { x: number; y: number }): CSSProperties => ({
   insetInlineStart: `${x}%`,
@@ -58,7 +58,7 @@ export function Mesh({ state }: { state: NodeState }): JSX.Element | null {
           <div key={id} class={to.y < CENTRE.y - 1 ? 'above' : undefined} style={at(to)}>
             <NodeFlag peer={id} size={28} />
             <span>
-              {shown.length <= MOST_NAMED && <bdi class="truncated">{nameOf(id)}</bdi>}
+              {shown.length <= MAX_NAMED && <bdi class="truncated">{nameOf(id)}</bdi>}
               <span class={`truncated ${tone}`}>{label}</span>
             </span>
           </div>

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { NodeProblem, SurvivalFact } from '../../operator';
+import type { NodeProblem, RecoveryCheck } from '../../operator';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { fill } from '../shared/texts';
@@ -53,7 +53,7 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
 }
 
 /** Whether the network would survive a bad day, and the step that mends each weak point. */
-export function Survival({ facts }: { facts: readonly SurvivalFact[] }): JSX.Element | null {
+export function Survival({ facts }: { facts: readonly RecoveryCheck[] }): JSX.Element | null {
   if (facts.length === 0) return null;
   return (
     <BoardCard title={t('survival.title')}>

@@ -13,8 +13,8 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
-import { askPasskey } from '../shared/passkey';
-import { putOffReminder } from '../shared/recovery-words';
+import { requestPasskey } from '../shared/passkey';
+import { snoozeReminder } from '../shared/recovery-words';
 import { back } from '../shared/route';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
@@ -49,7 +49,7 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
     reload();
   };
   const remindLater = (): void => {
-    putOffReminder(parley);
+    snoozeReminder(parley);
     back();
   };
   return (
@@ -111,7 +111,7 @@ function BehindPasskey({ id, onUnlock }: { id: string; onUnlock: (words: string)
   const { account } = useParley();
   const { problem, run } = useAction();
   const unlock = async (): Promise<void> => {
-    const passkey = await askPasskey(id);
+    const passkey = await requestPasskey(id);
     if (passkey) onUnlock(await account.wordsOfPasskey(passkey));
   };
   return (

@@ -111,7 +111,8 @@ function requireSecret(credential: PublicKeyCredential | null, id?: string): Unl
 }
 
 /** Asks for the passkey with this id, or lets the user choose one. Undefined if the user cancels. */
-export const askPasskey = async (id?: string): Promise<UnlockedPasskey | undefined> => requireSecret(await get(id), id);
+export const requestPasskey = async (id?: string): Promise<UnlockedPasskey | undefined> =>
+  requireSecret(await get(id), id);
 
 /** Lets the browser suggest passkeys at a field. Resolves when the user has chosen one, or `end` is aborted. */
 export async function suggestPasskeys(end: AbortSignal): Promise<UnlockedPasskey | undefined> {

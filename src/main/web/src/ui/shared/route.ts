@@ -28,7 +28,7 @@ export type SettingsPage =
   'words' | 'devices' | 'link' | 'move' | 'lost' | 'blocked' | 'storage' | 'files' | 'backup' | 'advanced' | 'help';
 
 /** An entry of the browser's history. */
-interface Place {
+interface HistoryEntry {
   readonly route: Route;
   /** The number of earlier entries that belong to this page. */
   readonly depth: number;
@@ -36,11 +36,12 @@ interface Place {
   readonly extra: number;
 }
 
-const LIST: Place = { route: { at: 'list' }, depth: 0, extra: 0 };
+const LIST: HistoryEntry = { route: { at: 'list' }, depth: 0, extra: 0 };
 
-const isPlace = (state: unknown): state is Place => typeof state === 'object' && state !== null && 'extra' in state;
+const isHistoryEntry = (state: unknown): state is HistoryEntry =>
+  typeof state === 'object' && state !== null && 'extra' in state;
 
-const stored = (): Place => (isPlace(history.state) ? history.state : LIST);
+const stored = (): HistoryEntry => (isHistoryEntry(history.state) ? history.state : LIST);
 
 let here = stored();
 // From now on only an entry for a link that was just opened has no state.
@@ -62,7 +63,7 @@ let linkFragment = '';
 
 const addressOf = ({ at }: Route): string => location.pathname + (at === 'operator' ? '#operator' : linkFragment);
 
-function store(place: Place, how: 'pushState' | 'replaceState'): void {
+function store(place: HistoryEntry, how: 'pushState' | 'replaceState'): void {
   history[how]((here = place), '', addressOf(place.route));
 }
 
@@ -86,10 +87,10 @@ const skipExtraEntries = (): void => history.go(-Math.min(here.extra + 1, Math.m
 addEventListener('popstate', () => {
   const from = here;
   here = stored();
-  const staysInRoute = from.extra > 0 && isPlace(history.state) && here.depth === from.depth - 1;
+  const staysInRoute = from.extra > 0 && isHistoryEntry(history.state) && here.depth === from.depth - 1;
   if (!staysInRoute) {
     // The entry may still have a link that was used since.
-    if (isPlace(history.state)) store(here, 'replaceState');
+    if (isHistoryEntry(history.state)) store(here, 'replaceState');
     return show(here.route);
   }
   store({ route: from.route, depth: here.depth, extra: from.extra - 1 }, 'replaceState');

@@ -3,7 +3,7 @@ import { isNodeRemoved, isOutside } from '../network/membership';
 import { useParley } from './context';
 
 /** A shorter break of the connection is not worth telling. */
-const PATIENCE_MS = 3_000;
+const GRACE_MS = 3_000;
 
 /** What the user should know about the connection; undefined while all is well, and if a problem explains it. */
 export function useConnectionTrouble(): 'offline' | 'updating' | undefined {
@@ -16,7 +16,7 @@ export function useConnectionTrouble(): 'offline' | 'updating' | undefined {
   useEffect(() => {
     setHasWaited(false);
     if (isLive || isExplained) return undefined;
-    const timer = setTimeout(() => setHasWaited(true), PATIENCE_MS);
+    const timer = setTimeout(() => setHasWaited(true), GRACE_MS);
     return () => clearTimeout(timer);
   }, [isLive, isExplained]);
   if (isExplained) return undefined;

@@ -13,7 +13,7 @@ import { useAction } from '../shared/action';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
-import { askPasskey, keepsPasskeys } from '../shared/passkey';
+import { requestPasskey, keepsPasskeys } from '../shared/passkey';
 import { Name } from '../shared/person';
 import { replace, route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
@@ -36,7 +36,7 @@ export function Welcome(): JSX.Element {
   const [signingIn, setSigningIn] = useState(false);
   const { problem, run } = useAction();
   const askForPasskey = (): void =>
-    void run(() => askPasskey().then(passkey => passkey && parley.account.startWithPasskey(passkey)));
+    void run(() => requestPasskey().then(passkey => passkey && parley.account.startWithPasskey(passkey)));
   // The other ways are shown behind the browser's dialog, for those who close it.
   const signIn = (): void => {
     if (keepsPasskeys()) askForPasskey();

@@ -56,7 +56,7 @@ export class ChatActions implements Model {
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
     const marked = messages.rederive(id, old => {
       const position = laterHlc(old.position, old.last?.hlc ?? '0');
-      const untold = old.untold || (position !== old.position && chats.tellsReads);
+      const untold = old.untold || (position !== old.position && chats.sendsReadReceipts);
       return { ...old, position, untold, late: undefined, listedUnread: undefined, markedUnread: false };
     });
     session.background(marked.then(() => chats.sendReadReceipts()));

@@ -14,7 +14,7 @@ import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
 import { MAX_DESCRIPTION_BYTES } from '../../protocol/group-info';
 import { clean } from '../../protocol/names';
-import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-picture';
+import { pictureOfOp, pictureUrl, requireValidPicture } from '../../protocol/profile-picture';
 import { groupId, type GroupKind } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
@@ -29,7 +29,7 @@ import { planUndo } from '../undo';
 
 const historyTerm = (isOn: boolean): Uint8Array => uint(Number(isOn), 1);
 
-function requireRoom(members: Iterable<Address>): void {
+function requireCapacity(members: Iterable<Address>): void {
   if (new Set(members).size > MAX_MEMBERS) throw new Refusal({ code: 'group_full', limit: MAX_MEMBERS });
 }
 
@@ -63,7 +63,7 @@ export class GroupActions implements Model {
     description = '',
   ): Promise<ChatId> {
     const { self } = this.present.session;
-    requireRoom([self, ...members.keys()]);
+    requireCapacity([self, ...members.keys()]);
     const terms = writeTerms({ ...values, responses: kind === 'channel' ? new Uint8Array() : undefined });
     const nonce = hex(this.present.session.env.random(16));
     const chat = groupId(self, kind, nonce);
@@ -107,7 +107,7 @@ export class GroupActions implements Model {
     await this.change(chat, (kind, state) => {
       const members = membersOf(state);
       newcomers = people.filter(one => !members.has(one));
-      if (newcomers.length > 0) requireRoom([...members.keys(), ...newcomers]);
+      if (newcomers.length > 0) requireCapacity([...members.keys(), ...newcomers]);
       return people.map(target => ({ op: 'add', target, role, kind }));
     });
     const { session, keySharer } = this.present;
@@ -136,7 +136,7 @@ export class GroupActions implements Model {
   }
 
   async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
-    requireFitting(picture);
+    requireValidPicture(picture);
     await this.write(() => this.writer.retitle(chat, { picture }));
   }
 
@@ -168,8 +168,8 @@ export class GroupActions implements Model {
       [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
     const back = missingIn(before!, then!);
     const irremovable = after.admins.slice(0, after.admins.indexOf(session.self) + 1);
-    const letIn = new Set(after.memberships.flatMap(({ user, addedBy }) => (addedBy === admin ? user : [])));
-    const staying = [...letIn].filter(user => then!.has(user) && !irremovable.includes(user));
+    const invitees = new Set(after.memberships.flatMap(({ user, addedBy }) => (addedBy === admin ? user : [])));
+    const staying = [...invitees].filter(user => then!.has(user) && !irremovable.includes(user));
     return {
       back,
       gone: missingIn(then!, before!),

@@ -23,7 +23,7 @@ import type { ArchiveParts } from '../archive/contents';
 import type { RestoreParts } from '../archive/index';
 import { Merge } from '../archive/merge';
 import { type Host, startAndPersist } from '../host';
-import { readCopy } from '../keys/copy';
+import { readKeyFile } from '../keys/key-file';
 import { readBackup, writeBackup } from '../keys/linked-backup';
 import { parseCode } from '../keys/device-code';
 import { join, Offer } from '../keys/link';
@@ -71,11 +71,11 @@ export class KeyActions {
     return wordsOf(entropy);
   }
 
-  async readCopy(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
+  async readKeyFile(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
     this.requireSafePage();
     const { isArchive, openArchive } = await import('../archive');
     if (await isArchive(file)) return openArchive(this.device, file, passphrase, progress);
-    const keys = await readCopy(await file.slice(0, MAX_KEY_FILE_BYTES).text(), passphrase);
+    const keys = await readKeyFile(await file.slice(0, MAX_KEY_FILE_BYTES).text(), passphrase);
     const address = addressOf(keys.key);
     const present = this.device.store.tables.account.at('me').peek();
     return {
@@ -85,7 +85,7 @@ export class KeyActions {
     };
   }
 
-  async saveCopy(passphrase: string, progress = ignore): Promise<Blob> {
+  async saveKeyFile(passphrase: string, progress = ignore): Promise<Blob> {
     return (await import('../archive')).saveArchive(activeUser(this.device.user.peek()), passphrase, progress);
   }
 

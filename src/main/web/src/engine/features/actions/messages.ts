@@ -12,7 +12,7 @@ import {
 } from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
-import { chunks, severalAtOnce } from '../../base/lists';
+import { chunks, forEachConcurrently } from '../../base/lists';
 import {
   type Content,
   DELETE,
@@ -148,7 +148,7 @@ export class MessageActions {
     const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
-    await severalAtOnce([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
+    await forEachConcurrently([...(content.files ?? []).entries()], MAX_BULK_REQUESTS, async ([index, file]) => {
       const read = (part?: 'thumbnail'): Promise<Blob> => files.file(this.chat, id, index, stored, part).blob();
       const [blob, thumbnail] = await Promise.all([
         read(),

@@ -6,7 +6,7 @@ import { concat, equal, Malformed, Reader, uint, utf8 } from '../../base/bytes';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
 import type { Random } from '../../base/environment';
-import { isScrypt } from '../keys/copy';
+import { isScrypt } from '../keys/key-file';
 import { ByteQueue } from './byte-queue';
 
 const MAGIC = utf8('parley-archive-1');

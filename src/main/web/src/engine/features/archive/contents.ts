@@ -2,14 +2,14 @@
 import type { ChatId, MessageId } from '../../../model';
 import { base64 } from '../../base/bytes';
 import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/content';
-import { encryptedFiles, heldName } from '../../protocol/files/item';
+import { encryptedFiles, storedFileName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
 import { encodeEntries, inMessages } from '../../protocol/shared-entries';
 import { isDeleted } from '../../store/chat-state';
 import { coveredPeriods } from '../../store/coverage';
 import type { Database } from '../../store/database';
 import type { Change, Message } from '../../store/documents';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import type { Messages } from '../../store/messages/messages';
 import { viewOf } from '../../store/messages/stored';
 import type { KeyStore } from '../../sync/e2ee/key-store';
@@ -111,7 +111,7 @@ export async function* historyOf(parts: ArchiveParts, chat: ChatId, which: Which
 
 export async function* piecesOf(db: Database, chat: ChatId, message: Message): AsyncGenerator<ArchiveRecord> {
   for (const file of encryptedFiles(filesOf(message))) {
-    const name = heldName({ chat, author: message.author }, file);
+    const name = storedFileName({ chat, author: message.author }, file);
     const number = await db.read(raw => raw.getKeyFromIndex('held', 'name', name));
     if (number === undefined) continue;
     for (const index of [LIST, ...indexesOf(file.size)]) {

@@ -3,7 +3,7 @@ import type { Address, ChatId } from '../../../model';
 import { equal, unhex } from '../../base/bytes';
 import { DAY } from '../../base/time';
 import { DELETE, filesOf } from '../../protocol/content';
-import { encryptedFiles, heldName } from '../../protocol/files/item';
+import { encryptedFiles, storedFileName } from '../../protocol/files/item';
 import { idInList, idOfBytes, recordSize } from '../../protocol/files/pieces';
 import type { GroupState } from '../../protocol/group';
 import { laterHlc, timeOf } from '../../protocol/records';
@@ -14,7 +14,7 @@ import { withCovered } from '../../store/coverage';
 import { changeDocument, type Edit, type Found } from '../../store/database';
 import type { DocumentType, Message } from '../../store/documents';
 import { withLoggedOps } from '../../store/group-log';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import { Update } from '../../store/messages/update';
 import { Rows } from '../../store/rows';
 import type { Write } from '../../store/schema';
@@ -23,7 +23,7 @@ import { newChat, withReadings } from '../../sync/chats';
 import { readersId, withKeys } from '../../sync/e2ee/key-store';
 import { newPerson, withIdentity } from '../../sync/people';
 import { merged } from '../devices/device-map';
-import { addPiece } from '../files/held-files';
+import { addPiece } from '../files/stored-files';
 import type { ArchivedChat, ArchivedKey, ArchiveRecord, Piece } from './records';
 
 /** How long a change waits for a message that the archive does not have. */
@@ -163,7 +163,7 @@ export class Merge {
     const message = await new Rows(this.write, number).get(id);
     const item = message && encryptedFiles(filesOf(message)).find(one => one.id === file);
     if (!item || message.changes?.some(({ type }) => type === DELETE)) return;
-    const name = heldName({ chat, author: message.author }, item);
+    const name = storedFileName({ chat, author: message.author }, item);
     const known = await tx.objectStore('held').index('name').get(name);
     const list = known && (await tx.objectStore('pieces').get([known.number!, LIST]));
     const hash = index === LIST ? unhex(file) : list && idInList(list, index);

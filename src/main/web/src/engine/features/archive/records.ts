@@ -19,7 +19,7 @@ import { isPrivateKey } from '../../protocol/signing';
 import { checkedContent, isAddress, isBase64, isHash, isHlc, isText, opOf, require } from '../../protocol/wire';
 import { MAX_PERIODS } from '../../store/coverage';
 import type { Chat, Message, Person } from '../../store/documents';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import { ByteQueue } from './byte-queue';
 
 export const MAX_RECORD_BYTES = 1024 * 1024;

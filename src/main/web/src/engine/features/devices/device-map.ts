@@ -4,14 +4,14 @@ import { unbase64 } from '../../base/bytes';
 import type { Session } from '../../sync/session';
 import type { Edit } from '../../store/database';
 import type { Message, StoredEntry } from '../../store/documents';
-import { beats, entriesIn, type Entry, idOf, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+import { supersedes, entriesIn, type Entry, idOf, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
 
 const MAX_ENTRIES = 100_000;
 
 /** @param sent the signed time of the message that has brought the entry; 0 if none has */
 export function merged(old: StoredEntry | undefined, entry: Entry, sent: Time): StoredEntry | undefined {
-  if (beats(entry, old)) return { ...entry, sent, local: old?.local ?? '', pending: true };
-  return !beats(old!, entry) && sent > old!.sent ? { ...old!, sent } : old;
+  if (supersedes(entry, old)) return { ...entry, sent, local: old?.local ?? '', pending: true };
+  return !supersedes(old!, entry) && sent > old!.sent ? { ...old!, sent } : old;
 }
 
 /** An entry that this device has changed, and has yet to send. */

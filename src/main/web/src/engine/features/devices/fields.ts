@@ -70,7 +70,7 @@ function readFlag({ value }: Entry): boolean {
 }
 
 function encodeDeleted({ upTo, also }: Deleted, isBack: boolean): string {
-  const singles = also.map(stamp => stamp.split(' ')).map(([hlc, author]) => u64(hlc!) + author!.slice(2));
+  const singles = also.map(deletionKey => deletionKey.split(' ')).map(([hlc, author]) => u64(hlc!) + author!.slice(2));
   return u64(upTo) + (isBack ? '01' : '00') + singles.sort().slice(-MAX_SINGLES).join('');
 }
 
@@ -88,7 +88,7 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
   if (!theirs || timeOf(theirs.upTo) > entry.time + MAX_AHEAD_MS) return chat;
   const upTo = laterHlc(theirs.upTo, chat.deleted?.upTo ?? '0');
   const also = [...new Set([...(chat.deleted?.also ?? []), ...theirs.also])].filter(
-    stamp => compareHlc(stamp.split(' ')[0]!, upTo) > 0,
+    deletionKey => compareHlc(deletionKey.split(' ')[0]!, upTo) > 0,
   );
   const isKnown = upTo === chat.deleted?.upTo && also.length === chat.deleted.also.length;
   const deleted = isKnown ? chat.deleted! : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };

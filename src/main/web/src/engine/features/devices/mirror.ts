@@ -11,7 +11,7 @@ import type { Edit } from '../../store/database';
 import type { Documents, StoredEntry } from '../../store/documents';
 import type { Store } from '../../store/store';
 import { changed } from './device-map';
-import { beats, type Entry, idOf } from '../../protocol/shared-entries';
+import { supersedes, type Entry, idOf } from '../../protocol/shared-entries';
 import type { Field } from './fields';
 
 type Mirrored = 'chat' | 'person' | 'settings';
@@ -84,7 +84,7 @@ export class Mirror<T extends Mirrored> {
           this.store.env.now(),
           field.time?.(document, old, this.store.env.now()),
         );
-        return old && (old.value === value || !beats(next, old)) ? { ...old, local: value } : next;
+        return old && (old.value === value || !supersedes(next, old)) ? { ...old, local: value } : next;
       };
       return [[idOf(name), edit]];
     });
@@ -122,7 +122,7 @@ export class Mirror<T extends Mirrored> {
     await this.table.changeAll(edits);
     const marks = [...done].map(([entry, local]): [string, Edit<'entry'>] => [
       idOf(entry),
-      old => old && { ...old, local, pending: beats(old, entry) && old.pending },
+      old => old && { ...old, local, pending: supersedes(old, entry) && old.pending },
     ]);
     if (marks.length > 0) await this.store.tables.entry.changeAll(new Map(marks));
     return [...done.keys()];

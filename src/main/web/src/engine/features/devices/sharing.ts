@@ -20,7 +20,7 @@ import type { Ingest } from '../../sync/ingest';
 import { newPerson, type People } from '../../sync/people';
 import { isFormerDialog, type Session } from '../../sync/session';
 import type { Deletions } from '../deletions';
-import { MuteTeller } from '../push/mutes';
+import { MuteUploader } from '../push/mutes';
 import type { DeviceList } from './device-list';
 import type { DeviceMap } from './device-map';
 import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from './fields';
@@ -48,7 +48,7 @@ export interface SharingParts {
 
 export class Sharing {
   private readonly stops: (() => void)[] = [];
-  private readonly mutes: MuteTeller;
+  private readonly mutes: MuteUploader;
   private readonly mirrors: readonly Pick<Mirror<never>, 'revision' | 'collect' | 'apply'>[];
 
   constructor(
@@ -58,7 +58,7 @@ export class Sharing {
     private readonly end: AbortSignal,
   ) {
     const { store, self } = parts.session;
-    this.mutes = new MuteTeller(parts.session, end);
+    this.mutes = new MuteUploader(parts.session, end);
     this.mirrors = [
       // Blocks come first, so that no dialog with a blocked person is listed for a moment.
       new Mirror(store, {
@@ -210,8 +210,8 @@ export class Sharing {
     await this.editAll(misdated, old => ({ ...old, time: now }));
     const all = this.map.stored().filter(({ time }) => time <= now + SIGN_AHEAD_MS);
     if (this.isAlone(all)) return;
-    const keptMs = (this.parts.status.peek().messageDays || Infinity) * DAY;
-    const isOld = (sent: Time): boolean => sent > 0 && now - sent >= keptMs / 2;
+    const retentionMs = (this.parts.status.peek().messageDays || Infinity) * DAY;
+    const isOld = (sent: Time): boolean => sent > 0 && now - sent >= retentionMs / 2;
     const due = all.some(({ sent }) => isOld(sent)) ? all : all.filter(({ sent }) => sent === 0);
     for (const entries of inMessages(due))
       await this.map.carried(entries, await sendEntries(this.parts.session, entries));

@@ -4,19 +4,20 @@ import { hasExpired } from '../../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../../model';
 import { isStorageFull } from '../../base/errors';
 import { DAY, HOUR } from '../../base/time';
-import type { HeldFile } from '../../store/schema';
+import type { StoredFile } from '../../store/schema';
 import type { Store } from '../../store/store';
-import type { HeldFiles } from './held-files';
+import type { StoredFiles } from './stored-files';
 
 /** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */
 const RESUME_MS = HOUR;
 /** In this last part of the nodes' retention period, a file is treated as one that cannot be fetched again. */
 const EXPIRING_SHARE = 1 / 12;
 
-const bytesOf = (files: readonly HeldFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
+const bytesOf = (files: readonly StoredFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
 
 /** Files that the user has never opened go first. So a flood of pictures cannot push out what the user has seen. */
-const byWorth = (a: HeldFile, b: HeldFile): number => Number(!!a.wasOpened) - Number(!!b.wasOpened) || a.used - b.used;
+const byEvictionOrder = (a: StoredFile, b: StoredFile): number =>
+  Number(!!a.wasOpened) - Number(!!b.wasOpened) || a.used - b.used;
 
 export class Budget {
   readonly bytes = computed(() => this.store.tables.settings.get('settings')?.fileBudget ?? DEFAULT_FILE_BUDGET);
@@ -29,33 +30,33 @@ export class Budget {
    */
   constructor(
     private readonly store: Store,
-    private readonly held: HeldFiles,
+    private readonly held: StoredFiles,
     private readonly days: ReadonlySignal<number | undefined>,
     private readonly deleted: () => void,
   ) {}
 
   /** 0 for a file that the nodes keep for long. It grows to 1 as the file's expiry comes near. */
-  private riskOfLoss({ time }: HeldFile, now = this.store.env.now()): number {
+  private riskOfLoss({ time }: StoredFile, now = this.store.env.now()): number {
     const shareLeft = 1 - (now - time) / ((this.days.peek() ?? Infinity) * DAY);
     return Math.min(1, Math.max(0, 1 - shareLeft / EXPIRING_SHARE));
   }
 
   /** Returns the files in the order of eviction. */
-  private async sentFiles(): Promise<HeldFile[]> {
+  private async sentFiles(): Promise<StoredFile[]> {
     const now = this.store.env.now();
     return (await this.held.all())
       .filter(({ unsent }) => !unsent)
-      .sort((a, b) => this.riskOfLoss(a, now) - this.riskOfLoss(b, now) || byWorth(a, b));
+      .sort((a, b) => this.riskOfLoss(a, now) - this.riskOfLoss(b, now) || byEvictionOrder(a, b));
   }
 
-  private async delete(files: readonly HeldFile[]): Promise<void> {
+  private async delete(files: readonly StoredFile[]): Promise<void> {
     if (files.length === 0) return;
     await this.held.delete(files);
     this.deleted();
   }
 
   /** Returns the first of these files that free so many bytes. */
-  private choose(files: readonly HeldFile[], bytes: number): HeldFile[] {
+  private choose(files: readonly StoredFile[], bytes: number): StoredFile[] {
     return files.filter(file => {
       if (bytes <= 0) return false;
       bytes -= file.bytes;
@@ -63,7 +64,7 @@ export class Budget {
     });
   }
 
-  private notLoading(files: readonly HeldFile[]): HeldFile[] {
+  private notLoading(files: readonly StoredFile[]): StoredFile[] {
     return files.filter(({ name }) => !this.loading.includes(name!));
   }
 
@@ -73,7 +74,7 @@ export class Budget {
    */
   async trim(played?: string): Promise<void> {
     const [all, budget] = [await this.sentFiles(), this.bytes.peek()];
-    const mayResume = ({ bytes, size, used }: HeldFile): boolean =>
+    const mayResume = ({ bytes, size, used }: StoredFile): boolean =>
       bytes < size && this.store.env.now() - used < RESUME_MS;
     const tooLarge = all.filter(file => file.size > budget && !mayResume(file));
     const others = all.filter(({ size }) => size <= budget);
@@ -95,7 +96,7 @@ export class Budget {
   }
 
   /** Whether a file that nobody has asked for fits, if need be in the place of older ones that nobody has opened. */
-  async hasRoomFor(size: number, time: Time): Promise<boolean> {
+  async hasSpaceFor(size: number, time: Time): Promise<boolean> {
     const budget = this.bytes.peek();
     const staying = (await this.sentFiles()).filter(
       one => one.size <= budget && (one.wasOpened || one.used >= time || this.riskOfLoss(one) > 0),

@@ -5,14 +5,14 @@ import { equal, Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
 import { ExpectedError, isStorageFull } from '../../base/errors';
 import { ID_BYTES, idInList, idOfBytes, openPiece, pieceCount, pieceLength } from '../../protocol/files/pieces';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import type { Status } from '../../store/status';
 import { ApiError, hasCode, Unreachable } from '../../sync/node/api';
 import { isRetryable } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import type { Budget } from './budget';
 import { type FileApi, filePath } from './file-api';
-import { type HeldFiles, nameOf, type Source } from './held-files';
+import { type StoredFiles, nameOf, type Source } from './stored-files';
 
 /** A node may get the record of a file this much later than its message. */
 export const LATE_MS = 10 * 60_000;
@@ -53,7 +53,7 @@ export class Downloads {
   constructor(
     private readonly session: Session,
     private readonly api: FileApi,
-    private readonly held: HeldFiles,
+    private readonly held: StoredFiles,
     private readonly budget: Budget,
     private readonly status: ReadonlySignal<Status>,
     private readonly end: AbortSignal,

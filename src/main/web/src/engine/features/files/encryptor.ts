@@ -9,10 +9,10 @@ import { filesToSend, isEncrypted, withFiles } from '../../store/messages/outgoi
 import { pacer } from '../../base/pace';
 import type { Session } from '../../sync/session';
 import type { Outgoing } from '../../store/documents';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import type { Budget } from './budget';
-import type { HeldFiles } from './held-files';
-import { type EncryptedFile, type FileItem, fitted, heldName } from '../../protocol/files/item';
+import type { StoredFiles } from './stored-files';
+import { type EncryptedFile, type FileItem, fitted, storedFileName } from '../../protocol/files/item';
 import { ID_BYTES, idOfBytes, indexesOf, pieceCount, sealPiece, sliceLength } from '../../protocol/files/pieces';
 
 const ANY_ID = '00'.repeat(32);
@@ -48,7 +48,7 @@ export class Encryptor {
 
   constructor(
     private readonly session: Session,
-    private readonly held: HeldFiles,
+    private readonly held: StoredFiles,
     private readonly budget: Budget,
   ) {}
 
@@ -166,7 +166,7 @@ export class Encryptor {
       await pause();
     }
     const id = hex(idOfBytes(list));
-    await append(LIST, list, heldName(context, { key, id, size }));
+    await append(LIST, list, storedFileName(context, { key, id, size }));
     return { key, id, size };
   }
 

@@ -16,12 +16,12 @@ export interface Transfer {
 }
 
 /** What the node lacks of a file. */
-export interface Lacking {
+export interface MissingPieces {
   readonly list: boolean;
   piece(index: number): boolean;
 }
 
-export const EVERYTHING: Lacking = { list: true, piece: () => true };
+export const EVERYTHING: MissingPieces = { list: true, piece: () => true };
 
 export const filePath = (author: Address, id: string): string => `/files/${author}/${id}`;
 
@@ -40,7 +40,7 @@ export class FileApi {
   }
 
   /** Undefined if the node has no record of the file. */
-  async lacking(path: string): Promise<Lacking | undefined> {
+  async lacking(path: string): Promise<MissingPieces | undefined> {
     try {
       const { has_list, missing } = await this.api.get<{ has_list: boolean; missing: [number, number][] }>(path);
       return { list: !has_list, piece: index => missing.some(([from, to]) => from <= index && index < to) };

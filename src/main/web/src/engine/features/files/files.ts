@@ -20,7 +20,7 @@ import { Connections } from './connections';
 import { Downloads, Unavailable } from './downloads';
 import { Encryptor } from './encryptor';
 import { FileApi } from './file-api';
-import { HeldFiles, nameOf, type Source } from './held-files';
+import { StoredFiles, nameOf, type Source } from './stored-files';
 import { isInterrupted, MessageFile, type Parts } from './message-file';
 import { Prefetcher } from './prefetcher';
 import { reuploader } from './upload-files';
@@ -54,7 +54,7 @@ export class Files {
   readonly uploadAgain: UploadAgain;
 
   private readonly isLive = computed(() => this.status.value.state === 'live');
-  private readonly held: HeldFiles;
+  private readonly held: StoredFiles;
   private readonly downloads: Downloads;
   private readonly encryptor: Encryptor;
   private readonly parts: Parts;
@@ -75,7 +75,7 @@ export class Files {
   ) {
     const { store } = session;
     this.api = new FileApi(session.api, new Connections());
-    const held = (this.held = new HeldFiles(store));
+    const held = (this.held = new StoredFiles(store));
     const budget = (this.budget = new Budget(store, held, this.days, () => this.afterDeletion()));
     const downloads = (this.downloads = new Downloads(session, this.api, held, budget, status, end));
     this.uploadAgain = reuploader({ session, api: this.api, held }, end);

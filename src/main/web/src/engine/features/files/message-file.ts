@@ -5,14 +5,14 @@ import { type ChatFile, type FileState, type Format, Refusal } from '../../../mo
 import { concat } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
-import { severalAtOnce } from '../../base/lists';
-import { backOff } from '../../base/while-due';
+import { forEachConcurrently } from '../../base/lists';
+import { backOff } from '../../base/retry';
 import { indexesOf, sliceLength } from '../../protocol/files/pieces';
 import type { Status } from '../../store/status';
 import type { Budget } from './budget';
 import { MAX_BULK_REQUESTS, SMALL_FILE_BYTES } from './connections';
 import { type Downloads, type Need, Unavailable } from './downloads';
-import { type HeldFiles, nameOf, type Source } from './held-files';
+import { type StoredFiles, nameOf, type Source } from './stored-files';
 
 /** A picture is checked in memory. A larger one can only be saved. */
 const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
@@ -24,7 +24,7 @@ const READ_WAITS = 7;
 export interface Parts {
   readonly env: Environment;
   readonly downloads: Downloads;
-  readonly held: HeldFiles;
+  readonly held: StoredFiles;
   readonly budget: Budget;
   readonly status: ReadonlySignal<Status>;
   readonly end: AbortSignal;
@@ -150,12 +150,12 @@ export class MessageFile implements ChatFile {
   private async range(from: number, to: number): Promise<Uint8Array> {
     const { end, downloads } = this.parts;
     const state = this.state.peek();
-    const source = state.state === 'here' ? state.file : await this.patiently(this.locate, end);
+    const source = state.state === 'here' ? state.file : await this.withRetries(this.locate, end);
     if (source instanceof Blob) return bytesOf(source.slice(from, to));
     const wanted = indexesOf(Math.min(to, source.item.size)).slice(Math.floor(from / SLICE_BYTES));
     const parts: Uint8Array[] = [];
-    await severalAtOnce(wanted, MAX_BULK_REQUESTS, async index => {
-      const { bytes } = await this.patiently(() => downloads.slice(source, index, 'urgent'), end);
+    await forEachConcurrently(wanted, MAX_BULK_REQUESTS, async index => {
+      const { bytes } = await this.withRetries(() => downloads.slice(source, index, 'urgent'), end);
       const start = index * SLICE_BYTES;
       parts[index - wanted[0]!] = bytes.subarray(Math.max(0, from - start), to - start);
     });
@@ -168,14 +168,14 @@ export class MessageFile implements ChatFile {
     const { downloads, budget, held } = this.parts;
     let done = 0;
     const waiting = show && (() => show({ state: 'arriving', done, of: this.size }));
-    const source = await this.patiently(this.locate, signal, waiting);
+    const source = await this.withRetries(this.locate, signal, waiting);
     if (source instanceof Blob) return source;
     const { size } = source.item;
     const need: Need = size > SMALL_FILE_BYTES ? 'bulk' : 'urgent';
     const parts: Blob[] = [];
     await budget.whileLoading(nameOf(source), async () => {
-      await severalAtOnce(indexesOf(size), MAX_BULK_REQUESTS, async index => {
-        const slice = await this.patiently(() => downloads.slice(source, index, need), signal, waiting);
+      await forEachConcurrently(indexesOf(size), MAX_BULK_REQUESTS, async index => {
+        const slice = await this.withRetries(() => downloads.slice(source, index, need), signal, waiting);
         // A small file is shown even if the device cannot keep it.
         if (!slice.isKept && need === 'bulk') throw new Unavailable('no_space');
         parts[index] = new Blob([slice.bytes as BlobPart]);
@@ -191,18 +191,18 @@ export class MessageFile implements ChatFile {
    * Repeats a step after failures that may pass.
    * @param waiting is called while the node lacks a piece. With it, the wait has no end.
    */
-  private async patiently<T>(step: () => Promise<T>, signal: AbortSignal, waiting?: () => void): Promise<T> {
+  private async withRetries<T>(step: () => Promise<T>, signal: AbortSignal, waiting?: () => void): Promise<T> {
     for (let failures = 0; ; failures++) {
       if (signal.aborted || this.parts.end.aborted) throw new Unavailable('offline');
       try {
         return await step();
       } catch (e) {
         if (!(e instanceof Unavailable)) throw e;
-        const mayPass =
+        const isTransient =
           e.reason === 'offline'
             ? failures < RECONNECTS && this.parts.status.peek().state !== 'offline'
             : (e.reason === 'arriving' || e.reason === 'busy') && (waiting !== undefined || failures < READ_WAITS);
-        if (!mayPass) throw e;
+        if (!isTransient) throw e;
         if (e.reason === 'arriving') waiting?.();
         await backOff(this.parts.env, failures, signal, e.retryMs);
       }

@@ -6,22 +6,22 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
 import { isDeleted } from '../../store/chat-state';
 import { filesOf } from '../../protocol/content';
-import { isFetchedUnasked } from '../../store/messages/stored';
+import { isPrefetched } from '../../store/messages/stored';
 import { timeOf } from '../../protocol/records';
 import type { Session } from '../../sync/session';
 import type { Message } from '../../store/documents';
 import type { Budget } from './budget';
 import { MAX_SMALL_REQUESTS } from './connections';
-import { severalAtOnce } from '../../base/lists';
-import { whileDue } from '../../base/while-due';
+import { forEachConcurrently } from '../../base/lists';
+import { retryWhileDue } from '../../base/retry';
 import { type Downloads, LATE_MS, Unavailable } from './downloads';
-import { type HeldFiles, nameOf, type Source } from './held-files';
+import { type StoredFiles, nameOf, type Source } from './stored-files';
 import { indexesOf, recordSize } from '../../protocol/files/pieces';
 
 interface Parts {
   readonly session: Session;
   readonly downloads: Downloads;
-  readonly held: HeldFiles;
+  readonly held: StoredFiles;
   readonly budget: Budget;
   readonly isLive: ReadonlySignal<boolean>;
   isAccepted(chat: ChatId): boolean;
@@ -42,7 +42,7 @@ export class Prefetcher {
   /** Returns how to stop. */
   start(): () => void {
     const isDue = computed(() => this.parts.isLive.value && this.due.value.length > 0);
-    return whileDue(this.parts.session, isDue, signal => this.round(signal));
+    return retryWhileDue(this.parts.session, isDue, signal => this.round(signal));
   }
 
   /** Takes one message of each chat. One that must wait goes to the back. Returns whether any was finished. */
@@ -70,10 +70,10 @@ export class Prefetcher {
     if (tables.person.at(message.author).peek()?.blocked) return true;
     const time = timeOf(message.hlc);
     const sources = filesOf(message)
-      .filter(isFetchedUnasked)
+      .filter(isPrefetched)
       .map(file => ({ chat, author: message.author, item: file.thumbnail ?? file, message: id, time }));
     let isDone = true;
-    await severalAtOnce(await this.toFetch(sources), MAX_SMALL_REQUESTS, async source => {
+    await forEachConcurrently(await this.toFetch(sources), MAX_SMALL_REQUESTS, async source => {
       try {
         if (isDone) await this.fetchFile(source, signal);
       } catch (e) {
@@ -93,7 +93,7 @@ export class Prefetcher {
     let total = 0;
     for (const source of sources) {
       const lacking = recordSize(source.item.size) - ((await held.find(source))?.bytes ?? 0);
-      if (lacking === 0 || !(await budget.hasRoomFor(total + lacking, source.time))) continue;
+      if (lacking === 0 || !(await budget.hasSpaceFor(total + lacking, source.time))) continue;
       total += lacking;
       chosen.push(source);
     }

@@ -2,22 +2,22 @@
 import type { Transfer } from './file-api';
 import { type ChatId, Refusal } from '../../../model';
 import { unhex } from '../../base/bytes';
-import { severalAtOnce } from '../../base/lists';
+import { forEachConcurrently } from '../../base/lists';
 import type { EncryptedFile } from '../../protocol/files/item';
 import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
 import type { ChatAddress } from '../../store/documents';
-import { LIST } from '../../store/held';
+import { LIST } from '../../store/files';
 import type { OwnFile, UploadAgain } from '../../sync/reupload';
 import { Unreachable } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
 import { MAX_BULK_REQUESTS, MAX_SMALL_REQUESTS } from './connections';
-import { EVERYTHING, type FileApi, filePath, type Lacking } from './file-api';
-import type { HeldFiles } from './held-files';
+import { EVERYTHING, type FileApi, filePath, type MissingPieces } from './file-api';
+import type { StoredFiles } from './stored-files';
 
 export interface UploadParts {
   readonly session: Session;
   readonly api: FileApi;
-  readonly held: HeldFiles;
+  readonly held: StoredFiles;
 }
 
 interface UploadOptions {
@@ -44,8 +44,8 @@ export async function uploadFiles(
     return bytes;
   };
   const forEachFile = (work: (file: EncryptedFile, at: number) => Promise<void>): Promise<void> =>
-    severalAtOnce([...files.entries()], MAX_SMALL_REQUESTS, ([at, file]) => work(file, at));
-  const lacking: Lacking[] = [];
+    forEachConcurrently([...files.entries()], MAX_SMALL_REQUESTS, ([at, file]) => work(file, at));
+  const lacking: MissingPieces[] = [];
   await forEachFile(async (file, at) => {
     transfer.signal.throwIfAborted();
     const known = isAnnounced ? await api.lacking(pathOf(file)) : undefined;
@@ -64,16 +64,20 @@ export async function uploadFiles(
     lists.set(file, list);
     if (lacking[at]!.list) await api.put(`${pathOf(file)}/list`, list, unhex(file.id), transfer);
   });
-  await severalAtOnce(pieces, transfer.isUrgent ? MAX_SMALL_REQUESTS : MAX_BULK_REQUESTS, async ({ file, index }) => {
-    await api.put(
-      `${pathOf(file)}/pieces/${index}`,
-      await read(file, index),
-      idInList(lists.get(file)!, index),
-      transfer,
-    );
-    advanced?.();
-    progress?.((done += sliceLength(file.size, index)));
-  });
+  await forEachConcurrently(
+    pieces,
+    transfer.isUrgent ? MAX_SMALL_REQUESTS : MAX_BULK_REQUESTS,
+    async ({ file, index }) => {
+      await api.put(
+        `${pathOf(file)}/pieces/${index}`,
+        await read(file, index),
+        idInList(lists.get(file)!, index),
+        transfer,
+      );
+      advanced?.();
+      progress?.((done += sliceLength(file.size, index)));
+    },
+  );
   // Behind a load balancer, a node may have died with pieces that no other node has fetched.
   await forEachFile(async file => {
     const { list, piece } = (await api.lacking(pathOf(file))) ?? EVERYTHING;

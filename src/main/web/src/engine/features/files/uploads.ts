@@ -2,7 +2,7 @@
 import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
-import { backOff } from '../../base/while-due';
+import { backOff } from '../../base/retry';
 import { encryptedFiles } from '../../protocol/files/item';
 import { isHeld } from '../../store/chat-state';
 import type { Chat, Outgoing } from '../../store/documents';
@@ -14,7 +14,7 @@ import type { Session } from '../../sync/session';
 import { SMALL_FILE_BYTES } from './connections';
 import type { Encryptor } from './encryptor';
 import type { FileApi, Transfer } from './file-api';
-import type { HeldFiles } from './held-files';
+import type { StoredFiles } from './stored-files';
 import { uploadFiles } from './upload-files';
 
 /** How often in a row an upload begins again because the node has lost its record or its list. */
@@ -23,7 +23,7 @@ const RESTARTS = 3;
 interface Parts {
   readonly session: Session;
   readonly api: FileApi;
-  readonly held: HeldFiles;
+  readonly held: StoredFiles;
   readonly encryptor: Encryptor;
   /** Not the one of the outbox, which remembers the keys that it has made. */
   readonly sealer: Sealer;
@@ -96,8 +96,10 @@ export class Uploads {
       } catch (e) {
         if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);
         const problem = this.problemOf(e);
-        const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : this.mayPass(e, problem, id);
-        if (!mayPass || problem.code === 'node_full')
+        const isTransient = hasCode(e, 'no_file', 'list_missing')
+          ? restarts++ < RESTARTS
+          : this.isTransient(e, problem, id);
+        if (!isTransient || problem.code === 'node_full')
           return void (await outgoing.change(id, old => old && { ...old, problem }));
         await backOff(this.parts.session.env, failures, signal, e instanceof ApiError ? e.retryAfterMs : 0);
       }
@@ -105,7 +107,7 @@ export class Uploads {
   }
 
   /** Like a text, a file waits for the right time, and for a node that has lost the user's join. */
-  private mayPass(e: unknown, { code }: Problem, id: string): boolean {
+  private isTransient(e: unknown, { code }: Problem, id: string): boolean {
     const { chat, outgoing } = this.tables;
     const isMember = chat.at(outgoing.at(id).peek()?.chat ?? '').peek()?.role !== undefined;
     const isJoinLost = (hasCode(e, 'not_member') && isMember) || (hasCode(e, 'not_invited') && !isRemoval(e));

@@ -1,7 +1,7 @@
 /** Tells the node which of the user's files to delete. They wait on the device until it has answered. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { reportIfUnexpected } from '../../base/errors';
-import { whileDue } from '../../base/while-due';
+import { retryWhileDue } from '../../base/retry';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { isRetryable } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
@@ -10,7 +10,7 @@ import type { FileApi } from './file-api';
 /** Returns how to stop. */
 export function sendWithdrawals(session: Session, api: FileApi, isLive: ReadonlySignal<boolean>): () => void {
   const table = session.store.tables.withdrawal;
-  return whileDue(
+  return retryWhileDue(
     session,
     computed(() => isLive.value && table.ids.value.length > 0),
     async () => {

@@ -8,7 +8,7 @@ import type { Groups } from '../../sync/groups';
 import { sendOps } from '../../sync/op-sender';
 import type { Roster } from '../../sync/roster';
 import type { Session } from '../../sync/session';
-import { askingFirst, explained } from '../network/invitations';
+import { withJoinConfirmation, explained } from '../network/invitations';
 import { HousekeepingPlan, type Task } from './plan';
 
 const MAX_TASKS = 50;
@@ -76,12 +76,12 @@ export class Housekeeping {
       const change = { ...task.change, kind: plan.state.create.kind };
       // A node accepts the removal of somebody who has left only as an undo.
       const options = {
-        ...askingFirst(session, isConfirmed),
+        ...withJoinConfirmation(session, isConfirmed),
         known: plan.ops,
         undo: change.op === 'remove' && change.role === 'member',
       };
       try {
-        await options.beforeNaming!(task.after.length);
+        await options.beforeReferencing!(task.after.length);
         const sent = await sendOps(session.api, this.id, [change], [...plan.state.heads, ...task.after], options);
         await groups.arrived(this.id, sent);
       } catch (e) {

@@ -8,9 +8,9 @@ import { append } from '../../base/lists';
 import { HOUR } from '../../base/time';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
-import { countAdminOps, lowers, type Powers } from '../../protocol/rules/admins';
+import { authorizeAdminOps, removesOrDemotes, type Authorities } from '../../protocol/rules/admins';
 import { Graph } from '../../protocol/rules/graph';
-import { countLimitedOps } from '../../protocol/rules/limited';
+import { authorizeLimitedOps } from '../../protocol/rules/limited';
 import { hasFlag, limitIn, Term } from '../../protocol/terms';
 import type { Change } from '../../sync/op-sender';
 
@@ -26,7 +26,7 @@ export interface Task {
 
 export class HousekeepingPlan {
   private readonly graph: Graph;
-  private readonly powers: Powers;
+  private readonly authorities: Authorities;
   /** The adds of invitations that no admin has ended. */
   private readonly links: Grant[];
   /** The authorized joins of each link, the earliest first. */
@@ -43,13 +43,15 @@ export class HousekeepingPlan {
     private readonly isOut: (key: Address) => boolean,
   ) {
     this.graph = new Graph(ops);
-    this.powers = countAdminOps(this.graph);
-    const { adds } = countLimitedOps(this.graph, this.powers);
-    this.links = state.grants.filter(one => one.role === 'invitation' && !adds.get(this.indexOf(one))!.ends.length);
+    this.authorities = authorizeAdminOps(this.graph);
+    const { adds } = authorizeLimitedOps(this.graph, this.authorities);
+    this.links = state.grants.filter(
+      one => one.role === 'invitation' && !adds.get(this.indexOf(one))!.terminators.length,
+    );
     for (const join of state.grants.filter(({ byLink }) => byLink).sort((a, b) => Number(a.from - b.from)))
       append(this.joins, this.opOf(join).prev![0]!, join);
-    this.named = new Set(ops.flatMap(({ op_id, prev = [] }) => (state.counting.has(op_id) ? prev : [])));
-    this.authorizingAdds = state.grants.filter(one => one.role === 'admin' && !this.hasEnd(one));
+    this.named = new Set(ops.flatMap(({ op_id, prev = [] }) => (state.authorized.has(op_id) ? prev : [])));
+    this.authorizingAdds = state.grants.filter(one => one.role === 'admin' && !this.hasTerminator(one));
   }
 
   /** A former admin whose power no present admin can end. Only a new group helps. */
@@ -60,7 +62,10 @@ export class HousekeepingPlan {
 
   tasksOf(admin: Address): Task[] {
     const rank = this.authorizingAdds.findIndex(({ user, endedBy }) => user === admin && !endedBy);
-    return [...this.linkTasks(), ...this.authorizingAdds.slice(rank).flatMap(junior => this.endPower(admin, junior))];
+    return [
+      ...this.linkTasks(),
+      ...this.authorizingAdds.slice(rank).flatMap(junior => this.terminateAdmin(admin, junior)),
+    ];
   }
 
   private indexOf({ add }: Grant): number {
@@ -72,24 +77,25 @@ export class HousekeepingPlan {
   }
 
   /** Whether a senior admin has revoked an add as admin, or has signed an op after the admin's resignation. */
-  private hasEnd(grant: Grant): boolean {
+  private hasTerminator(grant: Grant): boolean {
     const { endedBy, user } = grant;
     if (endedBy?.author !== user) return endedBy !== undefined;
-    const { graph, powers } = this;
+    const { graph, authorities } = this;
     const add = this.indexOf(grant);
     const leave = graph.indexOf.get(endedBy.op_id);
     const ends = (op: Op, i: number): boolean =>
-      (leave !== undefined && graph.isAfter(i, leave)) || (op.target === user && lowers(op) && graph.isAfter(i, add));
-    return graph.ops.findLast((op, i) => (powers[i] ?? add) < add && ends(op, i)) !== undefined;
+      (leave !== undefined && graph.isAfter(i, leave)) ||
+      (op.target === user && removesOrDemotes(op) && graph.isAfter(i, add));
+    return graph.ops.findLast((op, i) => (authorities[i] ?? add) < add && ends(op, i)) !== undefined;
   }
 
   /** A timestamp in the future must not postpone a task. */
-  private pastTime(hlc: bigint): Time {
+  private clampedTime(hlc: bigint): Time {
     const time = timeOf(String(hlc));
     return time > this.now + GRACE_MS ? 0 : time;
   }
 
-  private unnamedJoins(links: readonly Grant[]): string[] {
+  private unreferencedJoins(links: readonly Grant[]): string[] {
     return links.flatMap(link => this.joins.get(link.add) ?? []).flatMap(({ add }) => (this.named.has(add) ? [] : add));
   }
 
@@ -100,7 +106,7 @@ export class HousekeepingPlan {
     return [...byKey]
       .map(([target, adds]): Task => ({
         change: { op: 'remove', target, role: 'invitation' },
-        after: this.unnamedJoins(adds),
+        after: this.unreferencedJoins(adds),
         dueSince: Math.max(...adds.map(add => this.endOf(add))) + GRACE_MS,
       }))
       .filter(({ dueSince }) => dueSince <= this.now);
@@ -112,25 +118,25 @@ export class HousekeepingPlan {
     // A poster admits nobody without approval, so it outlives its limits and its author.
     const isPoster =
       this.state.create.kind === 'network' && !link.byLink && hasFlag(op, Term.approval) && !hasFlag(op, Term.forNodes);
-    if (isPoster) return link.until === undefined ? Infinity : this.pastTime(link.until);
+    if (isPoster) return link.until === undefined ? Infinity : this.clampedTime(link.until);
     const usedUp = [link, ...(this.joins.get(link.add) ?? [])][limitIn(op, Term.uses, 4)]?.from;
     const ends = [link.until, usedUp];
     if (roleOf(this.state, op.author) !== 'admin' || this.isOut(op.author))
       ends.push(membershipsOf(this.state, op.author).findLast(({ endedBy }) => endedBy)?.until ?? link.from);
     return Math.min(
       limitIn(op, Term.expires, 8),
-      ...ends.flatMap(hlc => (hlc === undefined ? [] : this.pastTime(hlc))),
+      ...ends.flatMap(hlc => (hlc === undefined ? [] : this.clampedTime(hlc))),
     );
   }
 
-  private endPower(self: Address, { user, endedBy: leave, until }: Grant): Task[] {
+  private terminateAdmin(self: Address, { user, endedBy: leave, until }: Grant): Task[] {
     if (!leave) return [];
-    const dueSince = this.pastTime(until!);
+    const dueSince = this.clampedTime(until!);
     if (this.state.complete.has(leave.op_id))
       return [{ change: { op: 'configure', target: self, role: 'member' }, after: [leave.op_id], dueSince }];
     // No op can follow a leave with missing ancestors. A removal or demotion also ends the admin's links.
     const role = roleOf(this.state, user);
-    const after = this.unnamedJoins(this.links.filter(({ signer }) => signer === user));
+    const after = this.unreferencedJoins(this.links.filter(({ signer }) => signer === user));
     return role === 'admin'
       ? []
       : [{ change: { op: role ? 'add' : 'remove', target: user, role: 'member' }, after, dueSince }];

@@ -107,7 +107,7 @@ function refuseCode(env: Environment, e: unknown): never {
 }
 
 /** A device that has proved that it knows the code. */
-interface Asker {
+interface Requester {
   readonly address: Address;
   readonly key: Uint8Array;
 }
@@ -119,7 +119,7 @@ export class Offer implements DeviceOffer {
   private readonly rendezvous: TemporaryUser;
   /** All addresses that have had a dialog with the rendezvous address so far. */
   private readonly callers = new Set<Address>();
-  private asker: Asker | undefined;
+  private asker: Requester | undefined;
   /** Whether the keys may have left this device. From then on, the screen must not say that nobody got them. */
   private answered = false;
 

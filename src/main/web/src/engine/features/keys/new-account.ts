@@ -1,7 +1,7 @@
 /** Stores the first keys of this browser. */
 import { Refusal, type UnlockedPasskey } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
-import { requireFitting } from '../../protocol/profile-picture';
+import { requireValidPicture } from '../../protocol/profile-picture';
 import { addressOf } from '../../protocol/signing';
 import type { Account, JoinAttempt } from '../../store/documents';
 import { type Host, startAndPersist } from '../host';
@@ -15,7 +15,7 @@ export interface Keys {
 
 /** See `Account.prepare`. */
 export async function prepareAccount(device: Host, passkey?: UnlockedPasskey, picture?: Uint8Array): Promise<void> {
-  requireFitting(picture);
+  requireValidPicture(picture);
   const keys = passkey
     ? { entropy: hex(entropyOfPasskey(passkey.secret)), passkey: { id: passkey.id, isBackedUp: passkey.isBackedUp } }
     : { entropy: hex(newEntropy(device.env.random)) };

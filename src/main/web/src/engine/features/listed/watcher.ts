@@ -1,6 +1,6 @@
 /** Keeps the user in the listed groups in which she belongs. Only the leader tab does it. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import { whileDue } from '../../base/while-due';
+import { retryWhileDue } from '../../base/retry';
 import type { Status } from '../../store/status';
 import type { Roster } from '../../sync/roster';
 import { joinDueGroups, type ListingParts } from './listing';
@@ -23,7 +23,7 @@ export function watchDueGroups(parts: Parts): () => void {
   const handled = signal<string | undefined>(undefined);
   const stops = [
     occasion.subscribe(() => (handled.value = undefined)),
-    whileDue(
+    retryWhileDue(
       session,
       computed(() => occasion.value !== handled.value),
       async () => {

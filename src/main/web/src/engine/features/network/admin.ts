@@ -34,13 +34,13 @@ import { describeLost, type LostAccountParts, undoLost } from '../succession/los
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
 import {
-  askingFirst,
+  withJoinConfirmation,
   changeAsAdmin,
   explained,
   type Invitation,
   invitationsOf,
-  MAX_NAMED_UNASKED,
-  type Place,
+  MAX_UNCONFIRMED_JOINS,
+  type GroupRef,
 } from './invitations';
 import { LinkActions, type LinkParts } from './links';
 import { unusedGroupsOf } from './unused-groups';
@@ -103,7 +103,7 @@ export class AdminActions implements Admin {
     return this.parts.session;
   }
 
-  private get roster(): Place {
+  private get roster(): GroupRef {
     const { roster } = this.parts.network;
     if (!roster) throw new Refusal({ code: 'not_admin' });
     return { id: roster.id, kind: 'network' };
@@ -254,12 +254,12 @@ export class AdminActions implements Admin {
 
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
-      const { letIn, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
-      await this.parts.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+      const { invitees, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
+      await this.parts.people.askAll(invitees.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
       const actions = new LinkActions(this.parts);
       const listed = (await this.parts.network.refresh()).nodes;
       return {
-        letIn: letIn.map(address => this.parts.people.at(address).peek()),
+        invitees: invitees.map(address => this.parts.people.at(address).peek()),
         usedLinks: await actions.showAll(usedLinks.filter(one => !one.for_nodes)),
         links: await actions.showAll(links),
         nodes: nodes.map(address => labelOf(listed.find(one => one.address === address) ?? { address })),
@@ -279,7 +279,7 @@ export class AdminActions implements Admin {
     const own = new Set(invitations.filter(one => [one.author, one.maker].includes(key)).map(one => one.address));
     const listed = members.filter(({ added_by: by, inviter }) => by === key || inviter === key || own.has(by));
     const nodes = verified?.nodesWith(key) ?? [];
-    const letIn = await directory.removable(
+    const invitees = await directory.removable(
       verified ? [key, ...nodes].flatMap(one => verified.invitedBy(one)) : listed.map(({ address }) => address),
     );
     const used = verified?.linksUsedBy(key) ?? [];
@@ -289,7 +289,7 @@ export class AdminActions implements Admin {
     // A link with approval lets nobody back in by itself.
     const others = invitations.filter(one => !own.has(one.address) && !one.approval);
     return {
-      letIn: letIn.map(({ address }) => address).filter(one => one !== key),
+      invitees: invitees.map(({ address }) => address).filter(one => one !== key),
       // A node can sign joins with the key of its link until that is revoked, also if it is used up.
       usedLinks: others.filter(one => isUsed(one) && (one.state === 'live' || one.for_nodes)),
       // A link for several people gets around. A node can read any link that is opened in its page.
@@ -304,7 +304,7 @@ export class AdminActions implements Admin {
   }
 
   revokeLink(link: Link, { removeInvitees, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
-    const removeAll = (key: Address) => this.remove(key, { withLetIn: true });
+    const removeAll = (key: Address) => this.remove(key, { withInvitees: true });
     return new LinkActions(this.parts).revoke(link, confirmed, removeInvitees ? removeAll : undefined);
   }
 
@@ -331,7 +331,7 @@ export class AdminActions implements Admin {
         const keys = [person, ...followers.map(({ address }) => address), ...remove];
         const removals = keys.filter(one => present.has(one) && one !== session.self).map(one => removal(one));
         if (removals.length === 0) break;
-        await changeAsAdmin(session, roster, removals, askingFirst(session, confirmed));
+        await changeAsAdmin(session, roster, removals, withJoinConfirmation(session, confirmed));
       }
       if (undoSince !== undefined) await undoLost(this.parts, person, undoSince);
       await this.removeFromGroups(remove);
@@ -345,7 +345,7 @@ export class AdminActions implements Admin {
   }
 
   private expel(change: RosterChange, options: RemoveOptions): Promise<string[]> {
-    const { withUsedLinks = true, withLetIn, withLinks, purge, confirmed } = options;
+    const { withUsedLinks = true, withInvitees, withLinks, purge, confirmed } = options;
     return this.write(async () => {
       const { session, roster } = this;
       const { target, role } = change;
@@ -356,19 +356,22 @@ export class AdminActions implements Admin {
       await this.revokeAll(links, confirmed);
       // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
       // one by one instead, since only that keeps them from joining again.
-      const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
-      await changeAsAdmin(session, roster, [change], isFlood ? { undo: true } : askingFirst(session, confirmed)).catch(
-        async e => {
-          if (isFlood && hasCode(e, 'stale_prev')) return;
-          if (!hasCode(e, 'not_found')) throw e;
-          // If the node has only lost the person's join, she is in again as soon as a device hands it back.
-          if ((await this.verifiedRoster())?.isMember(target))
-            throw new Refusal({ code: 'node_withholds', chat: roster.id });
-        },
-      );
+      const isFlood = withInvitees && before.invitees.length > MAX_UNCONFIRMED_JOINS;
+      await changeAsAdmin(
+        session,
+        roster,
+        [change],
+        isFlood ? { undo: true } : withJoinConfirmation(session, confirmed),
+      ).catch(async e => {
+        if (isFlood && hasCode(e, 'stale_prev')) return;
+        if (!hasCode(e, 'not_found')) throw e;
+        // If the node has only lost the person's join, she is in again as soon as a device hands it back.
+        if ((await this.verifiedRoster())?.isMember(target))
+          throw new Refusal({ code: 'node_withholds', chat: roster.id });
+      });
       // Until now, the key could let in more.
-      const { letIn, nodes, followers } = await this.findLeftovers(target);
-      const others = withLetIn ? [...before.letIn, ...letIn] : [];
+      const { invitees, nodes, followers } = await this.findLeftovers(target);
+      const others = withInvitees ? [...before.invitees, ...invitees] : [];
       const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
       const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
       const staysNode = isNode && (await this.parts.network.refresh()).nodes.some(one => one.address === target);
@@ -376,7 +379,7 @@ export class AdminActions implements Admin {
         ...people.filter(one => present.has(one)).map(one => removal(one)),
         ...[...(staysNode ? [target] : []), ...nodes].map(one => removal(one, 'node')),
       ];
-      await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
+      await changeAsAdmin(session, roster, rest, withJoinConfirmation(session, confirmed));
       if (purge) await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: isNode }));
       return this.removeFromGroups(people);
     });

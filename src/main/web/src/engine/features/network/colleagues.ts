@@ -99,7 +99,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
   private readingsInListedGroups(): Promise<ReadonlyMap<Address, WireReading>[]> {
     const { chat } = this.parts.session.store.tables;
     const groups = chat.ids.peek().filter(id => chat.at(id).peek()!.listed && chat.at(id).peek()!.role);
-    return Promise.all(groups.slice(0, MAX_GROUPS_ASKED).map(id => this.parts.chats.askReads(id)));
+    return Promise.all(groups.slice(0, MAX_GROUPS_ASKED).map(id => this.parts.chats.fetchReadMarks(id)));
   }
 
   private storage(listing: Listing): Promise<ReadonlyMap<Address, number>> {

@@ -13,10 +13,10 @@ import type { Session } from '../../sync/session';
 /** The node lists up to 100 links on a page. */
 const MAX_PAGES = 50;
 /** The most ops of links and nodes that the user's ops name in a day without asking. What is named stays for good. */
-export const MAX_NAMED_UNASKED = 200;
+export const MAX_UNCONFIRMED_JOINS = 200;
 
 /** A group, a channel or the roster. */
-export interface Place {
+export interface GroupRef {
   readonly id: ChatId;
   readonly kind: GroupKind;
 }
@@ -71,7 +71,7 @@ export async function invitationsOf({ api }: Session, chat: ChatId): Promise<Inv
 /** Sends an admin's changes after the heads that the node reports; once more if somebody else was faster. */
 export async function changeAsAdmin(
   session: Session,
-  { id, kind }: Place,
+  { id, kind }: GroupRef,
   changes: readonly Omit<Change, 'kind'>[],
   options: SendOptions = {},
 ): Promise<void> {
@@ -88,12 +88,13 @@ export async function changeAsAdmin(
 }
 
 /** Counts the ops of links and nodes that the user names, and fails with `many_joins` if the user must be asked. */
-export const askingFirst = ({ store }: Session, confirmed = false): SendOptions => ({
-  async beforeNaming(more) {
+export const withJoinConfirmation = ({ store }: Session, confirmed = false): SendOptions => ({
+  async beforeReferencing(more) {
     const now = store.env.now();
     const known = store.tables.network.at('current').peek()?.named;
     const { since, count } = known && now - known.since < DAY ? known : { since: now, count: 0 };
-    if (count + more > MAX_NAMED_UNASKED && !confirmed) throw new Refusal({ code: 'many_joins', count: count + more });
+    if (count + more > MAX_UNCONFIRMED_JOINS && !confirmed)
+      throw new Refusal({ code: 'many_joins', count: count + more });
     const named = confirmed ? undefined : { since, count: count + more };
     await store.tables.network.change('current', old => ({ ...old, named }));
   },
@@ -102,11 +103,19 @@ export const askingFirst = ({ store }: Session, confirmed = false): SendOptions 
 const removal = (link: Address) => ({ op: 'remove', target: link, role: 'invitation' }) as const;
 
 /** Ends a link, and keeps all who came by it. */
-export const endLink = (session: Session, place: Place, link: Address, confirmed?: boolean): Promise<void> =>
-  changeAsAdmin(session, place, [removal(link)], askingFirst(session, confirmed));
+export const terminateLink = (
+  session: Session,
+  groupRef: GroupRef,
+  link: Address,
+  confirmed?: boolean,
+): Promise<void> => changeAsAdmin(session, groupRef, [removal(link)], withJoinConfirmation(session, confirmed));
 
 /** Ends a link with an op that is after none of its joins, which makes them void. */
-export async function voidLink(session: Session, { id, kind }: Place, { address, op_id }: Invitation): Promise<void> {
+export async function revokeLinkAndJoins(
+  session: Session,
+  { id, kind }: GroupRef,
+  { address, op_id }: Invitation,
+): Promise<void> {
   const { own_adds: own } = await firstPage(session, id);
   await sendAndStoreOps(session, id, [{ ...removal(address), kind }], [...own, op_id], { undo: true });
 }

@@ -24,7 +24,7 @@ import { createAccount } from '../keys/new-account';
 import { newEntropy, signingKey } from '../keys/words';
 import { ListedActions, type ListedParts } from '../listed/actions';
 import { JoinLink } from './link';
-import { askOffer, checkedInviter, postJoin } from './offer';
+import { fetchOffer, checkedInviter, postJoin } from './offer';
 
 const ENDS: readonly LinkEnd[] = [
   'expired',
@@ -84,7 +84,7 @@ export class Joiner {
   async look(code: string): Promise<LinkPreview> {
     const link = JoinLink.parse(code);
     const api = this.apiOf(link);
-    const known = await this.whereUserIs(link);
+    const known = await this.previewIfJoined(link);
     try {
       const { network, group, inviter, replaces } = await this.offerFor(link, api);
       const to = (group ?? network)!;
@@ -127,7 +127,7 @@ export class Joiner {
           await this.tables.network.change('current', old => ({ ...old, newName }));
         }
         await this.enter(asLink, offer, name);
-        chat = await this.openWay(link, offer.group?.chat_id).catch(e =>
+        chat = await this.acceptDestination(link, offer.group?.chat_id).catch(e =>
           isWaiting(e) ? void this.user?.reconnect() : Promise.reject(e),
         );
         const joinedBy = Object.fromEntries(
@@ -138,9 +138,9 @@ export class Joiner {
       } catch (e) {
         if (networkName && hasEnded(e))
           await this.tables.network.change('current', old => ({ ...old, newName: undefined }));
-        const known = hasEnded(e) && (await this.whereUserIs(link));
+        const known = hasEnded(e) && (await this.previewIfJoined(link));
         if (!known) throw await this.refusal(e, link);
-        chat = await this.openWay(link, known.chat);
+        chat = await this.acceptDestination(link, known.chat);
       }
     });
     return chat;
@@ -150,7 +150,7 @@ export class Joiner {
   private async offerFor(link: JoinLink, asLink: Api): Promise<Offer> {
     const attempt = this.device.phase.peek() === 'locked' ? undefined : await this.tables.joining.read('current');
     const earlier = attempt?.link === link.address ? attempt.offer : undefined;
-    return askOffer(asLink, link).catch(e => (earlier && hasEnded(e) ? earlier : Promise.reject(e)));
+    return fetchOffer(asLink, link).catch(e => (earlier && hasEnded(e) ? earlier : Promise.reject(e)));
   }
 
   /** A node could claim that of any link, so it counts only for a user whom the node refuses. */
@@ -206,7 +206,7 @@ export class Joiner {
   }
 
   /** Accepts the group or the dialog that the link leads to. One to the network leads to the groups for everyone. */
-  private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
+  private async acceptDestination(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
     await Promise.all([user.network.update().then(() => user.reconnect()), group && user.groups.refresh(group)]);
     if (group) {
@@ -226,7 +226,7 @@ export class Joiner {
   }
 
   /** The link's destination, if the user is there already. */
-  private async whereUserIs(link: JoinLink): Promise<LinkPreview | undefined> {
+  private async previewIfJoined(link: JoinLink): Promise<LinkPreview | undefined> {
     const known = this.storedDestination(link);
     const network = this.user?.network;
     if (!known || !network?.roster) return known;

@@ -14,13 +14,13 @@ import type { Roster } from '../../sync/roster';
 import { awaitFriend, checkLinks, type FriendParts } from './friends';
 import {
   changeAsAdmin,
-  endLink,
+  terminateLink,
   explained,
   type Invitation,
   invitationsOf,
-  MAX_NAMED_UNASKED,
-  type Place,
-  voidLink,
+  MAX_UNCONFIRMED_JOINS,
+  type GroupRef,
+  revokeLinkAndJoins,
 } from './invitations';
 import { type Form, JoinLink } from './link';
 
@@ -80,13 +80,13 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   }
 
   /** The roster, if the user is one of its admins. Nobody else makes links into the network. */
-  private async requireRoster(): Promise<Place> {
+  private async requireRoster(): Promise<GroupRef> {
     const roster = await this.freshRoster();
     if (roster?.role !== 'admin') throw new Refusal({ code: 'not_admin' });
     return { id: roster.id, kind: 'network' };
   }
 
-  private groupAt(id: ChatId): (Place & { readonly isAdmin: boolean }) | undefined {
+  private groupAt(id: ChatId): (GroupRef & { readonly isAdmin: boolean }) | undefined {
     const chat = this.session.store.tables.chat.at(id).peek();
     return chat?.role && chat.kind !== 'dm' ? { id, kind: chat.kind, isAdmin: chat.role === 'admin' } : undefined;
   }
@@ -112,7 +112,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   async replacing(old: Address, admin: boolean): Promise<Link> {
     const roster = await this.requireRoster();
     for (const earlier of (await this.parts.roster.verify()).unusedLinksFor(old))
-      await endLink(this.session, roster, earlier, true);
+      await terminateLink(this.session, roster, earlier, true);
     const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old, admin };
     await this.add(roster, plan);
     return this.made(plan);
@@ -200,14 +200,17 @@ export class LinkActions implements Omit<Links, 'revoke'> {
         if (roster?.role === 'admin') await this.add({ id: roster.id, kind: 'network' }, plan);
       } catch (e) {
         // Otherwise the group would list a link that lets no new people in.
-        await endLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
+        await terminateLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
         throw e;
       }
       return this.made(plan);
     });
   }
 
-  private add(place: Place, { link, expires, uses, group, forNodes, replaces, admin, approval }: Plan): Promise<void> {
+  private add(
+    place: GroupRef,
+    { link, expires, uses, group, forNodes, replaces, admin, approval }: Plan,
+  ): Promise<void> {
     const terms = writeTerms({
       expires: uint(expires, 8),
       uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
@@ -290,7 +293,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       const { session } = this;
       const roster = await this.freshRoster();
       const group = link.group && this.groupAt(link.group.id);
-      const places: Place[] = [
+      const places: GroupRef[] = [
         ...(group?.isAdmin ? [group] : []),
         ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
       ];
@@ -299,9 +302,10 @@ export class LinkActions implements Omit<Links, 'revoke'> {
         const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
         if (!invitation) continue;
         // A void join would not keep its key from joining the network again. But a flood is too large to be named.
-        const removesEach = place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_NAMED_UNASKED;
-        if (removeInvitees && !removesEach) await voidLink(session, place, invitation);
-        else await endLink(session, place, link.id, confirmed || removeInvitees !== undefined);
+        const removesEach =
+          place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_UNCONFIRMED_JOINS;
+        if (removeInvitees && !removesEach) await revokeLinkAndJoins(session, place, invitation);
+        else await terminateLink(session, place, link.id, confirmed || removeInvitees !== undefined);
         if (removeInvitees && removesEach) await removeInvitees(link.id);
       }
       if (group) await this.parts.groups.refresh(group.id);

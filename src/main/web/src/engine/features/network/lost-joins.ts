@@ -4,7 +4,7 @@ import type { ChatId } from '../../../model';
 import { tolerate } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { MINUTE } from '../../base/time';
-import { whileDue } from '../../base/while-due';
+import { retryWhileDue } from '../../base/retry';
 import type { Status } from '../../store/status';
 import { withoutRole } from '../../sync/chats';
 import type { Groups } from '../../sync/groups';
@@ -49,7 +49,7 @@ export function watchLostJoins(
   };
   const stops = [
     lost.subscribe(() => (pauseMs = INITIAL_BACKOFF_MS)),
-    whileDue(
+    retryWhileDue(
       session,
       computed(() => lost.value.length > 0),
       async () => {

@@ -16,7 +16,7 @@ function requireMatch(condition: unknown): asserts condition {
 }
 
 /** @param api signs with the link's key */
-export async function askOffer(api: Api, link: JoinLink): Promise<Offer> {
+export async function fetchOffer(api: Api, link: JoinLink): Promise<Offer> {
   const path = link.form === 'group' ? `/invitation?group=${link.lead}` : '/invitation';
   const peer = api.isAway ? undefined : api.siblings.lastChosen;
   const answer = await jsonOf<Offer>(await api.request('GET', path, '', {}, peer));

@@ -6,7 +6,7 @@ import { hasCode } from '../../sync/node/api';
 import type { Session } from '../../sync/session';
 import { postListedJoin } from '../listed/listing';
 import { JoinLink } from './link';
-import { askOffer, postJoin } from './offer';
+import { fetchOffer, postJoin } from './offer';
 
 /**
  * Tries the link again by which the user has joined, which may be valid still. Returns whether she is in again. If not, the
@@ -22,7 +22,7 @@ export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
   try {
     const link = JoinLink.parse(code);
     const asLink = api.signedBy(link.signer);
-    const { group, ...offer } = await askOffer(asLink, link);
+    const { group, ...offer } = await fetchOffer(asLink, link);
     // She may have left the group by whose link she came into the network.
     await postJoin(api, asLink, { ...offer, ...(group && joinedBy[group.chat_id] && { group }) });
     return true;

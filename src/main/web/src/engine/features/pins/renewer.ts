@@ -43,9 +43,9 @@ export class PinRenewer {
     for (const pin of pins) copies.set(pin, await this.renewals.of(pin.id, (await this.stored(pin))?.author));
     const records = [...copies.values()].flat().map(({ record }) => record);
     // The HLC timestamp of a copy is not signed, so a copy replaces no stored message.
-    const news: WireMessage[] = [];
-    for (const record of records) if (!(await this.stored({ id: record.msg_id }))) news.push(record);
-    await ingest.take(id, news, { renewedPins: pins.map(pin => pin.id) });
+    const incoming: WireMessage[] = [];
+    for (const record of records) if (!(await this.stored({ id: record.msg_id }))) incoming.push(record);
+    await ingest.take(id, incoming, { renewedPins: pins.map(pin => pin.id) });
     const state = await this.stateOf(pins);
 
     const [current, expired]: [WireMessage[], MessageId[]] = [[], []];

@@ -29,7 +29,7 @@ export function mutesIn(entries: readonly Entry[], self: Address, now: Time): st
 }
 
 /** A node at which the user has no subscription learns nothing. */
-async function tellMutes(api: Api, body: string): Promise<void> {
+async function uploadMutes(api: Api, body: string): Promise<void> {
   try {
     const { subscriptions } = await api.get<{ subscriptions: unknown[] }>('/push');
     if (subscriptions.length > 0) await api.request('PUT', '/push', body);
@@ -40,10 +40,10 @@ async function tellMutes(api: Api, body: string): Promise<void> {
 }
 
 /** The other devices of the user may have subscribed at any node. */
-export class MuteTeller {
+export class MuteUploader {
   private body = '';
   /** What each node was told last, by its URL. */
-  private readonly told = new Map<string, string>();
+  private readonly uploaded = new Map<string, string>();
   private readonly busy = new Set<string>();
   private cancelRetry: Cancel | undefined;
 
@@ -56,33 +56,33 @@ export class MuteTeller {
 
   tell(entries: readonly Entry[]): void {
     this.body = mutesIn(entries, this.session.self, this.session.env.now()) ?? '';
-    if (this.body) this.tellAll();
+    if (this.body) this.uploadToAll();
   }
 
-  private tellAll(): void {
+  private uploadToAll(): void {
     const { api, store } = this.session;
     const list = store.tables.nodes.at('current').peek();
     const home = list?.homeRemoved ? [] : [list && { url: api.base, peer: list.home }];
     for (const node of [...home, ...othersIn(list, api.base)])
-      this.session.background(this.tellNode(new Api(this.session.env, api.base, api.signer, () => node)));
+      this.session.background(this.uploadToNode(new Api(this.session.env, api.base, api.signer, () => node)));
   }
 
   /** Each node gets one request at a time. A node that hangs does not hold up the others. */
-  private async tellNode(node: Api): Promise<void> {
+  private async uploadToNode(node: Api): Promise<void> {
     const { url } = node;
     if (this.busy.has(url)) return;
     this.busy.add(url);
     try {
-      while (this.told.get(url) !== this.body && !this.end.aborted) {
+      while (this.uploaded.get(url) !== this.body && !this.end.aborted) {
         const { body } = this;
-        this.told.delete(url);
-        await tellMutes(node, body);
-        this.told.set(url, body);
+        this.uploaded.delete(url);
+        await uploadMutes(node, body);
+        this.uploaded.set(url, body);
       }
     } catch (e) {
       reportIfUnexpected(this.session.env, e);
       this.cancelRetry?.();
-      if (!this.end.aborted) this.cancelRetry = this.session.env.after(RETRY_MS, () => this.tellAll());
+      if (!this.end.aborted) this.cancelRetry = this.session.env.after(RETRY_MS, () => this.uploadToAll());
     } finally {
       this.busy.delete(url);
     }

@@ -24,7 +24,7 @@ export function lastLeave(state: GroupState, ops: readonly Op[], user: Address):
   const ends = ops.filter(
     op => op.op === 'remove' && op.target === user && !isLimited(op.role) && BigInt(op.hlc) >= since,
   );
-  const isRemoved = ends.some(({ author, op_id }) => author !== user && state.counting.has(op_id));
+  const isRemoved = ends.some(({ author, op_id }) => author !== user && state.authorized.has(op_id));
   return isRemoved ? undefined : ends.find(({ author }) => author === user);
 }
 

@@ -103,12 +103,12 @@ export function resume(parts: LockOutParts): Promise<void> {
   if (!running.has(parts.session))
     running.set(
       parts.session,
-      carryOut(parts).finally(() => running.delete(parts.session)),
+      executePlan(parts).finally(() => running.delete(parts.session)),
     );
   return running.get(parts.session)!;
 }
 
-function carryOut(parts: LockOutParts): Promise<void> {
+function executePlan(parts: LockOutParts): Promise<void> {
   const { store, api, self, env } = parts.session;
   return store.tabs.exclusively('lock-out', async () => {
     const stored = await planOf(parts.session);
@@ -117,13 +117,13 @@ function carryOut(parts: LockOutParts): Promise<void> {
     try {
       await within(env, FETCH_MS, fetchDialogs(parts));
       await within(env, GROUPS_MS, handOverAll(parts, next.address));
-      await persistently(env, () => leaveRoster(parts, next));
+      await withRetries(env, () => leaveRoster(parts, next));
     } catch (e) {
       // The leave may have been stored although its answer was lost.
       if (!isRefused(e) && !hasCode(e, 'not_member')) throw e;
     }
     try {
-      await persistently(env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
+      await withRetries(env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
     } catch (e) {
       if (!isRefused(e)) throw e;
       // Somebody else was first. The new key is kept for an admin's link.
@@ -135,7 +135,7 @@ function carryOut(parts: LockOutParts): Promise<void> {
 }
 
 /** Many requests in a row can reach the node's rate limit. */
-async function persistently(env: Environment, work: () => Promise<unknown>): Promise<void> {
+async function withRetries(env: Environment, work: () => Promise<unknown>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return void (await work());

@@ -27,10 +27,10 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
   const others = keys.flatMap(one => changes.invitedBy(one)).filter(one => !keys.includes(one));
   const { log } = (await parts.session.store.tables.group.read(parts.roster.id!)) ?? {};
   const admitted = new Map(log?.access.map(({ user, received }) => [user, received]));
-  const letIn = (await Directory.of(parts).removable(others))
+  const invitees = (await Directory.of(parts).removable(others))
     .map(({ address, since_ts }) => ({ address, since: admitted.get(address) ?? since_ts }))
     .sort((a, b) => b.since - a.since);
-  const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
+  const named = [...earlier, ...keys, ...invitees.map(({ address }) => address)];
   await parts.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(parts.session.env));
   const person = (address: Address) => parts.people.at(address).peek();
   return {
@@ -38,7 +38,7 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
     wasAdmin: keys.some(one => changes.wasAdmin(one)),
     returnsAsAdmin: changes.endedAsAdmin(key),
     followers: keys.filter(one => one !== key && changes.isMember(one)).map(person),
-    letIn: letIn.map(({ address, since }) => ({ person: person(address), since })),
+    invitees: invitees.map(({ address, since }) => ({ person: person(address), since })),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Copies the history to a device that was just linked. This folder is loaded lazily, by the leader tab. */
 import { computed } from '@preact/signals';
-import { whileDue } from '../../base/while-due';
+import { retryWhileDue } from '../../base/retry';
 import { Receiver } from './receiver';
 import { Sender } from './sender';
 import type { TransferParts } from './side';
@@ -21,7 +21,7 @@ export function runTransfer(parts: TransferParts, id: string, end: AbortSignal):
     );
   });
   let idle = 0;
-  const stop = whileDue(parts.session, isDue, async signal => {
+  const stop = retryWhileDue(parts.session, isDue, async signal => {
     if (!(await side.step(signal))) return Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** idle++);
     idle = 0;
     return true;

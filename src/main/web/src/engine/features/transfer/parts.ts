@@ -3,7 +3,7 @@ import type { Files } from '../files/files';
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address } from '../../../model';
 import { concat, hex, unhex } from '../../base/bytes';
-import { severalAtOnce } from '../../base/lists';
+import { forEachConcurrently } from '../../base/lists';
 import {
   idInList,
   idOfBytes,
@@ -66,7 +66,7 @@ export async function upload(parts: Carrier, { file, list, pieces }: SealedFile,
   const [path, how] = [filePath(self, file.id), { isUrgent: false, signal }];
   await api.record(ownDialog(self), file.id, recordSize(file.size));
   await api.put(`${path}/list`, list, unhex(file.id), how);
-  await severalAtOnce(indexesOf(file.size), MAX_BULK_REQUESTS, at =>
+  await forEachConcurrently(indexesOf(file.size), MAX_BULK_REQUESTS, at =>
     api.put(`${path}/pieces/${at}`, pieces[at]!, idInList(list, at), how),
   );
 }
@@ -75,7 +75,7 @@ export async function upload(parts: Carrier, { file, list, pieces }: SealedFile,
 export async function download(parts: Carrier, { files }: Part, signal: AbortSignal): Promise<Uint8Array[]> {
   const pieces = files.flatMap(file => indexesOf(file.size).map(index => ({ file, index })));
   const slices: Uint8Array[] = [];
-  await severalAtOnce([...pieces.entries()], MAX_BULK_REQUESTS, async ([at, { file, index }]) => {
+  await forEachConcurrently([...pieces.entries()], MAX_BULK_REQUESTS, async ([at, { file, index }]) => {
     const path = `${filePath(parts.session.self, file.id)}/pieces/${index}`;
     const piece = await parts.files.api.get(path, pieceLength(file.size, index), { isUrgent: false, signal });
     const slice = openPiece(file, contextOf(parts), index, piece);

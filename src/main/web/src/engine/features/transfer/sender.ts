@@ -73,7 +73,7 @@ export class Sender extends Side {
     try {
       for (const one of sealed) await upload(this.parts, one, signal);
     } catch (e) {
-      if (hasCode(e, 'quota_exceeded', 'disk_low')) return this.useLessRoom(taken.length, content.length);
+      if (hasCode(e, 'quota_exceeded', 'disk_low')) return this.reduceStorageUse(taken.length, content.length);
       throw e;
     }
     const { count, parts = [], bytes: before = 0 } = this.state;
@@ -86,7 +86,7 @@ export class Sender extends Side {
   }
 
   /** First fewer parts wait at a time, and then they get smaller. It gives up if not even one record fits. */
-  private async useLessRoom(records: number, bytes: number): Promise<true> {
+  private async reduceStorageUse(records: number, bytes: number): Promise<true> {
     const { parts = [] } = this.state;
     if (this.window > 1) this.window = Math.max(1, parts.length);
     else if (records > 1) this.partBytes = bytes / 2;

@@ -2,7 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { TransferOutcome } from '../../../model';
 import { DAY } from '../../base/time';
 import type { Transfer } from '../../store/documents';
-import type { Room } from '../../store/room';
+import type { StorageMonitor } from '../../store/storage-monitor';
 import type { Status } from '../../store/status';
 import type { Chats } from '../../sync/chats';
 import type { ArchiveParts } from '../archive/contents';
@@ -11,13 +11,13 @@ import { Notes } from './notes';
 import { withdraw } from './parts';
 
 /** A transfer ends after so long without progress, so that its files do not stay. */
-const PATIENCE_MS = 7 * DAY;
+const TIMEOUT_MS = 7 * DAY;
 
 const OUTCOMES: readonly TransferOutcome[] = ['done', 'stopped', 'no_space', 'damaged', 'expired'];
 
 export interface TransferParts extends ArchiveParts {
   readonly status: ReadonlySignal<Status>;
-  readonly room: Room;
+  readonly room: StorageMonitor;
   readonly chats: Chats;
   readonly files: Files;
 }
@@ -62,7 +62,7 @@ export abstract class Side {
   async step(signal: AbortSignal): Promise<boolean> {
     if (this.state.outcome) return this.cleanUp();
     if (await this.advance(signal)) return true;
-    return this.parts.session.env.now() - this.state.active > PATIENCE_MS && this.end('expired');
+    return this.parts.session.env.now() - this.state.active > TIMEOUT_MS && this.end('expired');
   }
 
   private async cleanUp(): Promise<true> {

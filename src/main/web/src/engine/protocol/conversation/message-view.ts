@@ -97,7 +97,7 @@ function shown(
     content = { ...content, text, markdown, mentions };
   }
   if (content.mentions)
-    content = { ...content, mentions: content.mentions.filter(one => counts(one, edit ?? message, facts)) };
+    content = { ...content, mentions: content.mentions.filter(one => isAllowedMention(one, edit ?? message, facts)) };
   const question = questionOf(content);
   return {
     state: 'shown',
@@ -129,5 +129,5 @@ function latestEdit(message: Posted, text: Text, changes: readonly Posted[], fac
   return latest;
 }
 
-const counts = ({ user }: Mention, { author, hlc }: Posted, facts: ChatFacts): boolean =>
+const isAllowedMention = ({ user }: Mention, { author, hlc }: Posted, facts: ChatFacts): boolean =>
   user === ALL ? isAdminSince(facts, author, hlc) : isMember(facts, user) || isMember(facts, user, hlc);

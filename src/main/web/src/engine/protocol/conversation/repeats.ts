@@ -28,5 +28,5 @@ function wordsOf(message: Stored): string {
 }
 
 /** Whether two readable texts are attempts of one. A repeat is never the first attempt of another. */
-export const areTwins = (one: Stored, other: Stored): boolean =>
+export const areDuplicates = (one: Stored, other: Stored): boolean =>
   (firstAttemptOf(one) ?? one.id) === (firstAttemptOf(other) ?? other.id) && wordsOf(one) === wordsOf(other);

@@ -33,7 +33,7 @@ export interface Writer {
 }
 
 /** Whether a key was made for the membership as it is now. */
-export const fits = ({ state, shared }: ChatKey, { states }: Audience): boolean =>
+export const isCurrentKey = ({ state, shared }: ChatKey, { states }: Audience): boolean =>
   state === (shared ? states.shared : states.unshared);
 
 /** Anybody can grant a key, so only a message shows that a reader trusts it. A channel's admin trusts only admins. */
@@ -44,7 +44,7 @@ function isTrusted({ writers = [] }: HeldKey, { readers, admins }: Audience, sel
 export function mayWriteWith(key: HeldKey, audience: Audience, { self, now, messageDays }: Writer): boolean {
   const maxAge = Math.min(MAX_AGE_DAYS, messageDays * AGE_SHARE) * DAY;
   const isFresh = key.made <= now + MAX_AHEAD_MS && key.made >= now - maxAge;
-  return isFresh && key.grant !== undefined && fits(key, audience) && isTrusted(key, audience, self);
+  return isFresh && key.grant !== undefined && isCurrentKey(key, audience) && isTrusted(key, audience, self);
 }
 
 /** The newest key that may be written with. */

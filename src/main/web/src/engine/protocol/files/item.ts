@@ -36,7 +36,7 @@ export const encryptedFiles = (items: readonly FileItem[]): EncryptedFile[] =>
   items.flatMap(item => (item.thumbnail ? [item, item.thumbnail] : [item]));
 
 /** What a device stores a file under. It includes the key, so it cannot be linked to a message that was erased. */
-export const heldName = ({ chat, author }: FileContext, { key, id, size }: EncryptedFile): string =>
+export const storedFileName = ({ chat, author }: FileContext, { key, id, size }: EncryptedFile): string =>
   hex(hash('parley/held-file/1', unhex(key), unhex(id), uint(size, 4), unhex(chat), unhex(author)));
 
 export const attachmentOf = ({

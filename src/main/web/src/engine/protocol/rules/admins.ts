@@ -8,16 +8,16 @@ import type { Graph } from './graph';
 export const isAdd = (op: Op, role: OpRole): boolean => op.op === 'add' && op.role === role;
 
 /** Whether an op removes an admin or a member, or makes its target a plain member. */
-export const lowers = (op: Op): boolean => (op.op === 'remove' && !isLimited(op.role)) || isAdd(op, 'member');
+export const removesOrDemotes = (op: Op): boolean => (op.op === 'remove' && !isLimited(op.role)) || isAdd(op, 'member');
 
 /** For each op the oldest add of its author by which it counts: -1 for the create, undefined if there is none. */
-export type Powers = readonly (number | undefined)[];
+export type Authorities = readonly (number | undefined)[];
 
 /**
  * Whether an op counts by an add depends only on older adds, so one pass is enough. For each add it looks only at the
  * ops by and about that admin, unless an op is concurrent with the admin's own resignation.
  */
-export function countAdminOps(graph: Graph): Powers {
+export function authorizeAdminOps(graph: Graph): Authorities {
   const { ops } = graph;
   const authorizedBy: (number | undefined)[] = ops.map((_, i) => (i === 0 ? -1 : undefined));
   /** The ops that don't count yet, by author. */
@@ -25,7 +25,7 @@ export function countAdminOps(graph: Graph): Powers {
   const lowering = new Map<Address, number[]>();
   ops.forEach((op, i) => {
     if (op.op !== 'create') append(undecided, op.author, i);
-    if (lowers(op)) append(lowering, op.target, i);
+    if (removesOrDemotes(op)) append(lowering, op.target, i);
   });
   ops.forEach((op, add) => {
     const own = undecided.get(op.target);

@@ -4,7 +4,7 @@ import { append } from '../../base/lists';
 import type { Op } from '../group';
 import { isLimited } from '../records';
 import { hasFlag, Term } from '../terms';
-import type { Powers } from './admins';
+import type { Authorities } from './admins';
 import type { Graph } from './graph';
 
 /** Whether an op is the removal of a person by somebody else. */
@@ -12,14 +12,14 @@ export const removesAnother = ({ op, role, author, target }: Op): boolean =>
   op === 'remove' && !isLimited(role) && author !== target;
 
 /** Returns a test of whether an op bans a join of its target. Both are given by index. */
-export function findBans(graph: Graph, powers: Powers): (removal: number, join: number) => boolean {
+export function findBans(graph: Graph, authorities: Authorities): (removal: number, join: number) => boolean {
   const create = graph.ops[0]!;
   // A roster has a stricter rule of its own.
   if (create.kind === 'network') return () => false;
   const bans = new Set<number>();
   const adminsAdds = new Map<Address, number[]>();
   graph.ops.forEach((op, i) => {
-    if (powers[i] === undefined) return;
+    if (authorities[i] === undefined) return;
     if (op.op === 'add' && !isLimited(op.role)) append(adminsAdds, op.target, i);
     if (removesAnother(op)) bans.add(i);
   });

@@ -4,29 +4,29 @@
  */
 import { type Grant, type GroupState, type Op } from '../group';
 import { isLimited } from '../records';
-import { lowers } from './admins';
+import { removesOrDemotes } from './admins';
 import { inviterOf, permits } from './limited';
 
-type Delta = Pick<GroupState, 'grants' | 'heads' | 'counting' | 'complete'>;
+type Delta = Pick<GroupState, 'grants' | 'heads' | 'authorized' | 'complete'>;
 
 /** Returns what a new op changes in the state of `ops`; undefined if only the full resolver can tell. */
 export function applyOp(state: GroupState, ops: readonly Op[], op: Op): Delta | undefined {
   const { op_id: id, prev = [] } = op;
-  const isLeaf = prev.every(one => state.counting.has(one)) && !ops.some(one => one.prev?.includes(id));
+  const isLeaf = prev.every(one => state.authorized.has(one)) && !ops.some(one => one.prev?.includes(id));
   if (!isLeaf || !concernsOnlyTarget(state, ops, op)) return undefined;
   const link = permittingAdd(state, ops, op);
   if (!link && !isByAdminAfterHeads(state, ops, op)) return undefined;
 
   const depth = 1 + Math.max(...prev.map(one => state.complete.get(one)!));
   const isOlder = (one: string): boolean => (state.complete.get(one)! - depth || (one < id ? -1 : 1)) < 0;
-  const counting = [...state.counting];
-  counting.splice(counting.findLastIndex(isOlder) + 1, 0, id);
+  const authorized = [...state.authorized];
+  authorized.splice(authorized.findLastIndex(isOlder) + 1, 0, id);
   const grants = state.grants.map(one => (op.op === 'remove' && one.user === op.target ? revoked(one, op) : one));
   if (op.op === 'add') grants.splice(grants.findLastIndex(({ add }) => isOlder(add)) + 1, 0, grantOf(state, op, link));
   return {
     grants,
     heads: link ? state.heads : [id],
-    counting: new Set(counting),
+    authorized: new Set(authorized),
     complete: new Map(state.complete).set(id, depth),
   };
 }
@@ -39,12 +39,12 @@ function concernsOnlyTarget(state: GroupState, ops: readonly Op[], op: Op): bool
   if (author === target || (role !== 'member' && role !== 'invitation')) return false;
   const related = ops.filter(one => one.author === target || one.target === target);
   const isPlain = (one: Op): boolean =>
-    one.op === 'add' && state.counting.has(one.op_id) && (one.target !== target || one.role === role);
+    one.op === 'add' && state.authorized.has(one.op_id) && (one.target !== target || one.role === role);
   if (!related.every(isPlain) || state.grants.some(({ user, endedBy }) => user === target && endedBy)) return false;
   if (op.op !== 'remove') return op.op === 'add';
   if (role === 'member' && ops.some(one => inviterOf(one, isRoster(state)) === target)) return false;
   const limited = new Set(state.grants.flatMap(({ add, byLink }) => (byLink ? add : [])));
-  const byAdmins = ops.filter(({ op_id }) => state.counting.has(op_id) && !limited.has(op_id));
+  const byAdmins = ops.filter(({ op_id }) => state.authorized.has(op_id) && !limited.has(op_id));
   const named = new Set([...byAdmins, op].flatMap(({ prev = [] }) => prev));
   return related.every(({ op_id }) => !limited.has(op_id) || named.has(op_id));
 }
@@ -59,7 +59,7 @@ function permittingAdd(state: GroupState, ops: readonly Op[], op: Op): Op | unde
 
 function isByAdminAfterHeads({ grants, heads }: GroupState, ops: readonly Op[], { author, prev = [] }: Op): boolean {
   const isAdmin = grants.some(({ user, role, endedBy }) => user === author && role === 'admin' && !endedBy);
-  const hasResigned = ops.some(one => one.author === author && one.target === author && lowers(one));
+  const hasResigned = ops.some(one => one.author === author && one.target === author && removesOrDemotes(one));
   return isAdmin && !hasResigned && heads.every(head => prev.includes(head));
 }
 

@@ -66,7 +66,7 @@ export class KeyChanges {
   ) {
     const byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
-    for (const op of ops) if (removesAnother(op) && state.counting.has(op.op_id)) append(this.bans, op.target, op);
+    for (const op of ops) if (removesAnother(op) && state.authorized.has(op.op_id)) append(this.bans, op.target, op);
     for (const grant of state.grants) {
       const op = byId.get(grant.add)!;
       if (grant.role === 'invitation' && hasFlag(op, Term.admin)) this.forAdmins.push(grant);
@@ -77,7 +77,7 @@ export class KeyChanges {
       if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
     }
     this.joinsWithApproval = new Set([...this.withApproval.keys()].flatMap(add => this.joins.get(add) ?? []));
-    const everyone = [...state.counting]
+    const everyone = [...state.authorized]
       .map(id => byId.get(id)!)
       .map(({ op, terms }) => (op === 'configure' ? readTerms(terms).get(Term.everyone) : undefined))
       .findLast(ids => ids && ids.length % ID_BYTES === 0);
@@ -97,11 +97,11 @@ export class KeyChanges {
         ?.slice()
         .sort((a, b) => a.ts - b.ts || (a.op_id < b.op_id ? -1 : 1))[0] ??
       this.ops.find(({ op_id }) => op_id === this.byAdmins(key)[0]!.add)!;
-    const ends = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
+    const terminators = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
     const bans = [...this.bans].flatMap(([key, ops]) =>
       membershipsOf(this.state, key).some(({ endedBy }) => endedBy) ? [] : ops,
     );
-    return [...ends, ...bans, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
+    return [...terminators, ...bans, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
   }
 
   /** Whether an op is here with all that came before it. */
@@ -282,16 +282,16 @@ export class KeyChanges {
   }
 
   /** When a key went out. */
-  private timeOut(key: Address): Time {
-    const ends = membershipsOf(this.state, key).flatMap(({ until }) => until ?? []);
+  private departureTime(key: Address): Time {
+    const terminators = membershipsOf(this.state, key).flatMap(({ until }) => until ?? []);
     const signed = this.leaves.get(key)?.[0]?.hlc ?? this.byAdmins(key)[0]?.from ?? 0n;
-    return timeOf(String(ends.at(-1) ?? signed));
+    return timeOf(String(terminators.at(-1) ?? signed));
   }
 
   successionOf(key: Address): Succession | undefined {
     if (!this.isRetired(key) && !(this.isOut(key) && this.byAdmins(key).length > 0)) return undefined;
     const believed = this.nextOf(key);
-    return { ...believed, rivals: this.followersOf(key, believed.next), time: this.timeOut(key) };
+    return { ...believed, rivals: this.followersOf(key, believed.next), time: this.departureTime(key) };
   }
 }
 

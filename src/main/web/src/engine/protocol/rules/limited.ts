@@ -3,7 +3,7 @@ import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
 import { addressIn, hasFlag, Term } from '../terms';
-import { isAdd, type Powers } from './admins';
+import { isAdd, type Authorities } from './admins';
 import type { Graph } from './graph';
 
 /** An add of a link or a node that counts. */
@@ -11,7 +11,7 @@ export interface LimitedAdd {
   /** The member who asked a node for the link, or else the add's author. */
   readonly maker: Address;
   /** The admins' ops that end it. */
-  readonly ends: readonly number[];
+  readonly terminators: readonly number[];
 }
 
 export interface Limited {
@@ -35,36 +35,37 @@ export function permits(add: Op, op: Op, isRoster: boolean): boolean {
 }
 
 /** A limited op rests only on the admins' ops and on the one older op that it names, so one pass is enough. */
-export function countLimitedOps(graph: Graph, powers: Powers): Limited {
+export function authorizeLimitedOps(graph: Graph, authorities: Authorities): Limited {
   const isRoster = graph.ops[0]!.kind === 'network';
 
   const possibleEnds = new Map<Address, number[]>();
   graph.ops.forEach((op, i) => {
-    if (powers[i] !== undefined && (op.op === 'remove' || isAdd(op, 'member'))) append(possibleEnds, op.target, i);
+    if (authorities[i] !== undefined && (op.op === 'remove' || isAdd(op, 'member'))) append(possibleEnds, op.target, i);
   });
 
   function describe(add: Op, index: number): LimitedAdd {
     const endsOf = (key: Address, isEnd: (op: Op) => boolean): number[] =>
       (possibleEnds.get(key) ?? []).filter(i => graph.isAfter(i, index) && isEnd(graph.ops[i]!));
     const removals = endsOf(add.target, ({ op, role }) => op === 'remove' && role === add.role);
-    if (add.role === 'node') return { maker: add.author, ends: removals };
+    if (add.role === 'node') return { maker: add.author, terminators: removals };
     const asker = inviterOf(add, isRoster);
     const maker = asker ?? add.author;
-    const ends = [
+    const terminators = [
       ...removals,
       ...endsOf(add.author, ({ role }) => role !== 'invitation'),
       ...(asker ? endsOf(maker, ({ op, role }) => op === 'remove' && role !== 'invitation') : []),
     ];
-    return { maker, ends };
+    return { maker, terminators };
   }
 
   const adds = new Map<number, LimitedAdd>();
   const ops = new Map<number, LimitedAdd>();
   graph.ops.forEach((op, i) => {
-    if (powers[i] === undefined) {
+    if (authorities[i] === undefined) {
       const named = op.prev?.length === 1 ? graph.named(op)[0]! : -1;
       const add = adds.get(named);
-      if (!add || !permits(graph.ops[named]!, op, isRoster) || !add.ends.every(end => graph.isAfter(end, i))) return;
+      if (!add || !permits(graph.ops[named]!, op, isRoster) || !add.terminators.every(end => graph.isAfter(end, i)))
+        return;
       ops.set(i, add);
     }
     if (isAdd(op, 'invitation') || (isRoster && isAdd(op, 'node'))) adds.set(i, describe(op, i));

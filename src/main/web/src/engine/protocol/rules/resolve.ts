@@ -6,11 +6,11 @@ import type { Grant, GroupState, Membership, Op } from '../group';
 import { descriptionIn, pinsIn } from '../group-info';
 import { isLimited, type OpRole } from '../records';
 import { hasFlag, historyIn, Term } from '../terms';
-import { countAdminOps, isAdd, type Powers } from './admins';
+import { authorizeAdminOps, isAdd, type Authorities } from './admins';
 import { findBans } from './bans';
 import { Graph, TooComplex } from './graph';
 import { applyOp } from './incremental';
-import { countLimitedOps, type Limited } from './limited';
+import { authorizeLimitedOps, type Limited } from './limited';
 
 /** Resolving more ops would block the page for seconds. */
 export const MAX_OPS = 20_000;
@@ -31,10 +31,10 @@ export function resolve(ops: readonly Op[]): GroupState | undefined {
 
 function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const { ops } = graph;
-  const powers = countAdminOps(graph);
-  const limited = countLimitedOps(graph, powers);
-  const byAdmins = [...ops.keys()].filter(i => powers[i] !== undefined);
-  const counting = [...ops.keys()].filter(i => powers[i] !== undefined || limited.ops.has(i));
+  const authorities = authorizeAdminOps(graph);
+  const limited = authorizeLimitedOps(graph, authorities);
+  const byAdmins = [...ops.keys()].filter(i => authorities[i] !== undefined);
+  const authorized = [...ops.keys()].filter(i => authorities[i] !== undefined || limited.ops.has(i));
   const listed = ops[0]!.kind !== 'network' && hasFlag(ops[0]!, Term.listed);
   const node = listed ? ops[0]!.author : undefined;
   const covered = graph.ancestorsOf(byAdmins);
@@ -57,8 +57,8 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)
       .sort(),
-    ...indexGrants(grantsOf(graph, all, counting, powers, limited), node),
-    counting: new Set(counting.map(i => ops[i]!.op_id)),
+    ...indexGrants(grantsOf(graph, all, authorized, authorities, limited), node),
+    authorized: new Set(authorized.map(i => ops[i]!.op_id)),
     complete: graph.depths,
   };
 }
@@ -70,52 +70,58 @@ function indexGrants(all: readonly Grant[], node: Address | undefined) {
   const byUser = new Map<Address, Membership[]>();
   memberships.forEach(one => append(byUser, one.user, one));
   const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
-  const ends = new Set(grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
-  return { grants, memberships, byUser, admins: [...new Set(admins.map(({ user }) => user))], ends };
+  const terminators = new Set(grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
+  return { grants, memberships, byUser, admins: [...new Set(admins.map(({ user }) => user))], terminators };
 }
 
 const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 /** Whether an op takes a role from its target, if its author may do that. */
-function takes(op: Op, role: OpRole): boolean {
+function revokes(op: Op, role: OpRole): boolean {
   if (op.op === 'remove') return isLimited(role) ? op.role === role : !isLimited(op.role);
   return role === 'admin' && isAdd(op, 'member');
 }
 
 /** The adds that count, each with the time at which it was taken back. */
-function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: Powers, limited: Limited): Grant[] {
-  const trunk = graph.ancestorsOf(counting);
-  counting.forEach(i => trunk.add(i));
-  const mayTake = (op: Op): boolean => op.op === 'remove' || isAdd(op, 'member');
+function grantsOf(
+  graph: Graph,
+  all: readonly Op[],
+  authorized: number[],
+  authorities: Authorities,
+  limited: Limited,
+): Grant[] {
+  const trunk = graph.ancestorsOf(authorized);
+  authorized.forEach(i => trunk.add(i));
+  const mayRevoke = (op: Op): boolean => op.op === 'remove' || isAdd(op, 'member');
 
   const removals = new Map<Address, number[]>();
   graph.ops.forEach((op, i) => {
-    if (powers[i] !== undefined && mayTake(op)) append(removals, op.target, i);
+    if (authorities[i] !== undefined && mayRevoke(op)) append(removals, op.target, i);
   });
   // A leave names only what it names of the trunk. So it needs no other ops, and its past may be incomplete.
   const leaves = new Map<Address, { op: Op; named: number[] }[]>();
-  for (const op of all.filter(op => op.author === op.target && mayTake(op))) {
+  for (const op of all.filter(op => op.author === op.target && mayRevoke(op))) {
     const named = graph.named(op).filter(i => trunk.has(i));
     append(leaves, op.target, { op, named });
   }
 
-  const bans = findBans(graph, powers);
-  return counting.flatMap(add => {
+  const bans = findBans(graph, authorities);
+  return authorized.flatMap(add => {
     const { op, op_id, target, author, ...fields } = graph.ops[add]!;
     const role = add === 0 ? 'admin' : fields.role;
     if (add > 0 && (op !== 'add' || (isLimited(role) && !limited.adds.has(add)))) return [];
     const link = limited.ops.get(add);
     const reaches = (removal: number): boolean => graph.isAfter(removal, add) || (!!link && bans(removal, add));
-    const ends =
-      limited.adds.get(add)?.ends ??
+    const terminators =
+      limited.adds.get(add)?.terminators ??
       (removals.get(target) ?? []).filter(
-        i => reaches(i) && takes(graph.ops[i]!, role) && (role === 'member' || powers[i]! < add),
+        i => reaches(i) && revokes(graph.ops[i]!, role) && (role === 'member' || authorities[i]! < add),
       );
     const left = (leaves.get(target) ?? []).filter(({ op, named }) => {
       graph.countCheck();
-      return takes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
+      return revokes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
     });
-    const [first] = [...ends.map(i => graph.ops[i]!), ...left.map(({ op }) => op)].sort(
+    const [first] = [...terminators.map(i => graph.ops[i]!), ...left.map(({ op }) => op)].sort(
       (a, b) => Number(BigInt(a.hlc) - BigInt(b.hlc)) || (a.op_id < b.op_id ? -1 : 1),
     );
     const from = BigInt(fields.hlc);
@@ -167,10 +173,10 @@ export function resolved(ops: readonly Op[]): GroupState | undefined {
 }
 
 /** Adds ops to a list, or replaces those with the same ids. Where it can, it derives the new state from the old one. */
-export function mergeOps(old: readonly Op[], news: readonly Op[]): readonly Op[] {
-  if (news.length === 0) return old;
-  const ops = [...new Map([...old, ...news].map(op => [op.op_id, op])).values()];
-  if (ops.length !== old.length + news.length || news.length > MAX_APPENDED || ops.length > MAX_OPS) return ops;
+export function mergeOps(old: readonly Op[], incoming: readonly Op[]): readonly Op[] {
+  if (incoming.length === 0) return old;
+  const ops = [...new Map([...old, ...incoming].map(op => [op.op_id, op])).values()];
+  if (ops.length !== old.length + incoming.length || incoming.length > MAX_APPENDED || ops.length > MAX_OPS) return ops;
   let state = states.get(old);
   for (let i = old.length; state && i < ops.length; i++) {
     const delta = applyOp(state, ops.slice(0, i), ops[i]!);

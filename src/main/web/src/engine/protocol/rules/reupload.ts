@@ -23,9 +23,11 @@ export function opsToReupload(
     const add = prev.length === 1 ? byId.get(prev[0]!) : undefined;
     return add?.op === 'add' && add.target === author && isLimited(add.role);
   };
-  const { counting, ends } = state;
+  const { authorized, terminators } = state;
   const lacking = ops.filter(isSigned).filter(({ op_id }) => missing.has(op_id));
-  const wanted = lacking.filter(op => ends.has(op.op_id) || (counting.has(op.op_id) && (isAdmin || !isJoin(op))));
+  const wanted = lacking.filter(
+    op => terminators.has(op.op_id) || (authorized.has(op.op_id) && (isAdmin || !isJoin(op))),
+  );
   const ordered = withAncestors(
     wanted.sort((a, b) => a.ts - b.ts),
     new Map(lacking.map(op => [op.op_id, op])),

@@ -11,14 +11,14 @@ import { isDeleted, isLate } from '../chat-state';
 import { changeDocument, type Found } from '../database';
 import type { Chat, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
-import { keptDays } from '../retention';
+import { retentionDays } from '../retention';
 import { putSigned } from '../signed';
 import type { Store, Written } from '../store';
 import { changedBy } from './outgoing';
 import { Update } from './update';
 
 /** What is written in the same transaction as some messages. */
-export interface Along {
+export interface ExtraWrites {
   readonly listing?: Listing;
   /** The signed forms of the user's own messages among them. */
   readonly signed?: readonly SignedCopy[];
@@ -64,7 +64,7 @@ export class Messages {
   async add(
     chat: ChatId,
     messages: readonly Message[],
-    { listing, signed = [], edit, cursor }: Along = {},
+    { listing, signed = [], edit, cursor }: ExtraWrites = {},
   ): Promise<Message[]> {
     const { self, env, store } = this.session;
     let node: Found<'node'> | undefined;
@@ -106,7 +106,7 @@ export class Messages {
     const facts = await this.loadFacts(id);
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
-      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), (keptDays(store) + 1) * DAY);
+      const update = new Update(rows, old, facts, this.session.api.confirmedNow(), (retentionDays(store) + 1) * DAY);
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

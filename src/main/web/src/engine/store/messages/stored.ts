@@ -25,7 +25,7 @@ import type { Change, Message } from '../documents';
 
 const PREVIEW_CHARS = 140;
 /** Larger pictures and voice messages are fetched only when the user opens them. */
-const MAX_UNASKED_BYTES = 16 * 1024 * 1024;
+const MAX_PREFETCH_BYTES = 16 * 1024 * 1024;
 /** Stands for a mention in a preview, since the reader's name for the person can change. */
 export const MENTION_MARK = '\ufffc';
 
@@ -44,10 +44,10 @@ function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: 
 export const idOf = ({ id, local }: Message): string => local ?? id;
 
 /** Of a file with a thumbnail, only that is fetched. */
-export const isFetchedUnasked = (file: FileItem): boolean =>
+export const isPrefetched = (file: FileItem): boolean =>
   kindOf(file) === 'video'
     ? file.thumbnail !== undefined
-    : file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
+    : file.size <= MAX_PREFETCH_BYTES && ['picture', 'voice'].includes(kindOf(file));
 
 export const postedOf = (message: Message): Posted => ({
   ...message,
@@ -95,11 +95,11 @@ const replaces = (one: Change, other: Change): boolean =>
  * Keeps what can still count, so that a flood takes bounded room. A known change gets the node's stamp.
  * Returns `known` if nothing is new.
  */
-export function mergeChanges(known: readonly Change[], news: readonly Change[]): readonly Change[] {
-  if (news.length === 0) return known;
+export function mergeChanges(known: readonly Change[], incoming: readonly Change[]): readonly Change[] {
+  if (incoming.length === 0) return known;
   const latest = new Map(known.map(change => [keyOf(change), change]));
   let hasChanged = false;
-  for (const change of news) {
+  for (const change of incoming) {
     const other = latest.get(keyOf(change));
     if (other && (other.id === change.id ? other.hlc === change.hlc : !replaces(change, other))) continue;
     latest.set(keyOf(change), change);
@@ -109,7 +109,7 @@ export function mergeChanges(known: readonly Change[], news: readonly Change[]):
 }
 
 /** What stays of an erased message. */
-export const remainsOf = ({ id, author, ts, hlc, encrypted, local, attempts }: Message, erased: Erased): Message => ({
+export const tombstoneOf = ({ id, author, ts, hlc, encrypted, local, attempts }: Message, erased: Erased): Message => ({
   id,
   author,
   ts,

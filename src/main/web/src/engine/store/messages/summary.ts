@@ -52,8 +52,8 @@ export class Summary {
   }
 
   private change(fields: Partial<Chat>): void {
-    const isNews = Object.entries(fields).some(([name, value]) => this.chat[name as keyof Chat] !== value);
-    if (isNews) this.chat = { ...this.chat, ...fields };
+    const isNew = Object.entries(fields).some(([name, value]) => this.chat[name as keyof Chat] !== value);
+    if (isNew) this.chat = { ...this.chat, ...fields };
   }
 
   private isVisible(message: Message): boolean {

@@ -16,7 +16,7 @@ import {
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
-import { areTwins, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
+import { areDuplicates, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
 import { questionOf } from '../../protocol/extensions';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
@@ -29,9 +29,9 @@ import {
   dueOf,
   firstReceived,
   idOf,
-  isFetchedUnasked,
+  isPrefetched,
   mergeChanges,
-  remainsOf,
+  tombstoneOf,
   textIn,
   viewOf,
 } from './stored';
@@ -72,13 +72,13 @@ export class Update {
   private readonly unreadAfter: string;
   private isStale = false;
 
-  /** @param keptMs for how long a node may still deliver a message */
+  /** @param retentionMs for how long a node may still deliver a message */
   constructor(
     readonly rows: Rows,
     public chat: Chat,
     private readonly facts: ChatFacts,
     private readonly now: Time,
-    private readonly keptMs: number,
+    private readonly retentionMs: number,
   ) {
     this.unreadAfter = unreadAfter(chat);
   }
@@ -120,7 +120,7 @@ export class Update {
     );
     for (const message of repeats) await add(message, true);
     const byRow = await this.byStoredTarget(changes);
-    await inBatches([...byRow], ([target, news]) => this.addChanges(target, news));
+    await inBatches([...byRow], ([target, incoming]) => this.addChanges(target, incoming));
   }
 
   /** Removes an undecrypted message that turns out to need no row of its own. */
@@ -128,12 +128,12 @@ export class Update {
     const before = await this.rows.get(id);
     if (!before) return;
     await this.rows.delete(id);
-    const after = remainsOf(before, { hasDisappeared: true });
+    const after = tombstoneOf(before, { hasDisappeared: true });
     if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
   }
 
   /** Returns whether `news`, the changes that have come with the message, are stored too. */
-  private async addMessage(message: Message, news: readonly Change[], hasWaiting: boolean): Promise<boolean> {
+  private async addMessage(message: Message, incoming: readonly Change[], hasWaiting: boolean): Promise<boolean> {
     const known = await this.rows.get(message.id);
     if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) {
       if (known.erased) await eraseSigned(this.rows.write, [known.id]);
@@ -144,7 +144,7 @@ export class Update {
     const waiting = hasWaiting ? await this.rows.waiting(message.id) : { target: message.id, changes: [] };
     const earlier = known?.changes ?? waiting.changes;
     const first = message.closed ? undefined : firstAttemptOf(message);
-    const twin = message.type === TEXT ? await this.twinOf(message, first, waiting) : undefined;
+    const twin = message.type === TEXT ? await this.duplicateOf(message, first, waiting) : undefined;
     // A text has the place of its earliest attempt, whichever has come first.
     const hlc = twin && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
     if (twin && (message.closed || !twin.closed)) {
@@ -165,7 +165,7 @@ export class Update {
         ? await this.saveText(known, next, attempts, [
             ...earlier,
             ...(twin?.changes ?? (await this.misplacedResponses(message, waiting))),
-            ...news,
+            ...incoming,
           ])
         : await this.save(known, next);
     this.noteAdded(saved);
@@ -173,11 +173,11 @@ export class Update {
   }
 
   /** Another attempt of the same text that is stored already. One that cannot be read is taken to be the same. */
-  private async twinOf(message: Message, first: MessageId | undefined, { storedAs }: Waiting) {
+  private async duplicateOf(message: Message, first: MessageId | undefined, { storedAs }: Waiting) {
     const id = first ? ((await this.rows.waiting(first)).storedAs ?? first) : storedAs;
     const twin = id ? await this.rows.get(id) : undefined;
     if (twin?.type !== TEXT || twin.id === message.id || twin.erased?.hasDisappeared) return undefined;
-    return message.closed || twin.closed || twin.erased || areTwins(message, twin) ? twin : undefined;
+    return message.closed || twin.closed || twin.erased || areDuplicates(message, twin) ? twin : undefined;
   }
 
   /** The responses to a text that went to another text, which had claimed to repeat it. */
@@ -199,9 +199,9 @@ export class Update {
     known: Message | undefined,
     text: Message,
     attempts: readonly MessageId[],
-    news: readonly Change[],
+    incoming: readonly Change[],
   ) {
-    const all = [...news];
+    const all = [...incoming];
     for (const target of attempts) {
       const { changes } = await this.rows.waiting(target);
       all.push(...changes);
@@ -232,7 +232,7 @@ export class Update {
     // Older messages do not displace newer ones.
     const isWanted =
       (this.chat.unfetched?.length ?? 0) < MAX_UNFETCHED || compareHlc(saved.hlc, this.chat.last?.hlc ?? '0') >= 0;
-    if (isWanted && !saved.local && filesOf(saved).some(isFetchedUnasked))
+    if (isWanted && !saved.local && filesOf(saved).some(isPrefetched))
       this.chat = { ...this.chat, unfetched: [...(this.chat.unfetched ?? []), id].slice(-MAX_UNFETCHED) };
     this.added.add(saved);
   }
@@ -241,27 +241,27 @@ export class Update {
   private async byStoredTarget(changes: Map<MessageId, Change[]>): Promise<Map<MessageId, Change[]>> {
     if (changes.size === 0 || !(await this.rows.hasWaiting())) return changes;
     const byRow = new Map<MessageId, Change[]>();
-    await inBatches([...changes], async ([target, news]) => {
+    await inBatches([...changes], async ([target, incoming]) => {
       const { storedAs = target } = await this.rows.waiting(target);
-      for (const change of news) append(byRow, storedAs, retargeted(change, storedAs));
-      if (storedAs !== target) for (const change of news.filter(isDelete)) append(byRow, target, change);
+      for (const change of incoming) append(byRow, storedAs, retargeted(change, storedAs));
+      if (storedAs !== target) for (const change of incoming.filter(isDelete)) append(byRow, target, change);
     });
     return byRow;
   }
 
-  private async addChanges(target: MessageId, news: readonly Change[]): Promise<void> {
+  private async addChanges(target: MessageId, incoming: readonly Change[]): Promise<void> {
     const message = await this.rows.get(target);
     if (message?.erased)
       return eraseSigned(
         this.rows.write,
-        news.filter(one => !isDelete(one)).map(({ id }) => id),
+        incoming.filter(one => !isDelete(one)).map(({ id }) => id),
       );
     if (message && message.type !== TEXT) return;
     const waiting = message ? undefined : await this.rows.waiting(target);
     const known = message?.changes ?? waiting?.changes ?? [];
-    const changes = mergeChanges(known, news);
+    const changes = mergeChanges(known, incoming);
     if (!message) return changes === known ? undefined : this.wait({ ...waiting!, changes });
-    const next = this.withChanges(message, changes, [...known, ...news]);
+    const next = this.withChanges(message, changes, [...known, ...incoming]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
       await this.save(message, next);
   }
@@ -285,10 +285,10 @@ export class Update {
     const deleters = new Set(all.filter(({ type }) => type === DELETE).map(({ author }) => author));
     const isVoid = ({ type, author }: Change): boolean => type === EDIT && deleters.has(author);
     const isExpired = ({ type, receivedAt }: Change): boolean =>
-      type !== DELETE && receivedAt + this.keptMs <= this.now;
+      type !== DELETE && receivedAt + this.retentionMs <= this.now;
     const changes = all.filter(one => !isVoid(one) && !isExpired(one));
     if (all.some(isVoid)) this.rows.shred(target);
-    const due = firstReceived(changes.filter(({ type }) => type !== DELETE)) + this.keptMs;
+    const due = firstReceived(changes.filter(({ type }) => type !== DELETE)) + this.retentionMs;
     return this.rows.putWaiting({ target, changes, storedAs }, due === Infinity ? undefined : due);
   }
 
@@ -315,7 +315,7 @@ export class Update {
     const message = await this.rows.get(id);
     if (message?.type !== TEXT || message.erased) return;
     await this.rows.deleteFiles(this.chat.id, message);
-    await this.save(message, remainsOf(message, erased), true);
+    await this.save(message, tombstoneOf(message, erased), true);
   }
 
   private viewOf(message: Message): MessageView {
@@ -325,7 +325,7 @@ export class Update {
   private async save(before: Message | undefined, next: Message, knowsAdmins = false, retryAt = this.now) {
     const view = this.viewOf(next);
     const erased = !view.admin || knowsAdmins ? erasedOf(view) : undefined;
-    const after = erased ? remainsOf(next, erased) : next;
+    const after = erased ? tombstoneOf(next, erased) : next;
     const due = dueOf(after, view, this.now, retryAt);
     await this.rows.put(after, due, before);
     if (erased && !before?.erased) {

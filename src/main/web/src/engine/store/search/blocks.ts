@@ -61,8 +61,8 @@ export function entriesOf(cipher: RowCipher, block: StoredBlock): Entry[] {
 
 export async function writeIndex({ tx, cipher, stale, filters }: Write): Promise<void> {
   const store = tx.objectStore('search');
-  for (const [chat, news] of filters) {
-    const orders = [...news.keys()].sort();
+  for (const [chat, incoming] of filters) {
+    const orders = [...incoming.keys()].sort();
     for (let at = 0; at < orders.length;) {
       const end = periodOf(orders[at]!) + LAST;
       const block = await store.get(IDBKeyRange.bound([chat, orders[at]], [chat, end]));
@@ -70,7 +70,7 @@ export async function writeIndex({ tx, cipher, stale, filters }: Write): Promise
       const entries = new Map(block && entriesOf(cipher, block));
       let hasChanged = false;
       for (; at < orders.length && orders[at]! <= last; at++) {
-        const [old = '', filter] = [entries.get(orders[at]!), news.get(orders[at]!)!];
+        const [old = '', filter] = [entries.get(orders[at]!), incoming.get(orders[at]!)!];
         if (filter === old) continue;
         if (old) stale.add(block!.slot!);
         entries.set(orders[at]!, filter);

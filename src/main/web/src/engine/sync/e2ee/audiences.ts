@@ -23,7 +23,7 @@ export interface Snapshot extends Audience {
 }
 
 /** Whether the node has refused a message because one of its conditions has failed. */
-export const isMovedOn = (e: unknown): e is ApiError => hasCode(e, 'moved_on');
+export const isPreconditionFailure = (e: unknown): e is ApiError => hasCode(e, 'moved_on');
 
 export function hasChanged({ members: { changed } }: ApiError, condition: keyof Conditions): boolean {
   return Array.isArray(changed) && changed.includes(condition);
@@ -54,14 +54,14 @@ export class Audiences {
     const conditions = { roster, identities: identitiesOf(this.session, [self, peer ?? self]) };
     if (peer) {
       const users = new Map([self, peer].map(user => [user, this.publicKeyOf(user)]));
-      const isOut = changes?.isOut(peer) || (!roster && this.roster.goneAmong([peer]).length > 0);
+      const isOut = changes?.isOut(peer) || (!roster && this.roster.departedAmong([peer]).length > 0);
       return { ...dialogAudience(users), ...(isOut && { readers: new Set([self]) }), conditions };
     }
     const stored = await store.tables.group.read(id);
     const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.fetch(id);
     const state = this.groups.require(id, ops);
     if (withheld) throw new Refusal({ code: 'node_withholds', chat: id });
-    const gone = roster ? [] : this.roster.goneAmong([...membersOf(state).keys()]);
+    const gone = roster ? [] : this.roster.departedAmong([...membersOf(state).keys()]);
     return { ...this.ofGroup(state, changes, gone), conditions: { ...conditions, ops: cursor }, timer: state.timer };
   }
 

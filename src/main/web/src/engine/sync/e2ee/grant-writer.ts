@@ -14,14 +14,14 @@ import type { ChatAddress } from '../../store/documents';
 import { ApiError, Unreachable } from '../node/api';
 import { postUnshown } from '../post';
 import type { Session } from '../session';
-import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
+import { type Audiences, isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './audiences';
 
 /** For fewer boxes, starting a worker takes longer than sealing them. */
 const MIN_BOXES_FOR_WORKER = 16;
 /** The batch size after a failure. On a slow link, all grants together can exceed the timeout of a request. */
 const SMALL_BATCH = 4;
 /** A longer wait for the node's rate limit is left to the outbox, which tells the user. */
-const MAX_PAUSE_MS = 10_000;
+const MAX_BACKOFF_MS = 10_000;
 
 interface Unposted {
   readonly to: readonly Address[];
@@ -61,16 +61,17 @@ export class GrantWriter {
       if (!failure) continue;
       if (
         batch.length > SMALL_BATCH &&
-        (failure instanceof Unreachable || (failure instanceof ApiError && !isMovedOn(failure)))
+        (failure instanceof Unreachable || (failure instanceof ApiError && !isPreconditionFailure(failure)))
       ) {
         size = SMALL_BATCH;
         continue;
       }
       // Giving up would waste the grants so far, so it goes on after the refusals that pass.
       if (!(failure instanceof ApiError) || refusals >= MAX_REFUSALS) throw failure;
-      const isShortPause = failure.code === 'rate_limited' && failure.retryAfterMs <= MAX_PAUSE_MS;
+      const isShortPause = failure.code === 'rate_limited' && failure.retryAfterMs <= MAX_BACKOFF_MS;
       if (isShortPause) await sleep(this.session.env, failure.retryAfterMs);
-      else if (!isMovedOn(failure) || !isStillRight((audience = await this.catchUp(chat, failure)))) throw failure;
+      else if (!isPreconditionFailure(failure) || !isStillRight((audience = await this.catchUp(chat, failure))))
+        throw failure;
     }
     return last;
   }

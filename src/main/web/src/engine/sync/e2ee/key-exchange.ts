@@ -5,11 +5,11 @@ import { computedFor } from '../../base/signals';
 import type { Status } from '../../store/status';
 import { ChatJobs } from '../chat-jobs';
 import { roundOf } from '../history-state';
-import { type AskerParts, KeyRequester } from './key-requester';
+import { type KeyRequesterParts, KeyRequester } from './key-requester';
 import type { KeySharer } from './key-sharer';
 import { announcedSecret } from './own-key';
 
-interface ExchangeParts extends AskerParts {
+interface ExchangeParts extends KeyRequesterParts {
   readonly status: ReadonlySignal<Status>;
   readonly keySharer: KeySharer;
   readonly isAccepted: (chat: ChatId) => boolean;

@@ -16,17 +16,17 @@ import { postUnshown } from '../post';
 import { isFormerDialog, type Session } from '../session';
 import type { GrantReader } from './grant-reader';
 import { KeySearch } from './key-search';
-import { NO_REQUESTS } from './standing-requests';
+import { NO_REQUESTS } from './pending-requests';
 import type { Waiting } from './undecrypted';
 
 /** A grant and its message can overtake each other between nodes. */
-const PATIENCE_MS = 5_000;
+const GRACE_MS = 5_000;
 const REQUEST_EVERY_MS = 60_000;
 /** Somebody who has just joined has no grants to wait for. */
 const NEWCOMER_MS = 60_000;
 
 /** Each author's newest key, then each author's next, and so on: one member's made-up ids crowd out no others. */
-export function idsInTurn(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'>[]): string[] {
+export function roundRobinKeyIds(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'>[]): string[] {
   const byAuthor = new Map<Address, Set<string>>();
   const ranked = newestFirst.map(({ author, keyId }) => {
     const ids = byAuthor.get(author) ?? new Set();
@@ -36,7 +36,7 @@ export function idsInTurn(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'
   return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ keyId }) => keyId))].slice(0, MAX_REQUESTED_KEYS);
 }
 
-export interface AskerParts {
+export interface KeyRequesterParts {
   readonly session: Session;
   readonly ingest: Ingest;
   readonly grants: GrantReader;
@@ -47,7 +47,7 @@ export class KeyRequester {
   /** Since when keys are missing in each chat. */
   private readonly missingSince = new Map<ChatId, Time>();
 
-  constructor(private readonly parts: AskerParts) {}
+  constructor(private readonly parts: KeyRequesterParts) {}
 
   /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
@@ -56,7 +56,7 @@ export class KeyRequester {
     await ingest.openWaiting(id);
     if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
     const [notFound, facts] = [await this.searchGrants(chat), await messages.loadFacts(id)];
-    const missing = idsInTurn(notFound.filter(one => !isForOthers(facts, one)));
+    const missing = roundRobinKeyIds(notFound.filter(one => !isForOthers(facts, one)));
     if (missing.length === 0) this.missingSince.delete(id);
     if (!mayPost || !mayRespond(facts, session.self, NOW)) return undefined;
     const requests = await this.loadRequests(id);
@@ -109,7 +109,7 @@ export class KeyRequester {
     if (!answers) return undefined;
     const isNewcomer = now - timeOf(chat.joined ?? '0') < NEWCOMER_MS;
     const due = Math.max(
-      isNewcomer ? 0 : this.missingSince.get(chat.id)! + PATIENCE_MS,
+      isNewcomer ? 0 : this.missingSince.get(chat.id)! + GRACE_MS,
       Math.min(requests.sent?.asked ?? 0, now) + REQUEST_EVERY_MS,
     );
     if (due > now) return due - now;

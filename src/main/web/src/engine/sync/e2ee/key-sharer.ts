@@ -10,18 +10,18 @@ import { MAX_ANSWERS } from '../../protocol/e2ee/key-request';
 import { type HeldKey, mayShare } from '../../protocol/e2ee/key-rules';
 import { compareHlc, pathOf, timeOf } from '../../protocol/records';
 import { isHlc, type WireMessage } from '../../protocol/wire';
-import type { ChatAddress, StandingRequest } from '../../store/documents';
+import type { ChatAddress, PendingKeyRequest } from '../../store/documents';
 import { expiryMs } from '../../store/retention';
 import type { People } from '../people';
 import type { Session } from '../session';
-import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
+import { type Audiences, isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './audiences';
 import type { GrantWriter } from './grant-writer';
 import type { KeyStore } from './key-store';
 
 /** Devices answer at random within this time for each reader, so that most of them see that another has done it. */
-const WAIT_MS_A_READER = 100;
+const WAIT_MS_PER_READER = 100;
 /** Nobody gets the same key again within this time. */
-const GIVE_EVERY_MS = HOUR;
+const GRANT_INTERVAL_MS = HOUR;
 
 interface KeySharerParts {
   readonly session: Session;
@@ -53,15 +53,18 @@ export class KeySharer {
     const share = (): number => new DataView(session.env.random(2).slice().buffer).getUint16(0) / 2 ** 16;
     let next = Infinity;
     for (const request of requests) {
-      const turn = this.turns.of(request.id, () => session.env.monotonic() + share() * WAIT_MS_A_READER * readers.size);
+      const turn = this.turns.of(
+        request.id,
+        () => session.env.monotonic() + share() * WAIT_MS_PER_READER * readers.size,
+      );
       if (turn > session.env.monotonic() && !isWriting) next = Math.min(next, turn);
       // A request may have been withdrawn while another was answered.
-      else if (this.standingIn(chat.id).some(({ id }) => id === request.id)) await this.answer(chat, request);
+      else if (this.pendingIn(chat.id).some(({ id }) => id === request.id)) await this.answer(chat, request);
     }
     return next === Infinity ? undefined : Math.max(0, next - session.env.monotonic());
   }
 
-  private standingIn(chat: ChatId): StandingRequest[] {
+  private pendingIn(chat: ChatId): PendingKeyRequest[] {
     const { session } = this.parts;
     const { standing = [], sent } = session.store.tables.keyRequests.at(chat).peek() ?? {};
     const oldest = session.env.now() - expiryMs(session.store);
@@ -71,19 +74,20 @@ export class KeySharer {
   }
 
   /** The standing requests that name a key that this device may give to their author. */
-  private async answerable(chat: ChatAddress): Promise<StandingRequest[]> {
+  private async answerable(chat: ChatAddress): Promise<PendingKeyRequest[]> {
     const { chatKeys, audiences } = this.parts;
-    const standing = this.standingIn(chat.id);
+    const standing = this.pendingIn(chat.id);
     if (standing.length === 0) return [];
     const keys = await chatKeys.of(chat.id);
-    const usedOf = ({ keyIds }: StandingRequest) => keyIds.flatMap(id => keys.get(id) ?? []).filter(key => key.writers);
+    const usedOf = ({ keyIds }: PendingKeyRequest) =>
+      keyIds.flatMap(id => keys.get(id) ?? []).filter(key => key.writers);
     const candidates = standing.filter(request => usedOf(request).length > 0);
     if (candidates.length === 0) return [];
     // The asker may have joined, or a key may fit, by ops that this device lacks.
     if (candidates.some(({ id }) => !this.refreshedFor.has(id))) await audiences.refresh(chat);
     candidates.forEach(({ id }) => this.refreshedFor.set(id, true));
     const audience = await audiences.of(chat);
-    const answerable: StandingRequest[] = [];
+    const answerable: PendingKeyRequest[] = [];
     for (const request of candidates)
       if ((await this.allowed(chat.id, usedOf(request), request.author, audience)).length > 0) answerable.push(request);
     return answerable;
@@ -98,17 +102,20 @@ export class KeySharer {
     return allowed;
   }
 
-  private async answer(chat: ChatAddress, request: StandingRequest): Promise<void> {
+  private async answer(chat: ChatAddress, request: PendingKeyRequest): Promise<void> {
     if ((await this.answersTo(chat, request)) < Math.min(request.answers, MAX_ANSWERS))
       await this.give(chat, request.author);
     await this.parts.session.store.tables.keyRequests.change(chat.id, old => {
-      const done = (one: StandingRequest) => (one.id === request.id ? { ...one, keyIds: [], isAnswered: true } : one);
+      const done = (one: PendingKeyRequest) => (one.id === request.id ? { ...one, keyIds: [], isAnswered: true } : one);
       return old && { ...old, standing: old.standing.map(done) };
     });
   }
 
   /** How many other readers have answered a request, by the node's word. A wrong number only makes the asker ask again. */
-  private async answersTo(chat: ChatAddress, { author: asker, hlc: asked, answers }: StandingRequest): Promise<number> {
+  private async answersTo(
+    chat: ChatAddress,
+    { author: asker, hlc: asked, answers }: PendingKeyRequest,
+  ): Promise<number> {
     const { api, self } = this.parts.session;
     const limit = 4 * Math.min(answers, MAX_ANSWERS);
     const { messages } = await api.get<{ messages: WireMessage[] }>(
@@ -129,14 +136,14 @@ export class KeySharer {
   async give(chat: ChatAddress, to: Address): Promise<void> {
     for (let refusals = 1; ; refusals++) {
       try {
-        return await this.giveOnce(chat, to);
+        return await this.grantOnce(chat, to);
       } catch (e) {
-        if (!isMovedOn(e) || refusals >= MAX_REFUSALS) throw e;
+        if (!isPreconditionFailure(e) || refusals >= MAX_REFUSALS) throw e;
       }
     }
   }
 
-  private async giveOnce(chat: ChatAddress, to: Address): Promise<void> {
+  private async grantOnce(chat: ChatAddress, to: Address): Promise<void> {
     const { session, people, audiences, chatKeys, grantWriter } = this.parts;
     const keys = [...(await chatKeys.of(chat.id)).values()];
     if (keys.length === 0) return;
@@ -144,7 +151,7 @@ export class KeySharer {
     if (!person || !audiences.publicKeyOf(to)) return;
     const audience = await audiences.of(chat);
     const given = this.given.of(`${chat.id} ${to} ${person.keyChanged !== undefined}`, () => new Map());
-    const isDue = ({ id }: HeldKey): boolean => session.env.now() - (given.get(id) ?? -Infinity) >= GIVE_EVERY_MS;
+    const isDue = ({ id }: HeldKey): boolean => session.env.now() - (given.get(id) ?? -Infinity) >= GRANT_INTERVAL_MS;
     const allowed = await this.allowed(chat.id, keys.filter(isDue), to, audience);
     // The reader opens the newest grant first, so that gets the newest keys.
     for (const some of chunks(

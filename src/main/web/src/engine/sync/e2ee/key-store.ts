@@ -5,7 +5,7 @@ import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { type ChatKey, keyId, parseKey, selfKey } from '../../protocol/e2ee/chat-key';
-import { fits, type HeldKey, type StoredKey } from '../../protocol/e2ee/key-rules';
+import { isCurrentKey, type HeldKey, type StoredKey } from '../../protocol/e2ee/key-rules';
 import { dialogId } from '../../protocol/records';
 import type { Session } from '../session';
 
@@ -103,15 +103,15 @@ export class KeyStore {
 
   /** Records who has written with which keys. Usually that is known already, and nothing is written. */
   async noteUses(chat: ChatId, uses: readonly { key: HeldKey; author: Address }[]): Promise<void> {
-    const news = uses.filter(({ key, author }) => !key.writers?.includes(author));
-    if (news.length === 0 || chat === this.ownDialog) return;
-    const used = news.map(({ key: { id, bytes }, author }) => ({ id, key: hex(bytes), writers: [author] }));
+    const incoming = uses.filter(({ key, author }) => !key.writers?.includes(author));
+    if (incoming.length === 0 || chat === this.ownDialog) return;
+    const used = incoming.map(({ key: { id, bytes }, author }) => ({ id, key: hex(bytes), writers: [author] }));
     await this.add(chat, used);
   }
 
   /** Notes the present readers beside those of these keys that fit. Each key must have opened or sealed a message. */
   async noteReaders(chat: ChatId, keys: Iterable<HeldKey>, audience: Audience): Promise<void> {
-    for (const { id } of [...keys].filter(key => fits(key, audience))) {
+    for (const { id } of [...keys].filter(key => isCurrentKey(key, audience))) {
       const noted = new Set(await this.tables.keyReaders.read(readersId(chat, id)));
       if ([...audience.readers].every(reader => noted.has(reader))) continue;
       await this.tables.keyReaders.change(readersId(chat, id), (old = []) => [

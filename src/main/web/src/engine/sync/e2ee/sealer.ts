@@ -12,7 +12,7 @@ import { MAX_READERS } from '../../protocol/e2ee/audience';
 import { type Audiences, hasChanged, identitiesOf, type Snapshot } from './audiences';
 import { newKey } from '../../protocol/e2ee/chat-key';
 import type { GrantWriter } from './grant-writer';
-import { chooseKey, fits, type HeldKey, mayWriteWith, type Writer } from '../../protocol/e2ee/key-rules';
+import { chooseKey, isCurrentKey, type HeldKey, mayWriteWith, type Writer } from '../../protocol/e2ee/key-rules';
 import { type KeyStore, storedKey } from './key-store';
 import { announcedSecret } from './own-key';
 
@@ -99,12 +99,12 @@ export class Sealer {
     if (!this.inFlight.has(id))
       this.inFlight.set(
         id,
-        this.fetchOrMake(chat, audience, isShared).finally(() => this.inFlight.delete(id)),
+        this.fetchOrCreate(chat, audience, isShared).finally(() => this.inFlight.delete(id)),
       );
     await this.inFlight.get(id);
   }
 
-  private async fetchOrMake(chat: ChatAddress, { readers }: Snapshot, isShared: Sharing): Promise<void> {
+  private async fetchOrCreate(chat: ChatAddress, { readers }: Snapshot, isShared: Sharing): Promise<void> {
     await Promise.all([
       this.audiences.refresh(chat),
       // Somebody else may have just made a key.
@@ -174,7 +174,7 @@ export class Sealer {
     const key = newKey(stateFor(audience, shared)!, (await this.writer()).now, shared, env.random(32));
     const stored = storedKey(key, chat.id);
     await this.keys.add(chat.id, [stored]);
-    const isCurrent = (later: Snapshot): boolean => fits(key, later) && isShared(later) === shared;
+    const isCurrent = (later: Snapshot): boolean => isCurrentKey(key, later) && isShared(later) === shared;
     const grant = await this.grants.grant(chat, [key], [...audience.readers], audience, isCurrent);
     // A flood of grants may have displaced it meanwhile.
     await this.keys.add(chat.id, [{ ...stored, writers: [self] }]);

@@ -6,7 +6,7 @@ import { hex, utf8 } from '../../base/bytes';
 import { timeoutSignal, within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
 import { Queue } from '../../base/queue';
-import { whileDue } from '../../base/while-due';
+import { retryWhileDue } from '../../base/retry';
 import type { NetworkState, WireNode } from '../network';
 import type { Session } from '../session';
 import type { KnownNode, NodeList } from '../../store/documents';
@@ -73,8 +73,8 @@ export class Failover {
         last = peer.value;
       }),
       this.network.nodes.subscribe(nodes => nodes && this.learn(() => this.learnRoster(nodes))),
-      listedUrl.subscribe(url => url && this.learn(() => this.askIfRenamed(url))),
-      whileDue(
+      listedUrl.subscribe(url => url && this.learn(() => this.checkForNewUrl(url))),
+      retryWhileDue(
         this.session,
         computed(() => peer.value !== undefined),
         () => this.tryHome(),
@@ -194,7 +194,7 @@ export class Failover {
   }
 
   /** A node lists its new URL when it has a certificate for that, which may be long after the page has connected. */
-  private async askIfRenamed(listed: string): Promise<void> {
+  private async checkForNewUrl(listed: string): Promise<void> {
     const { api } = this.session;
     if (api.isAway || !api.base.startsWith('https:') || api.base.startsWith(listed)) return;
     // A refresh through the session's own client would delay all of its requests by a round trip.

@@ -45,10 +45,10 @@ export class ReadPosition {
   /** Of many messages that come at once, the user sees the first, as on opening the chat. */
   appended(messages: readonly Stored[]): void {
     const chat = this.scope.peek();
-    const isNews = (message: Stored): boolean =>
+    const isNew = (message: Stored): boolean =>
       isUnread(chat, message, this.parts.session.self) && this.scope.isVisible(message);
-    if (messages.filter(isNews).length > FEW)
-      this.firstUnread = idOf(this.scope.window.messages.peek().find(isNews) ?? messages[0]!);
+    if (messages.filter(isNew).length > FEW)
+      this.firstUnread = idOf(this.scope.window.messages.peek().find(isNew) ?? messages[0]!);
   }
 
   async showMention(): Promise<MessageId | undefined> {
@@ -75,13 +75,17 @@ export class ReadPosition {
     const seen = messages.slice(0, messages.findLastIndex(one => upToRow.has(idOf(one))) + 1);
     // The user's own messages are nothing new to read. The position passes them only if the count includes messages
     // that are not shown.
-    const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
-    const message = news.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
+    const incoming = seen.filter(
+      one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0,
+    );
+    const message = incoming.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
     if (seen.length === 0) return;
     const shown = (old: StoredChat): StoredChat => withShown(session, old, seen.at(-1)!.hlc);
     if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
     session.background(
-      chats.moveTo(this.scope.id, message?.hlc ?? position, chats.tellsReads).then(() => chats.sendReadReceipts()),
+      chats
+        .moveTo(this.scope.id, message?.hlc ?? position, chats.sendsReadReceipts)
+        .then(() => chats.sendReadReceipts()),
     );
     this.markSeen([id]);
   }

@@ -36,7 +36,9 @@ export class Receipts {
   async askReaders(): Promise<void> {
     const { session, chats, group } = this.parts;
     if (group)
-      this.readings.value = await chats.askReads(this.scope.id).catch(tolerate(session.env, this.readings.peek()));
+      this.readings.value = await chats
+        .fetchReadMarks(this.scope.id)
+        .catch(tolerate(session.env, this.readings.peek()));
   }
 
   async checkCopies(id: MessageId): Promise<Copies> {

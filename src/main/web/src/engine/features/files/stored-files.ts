@@ -5,10 +5,10 @@
 import type { ChatId, MessageId, Time } from '../../../model';
 import type { Database } from '../../store/database';
 import type { Message } from '../../store/documents';
-import { deleteHeld, deleteUnsent, LIST } from '../../store/held';
-import type { HeldFile, Write } from '../../store/schema';
+import { deleteStoredFiles, deleteUnsent, LIST } from '../../store/files';
+import type { StoredFile, Write } from '../../store/schema';
 import type { Store } from '../../store/store';
-import { type EncryptedFile, type FileContext, heldName } from '../../protocol/files/item';
+import { type EncryptedFile, type FileContext, storedFileName } from '../../protocol/files/item';
 import { recordSize } from '../../protocol/files/pieces';
 
 /** A file of a message that is stored, or in the outbox. */
@@ -20,9 +20,9 @@ export interface Source extends FileContext {
   readonly time: Time;
 }
 
-export const nameOf = (source: Source): string => heldName(source, source.item);
+export const nameOf = (source: Source): string => storedFileName(source, source.item);
 
-export class HeldFiles {
+export class StoredFiles {
   /** Counts the pieces that this tab has fetched and stored. */
   stored = 0;
   private readonly db: Database;
@@ -35,11 +35,11 @@ export class HeldFiles {
     return this.store.tables.chat.numberOf(chat)!;
   }
 
-  all(): Promise<HeldFile[]> {
+  all(): Promise<StoredFile[]> {
     return this.db.read(db => db.getAll('held'));
   }
 
-  find(source: Source): Promise<HeldFile | undefined> {
+  find(source: Source): Promise<StoredFile | undefined> {
     return this.db.read(db => db.getFromIndex('held', 'name', nameOf(source)));
   }
 
@@ -84,9 +84,9 @@ export class HeldFiles {
   }
 
   /** Deletes files, but none that is not sent yet. */
-  delete(files: readonly HeldFile[]): Promise<void> {
+  delete(files: readonly StoredFile[]): Promise<void> {
     return this.db.write(async ({ tx }) => {
-      for (const { number, unsent } of files) if (!unsent) await deleteHeld(tx, number!);
+      for (const { number, unsent } of files) if (!unsent) await deleteStoredFiles(tx, number!);
     });
   }
 
@@ -114,14 +114,14 @@ export class HeldFiles {
   }
 }
 
-const usedNow = (file: HeldFile, now: Time): HeldFile => ({ ...file, used: now, wasOpened: true });
+const usedNow = (file: StoredFile, now: Time): StoredFile => ({ ...file, used: now, wasOpened: true });
 
 async function hasMessage({ tx, cipher }: Write, id: MessageId | undefined): Promise<boolean> {
   const row = id && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', id)));
   return !!row && !cipher.open<Message>(row).erased;
 }
 
-export async function addPiece({ tx }: Write, file: HeldFile, index: number, bytes: Uint8Array): Promise<void> {
+export async function addPiece({ tx }: Write, file: StoredFile, index: number, bytes: Uint8Array): Promise<void> {
   const pieces = tx.objectStore('pieces');
   if (file.number !== undefined && (await pieces.getKey([file.number, index]))) return;
   const number = await tx.objectStore('held').put({ ...file, bytes: file.bytes + (index === LIST ? 0 : bytes.length) });

@@ -4,19 +4,20 @@ import type { WriteTransaction } from './schema';
 /** The index under which a file's list is stored among its pieces. */
 export const LIST = -1;
 
-export async function deleteHeld(tx: WriteTransaction, number: number): Promise<void> {
+export async function deleteStoredFiles(tx: WriteTransaction, number: number): Promise<void> {
   await tx.objectStore('pieces').delete(IDBKeyRange.bound([number, LIST], [number, Infinity]));
   await tx.objectStore('held').delete(number);
 }
 
 export async function deleteNamed(tx: WriteTransaction, name: string): Promise<void> {
   const number = await tx.objectStore('held').index('name').getKey(name);
-  if (number !== undefined) await deleteHeld(tx, number);
+  if (number !== undefined) await deleteStoredFiles(tx, number);
 }
 
 /** Deletes the files of a message in the outbox. */
 export async function deleteUnsent(tx: WriteTransaction, outgoing: string): Promise<void> {
-  for (const number of await tx.objectStore('held').index('unsent').getAllKeys(outgoing)) await deleteHeld(tx, number);
+  for (const number of await tx.objectStore('held').index('unsent').getAllKeys(outgoing))
+    await deleteStoredFiles(tx, number);
 }
 
 /** From now on the budget may delete the files of this message. */

@@ -20,7 +20,7 @@ interface Runner {
  * time, unless `isDue` has changed meanwhile. A run that returns a number pauses for so many milliseconds.
  * Returns how to stop.
  */
-export function whileDue(
+export function retryWhileDue(
   { env, background }: Runner,
   isDue: ReadonlySignal<boolean>,
   work: (signal: AbortSignal) => Promise<boolean | number>,

@@ -10,7 +10,7 @@ const PROBE_BYTES = 512 * 1024;
 /** No file has this number. */
 const PROBE: [number, number] = [-1, 0];
 
-export class Room {
+export class StorageMonitor {
   readonly isFull = signal(false);
   private cancelTimer: Cancel | undefined;
 

@@ -42,7 +42,7 @@ interface KeyFile {
 }
 
 /** Decrypts a key file; rejects with a refusal if that fails or would be too expensive. */
-export async function readCopy(text: string, passphrase: string): Promise<Keys> {
+export async function readKeyFile(text: string, passphrase: string): Promise<Keys> {
   const file = parse(text);
   const { ciphertext, cipherparams, kdf, kdfparams, mac } = file.crypto;
   const encrypted = bytes(ciphertext, KEY_BYTES);

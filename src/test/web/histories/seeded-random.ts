@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 /** Things that can happen, by name. Each has a weight. */
 export type Table<T> = Readonly<Record<string, readonly [weight: number, entry: T]>>;
 
-export class Dice {
+export class SeededRandom {
   private throws = 0;
 
   constructor(private readonly seed: string) {}

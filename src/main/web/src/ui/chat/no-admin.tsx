@@ -16,7 +16,7 @@ import { go, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
 /** If several members have carried the group on, it leads all to the earliest new group, so that they stay together. */
-export function CarryOnStrip({ chat }: { chat: Chat }): JSX.Element {
+export function NoAdminStrip({ chat }: { chat: Chat }): JSX.Element {
   const { conversations, archived, requests } = useParley();
   const known = new Set(
     [conversations, archived, requests].flatMap(list => list.value.flatMap(({ id, role }) => (role ? id : []))),

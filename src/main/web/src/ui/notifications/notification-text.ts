@@ -1,6 +1,6 @@
 /** What a notification says, whether the page or the service worker shows it. */
 import { clean } from '../../engine/protocol/names';
-import type { News } from '../../engine/views/push/news';
+import type { PushNotification } from '../../engine/views/push/push-reader';
 import { line } from '../shared/descriptions';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -11,7 +11,10 @@ const MAX_CHARACTERS = 300;
  * Who wrote, and what only if the user wants it. The text of a disappearing message is left out, since a closed page
  * could not take it back. The body is a single line: a second one could pass for the words of somebody else.
  */
-export function wordingOf({ chat, message }: News, withText: boolean): { title: string; body: string } {
+export function notificationText(
+  { chat, message }: PushNotification,
+  withText: boolean,
+): { title: string; body: string } {
   const { content, disappears } = message;
   const [title, author] = [titleOf(chat), nameOf(message.author)];
   if (content.type === 'member') return { title, body: t('me.added', { author }) };

@@ -38,7 +38,7 @@ const MAX_MESSAGES = 100;
 const MAX_AGE_MS = 2 * DAY;
 
 /** Without `msg_id`, the user was added to a group. */
-export interface WireNews {
+export interface WireNotification {
   readonly chat_id: ChatId;
   readonly hlc: string;
   readonly peer?: Address;
@@ -46,12 +46,12 @@ export interface WireNews {
 }
 
 /** What a notification needs to know. */
-export interface News {
+export interface PushNotification {
   readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
   readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
 }
 
-export class NewsReader {
+export class PushReader {
   private readonly people: People;
   private readonly groups: Groups;
 
@@ -69,7 +69,7 @@ export class NewsReader {
     name: string,
     base: URL,
     end: AbortSignal,
-    work: (reader: NewsReader) => Promise<T>,
+    work: (reader: PushReader) => Promise<T>,
   ): Promise<T> {
     // No tab listens to this channel: they must not hear of changes that were not stored.
     const store = new Store(env, await OverlayDatabase.over(env, name), new Tabs(`${name}-worker`));
@@ -86,7 +86,7 @@ export class NewsReader {
       );
       const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
       return await work(
-        new NewsReader({
+        new PushReader({
           self: account.address,
           env,
           store,
@@ -111,8 +111,8 @@ export class NewsReader {
   }
 
   /** What the node has sent pushes for, the latest first. */
-  async list(): Promise<WireNews[]> {
-    const { news } = await this.session.api.get<{ news: WireNews[] }>('/push');
+  async list(): Promise<WireNotification[]> {
+    const { news } = await this.session.api.get<{ news: WireNotification[] }>('/push');
     return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
   }
 
@@ -120,7 +120,7 @@ export class NewsReader {
    * Undefined if it is no news to the user: read, old, muted, or from a blocked person. Fails if it cannot be verified,
    * or is a stranger's.
    */
-  async read(news: WireNews): Promise<News | undefined> {
+  async read(news: WireNotification): Promise<PushNotification | undefined> {
     if (this.session.env.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
     // This comes before any request, since a failure rings.
     const known = this.tables.chat.get(news.chat_id);
@@ -135,7 +135,7 @@ export class NewsReader {
     return message && { chat: { id: chat.id, title: chat.title, ...(peer && { peer }) }, message };
   }
 
-  private async chatOf({ chat_id: id, peer }: WireNews): Promise<Chat> {
+  private async chatOf({ chat_id: id, peer }: WireNotification): Promise<Chat> {
     const { self } = this.session;
     if (peer !== undefined) {
       require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
@@ -160,14 +160,22 @@ export class NewsReader {
     return this.people.isColleague(user) || (!!roster && !!(await listedPerson(this.session, roster.id, user)));
   }
 
-  private async invitationTo({ id, accepted, addedBy, byLink }: Chat): Promise<News['message'] | undefined> {
+  private async invitationTo({
+    id,
+    accepted,
+    addedBy,
+    byLink,
+  }: Chat): Promise<PushNotification['message'] | undefined> {
     if (accepted || byLink || !addedBy) return undefined;
     await this.people.askAll([addedBy]);
     const content = { type: 'member', change: 'added', whom: this.people.show(this.session.self) } as const;
     return { id, author: this.people.show(addedBy), content };
   }
 
-  private async messageIn(chat: Chat, { msg_id: id, hlc }: WireNews): Promise<News['message'] | undefined> {
+  private async messageIn(
+    chat: Chat,
+    { msg_id: id, hlc }: WireNotification,
+  ): Promise<PushNotification['message'] | undefined> {
     const { session, people, groups } = this;
     const { self, store, api } = session;
     const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
@@ -198,7 +206,10 @@ export class NewsReader {
   }
 
   /** The node has only the delete of a message that its author has erased. Fails without one. */
-  private async erasedAmong(messages: readonly Posted[], id: MessageId): Promise<News['message'] | undefined> {
+  private async erasedAmong(
+    messages: readonly Posted[],
+    id: MessageId,
+  ): Promise<PushNotification['message'] | undefined> {
     const erasure = messages.find(({ isErasure, content }) => isErasure && targetsOf(content).includes(id));
     require(erasure !== undefined, 'the message');
     if (this.people.isBlocked(erasure.author)) return undefined;
