@@ -88,8 +88,8 @@ public final class ApiException extends RuntimeException {
 
   /** Returns whether the error is permanent: a retry fails too, even with a new signature. */
   public boolean isFinal() {
-    boolean mayPass = status == 408 || status == 429 || code.equals("stale_timestamp");
-    return status / 100 == 4 && !code.isEmpty() && !mayPass;
+    boolean isTransient = status == 408 || status == 429 || code.equals("stale_timestamp");
+    return status / 100 == 4 && !code.isEmpty() && !isTransient;
   }
 
   public String detail() {

@@ -26,8 +26,8 @@ final class WordCorrections {
     return find(word -> word.regionMatches(0, typed, 0, UNIQUE_LETTERS));
   }
 
-  private static List<String> find(Predicate<String> fits) {
-    return MnemonicUtils.getWords().stream().filter(fits).limit(SUGGESTIONS).toList();
+  private static List<String> find(Predicate<String> isValid) {
+    return MnemonicUtils.getWords().stream().filter(isValid).limit(SUGGESTIONS).toList();
   }
 
   /** A typo is a letter that is wrong, missing, added, or swapped with the next one. */

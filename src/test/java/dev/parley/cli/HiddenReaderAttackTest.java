@@ -144,7 +144,7 @@ class HiddenReaderAttackTest {
   }
 
   @Test
-  void a_member_whose_removal_is_voided_is_reported() {
+  void a_member_whose_removal_is_invalidated_is_reported() {
     ChatClientImpl ben = club.person("Ben", Role.MEMBER);
     Hash group = closedGroup(Map.of(ben.address(), Role.ADMIN, spy, Role.MEMBER));
     await(ben.groups().remove(group, spy));
@@ -191,7 +191,7 @@ class HiddenReaderAttackTest {
   }
 
   @Test
-  void an_accomplice_who_changes_his_own_role_is_still_listed_as_let_in() {
+  void an_accomplice_who_changes_his_own_role_is_still_listed_as_an_invitee() {
     SigningKey thief = club.network.addPerson(Role.ADMIN);
     SigningKey accomplice = SigningKey.random();
 

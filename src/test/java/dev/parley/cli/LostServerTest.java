@@ -93,7 +93,7 @@ class LostServerTest {
   }
 
   @Test
-  void keys_that_do_not_fit_change_nothing(Vertx vertx) throws IOException {
+  void mismatched_keys_change_nothing(Vertx vertx) throws IOException {
     saveKeys();
     try (TestNetwork other = TestNetwork.found(vertx, directory.resolve("other"))) {
       String stranger = other.data("first").toString();

@@ -1,7 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.client.http.HttpTransport;
-import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.client.http.HttpTransport.Response;
 import dev.parley.client.http.SignedRequests;
 import dev.parley.client.http.VertxHttp;
 import io.vertx.core.Future;
@@ -53,13 +53,13 @@ public final class SteeredHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<Answer> send(
+  public Future<Response> send(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
     return counted(real.send(atProxy(node), method, path, headers, body));
   }
 
   @Override
-  public Future<Answer> transfer(
+  public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
     return counted(real.transfer(atProxy(node), method, path, headers, body));
   }

@@ -1,9 +1,5 @@
 package dev.parley.client;
 
-import static dev.parley.Wait.await;
-import static dev.parley.Wait.failure;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.parley.client.content.Draft;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
@@ -31,6 +27,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The client refuses invalid responses of a node. */
 @ExtendWith(VertxExtension.class)
@@ -140,7 +139,7 @@ class UntrustedNodeTest {
   }
 
   @Test
-  void a_stamp_far_from_the_signed_time_is_rejected() {
+  void a_timestamp_far_from_the_signed_time_is_rejected() {
     Message old = message("x").withHlc(Hlc.of(TS + 41_000, 0));
     assertRejected(RecordJson.message(old), "hlc");
   }

@@ -135,7 +135,7 @@ final class Body {
 
   /** Gives its room to other requests. */
   void release() {
-    room.giveBack(caller, bytes);
+    room.release(caller, bytes);
     bytes = 0;
   }
 }

@@ -213,7 +213,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     BlockingEvents events = client.events(receiver.cursor());
     // From the first event on, nothing that people write is missed. It comes before the queue
     // starts, since the stream takes the newest stored message for the time at which it stopped.
-    receiver.take(events.next());
+    receiver.handle(events.next());
     SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
     // All that was accepted is on the disk, so there is nothing to wait for.
     try (ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
@@ -223,8 +223,10 @@ public final class BotCommand extends Command implements Callable<Void> {
       int port = deploy(client, new Gateway(listen.get(), chat, stored.secrets, queue, telegram));
       stored.printer.listensAt(listen.get().host(), port);
       stored.printer.printApi("ready", !quiet.get());
-      for (boolean hasNews = true; ; hasNews = receiver.take(events.next())) {
-        if (hasNews && !quiet.get()) {
+      for (boolean groupsMayHaveChanged = true;
+          ;
+          groupsMayHaveChanged = receiver.handle(events.next())) {
+        if (groupsMayHaveChanged && !quiet.get()) {
           stored.printer.printNewHooks();
         }
       }

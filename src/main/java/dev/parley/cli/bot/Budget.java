@@ -29,7 +29,7 @@ final class Budget {
     return true;
   }
 
-  void giveBack(String caller, int amount) {
+  void release(String caller, int amount) {
     add(caller, -amount);
   }
 

@@ -245,7 +245,7 @@ final class Gateway extends VerticleBase {
         .plain()
         .procedures()
         .spawn(work)
-        .andThen(done -> requests.giveBack(caller, 1));
+        .andThen(done -> requests.release(caller, 1));
   }
 
   private void refuse(HttpServerRequest request, Throwable failure) {

@@ -78,11 +78,11 @@ final class Receiver {
   }
 
   /** Returns whether the bot's groups may have changed. It waits while the disk is full. */
-  boolean take(ChatEvent event) throws InterruptedException {
+  boolean handle(ChatEvent event) throws InterruptedException {
     while (true) {
       try {
-        boolean hasNews = tryToTake(event);
-        return checkChanged() || hasNews;
+        boolean groupsMayHaveChanged = tryToHandle(event);
+        return checkChanged() || groupsMayHaveChanged;
       } catch (StorageException e) {
         if (!e.isTemporary()) {
           throw e;
@@ -93,19 +93,19 @@ final class Receiver {
     }
   }
 
-  private boolean tryToTake(ChatEvent event) {
+  private boolean tryToHandle(ChatEvent event) {
     noteCursor(event.cursor());
     if (event instanceof ChatEvent.Received it) {
-      hear(it.message());
+      onMessage(it.message());
     } else if (event instanceof ChatEvent.Decrypted it) {
-      hear(it.message());
+      onMessage(it.message());
     } else if (event instanceof ChatEvent.Changed it) {
-      hear(it.change());
+      onMessage(it.change());
     } else if (event instanceof ChatEvent.Failed it) {
       LOG.warn(
           "An event was skipped (chat: {}): {}", it.chat(), Printable.of(it.cause().toString()));
     } else if (event instanceof ChatEvent.Other it) {
-      return take(it.event());
+      return handle(it.event());
     }
     return false;
   }
@@ -122,7 +122,7 @@ final class Receiver {
   }
 
   /** Bots do not hear bots, or two would answer each other without end. */
-  private void hear(ChatMessage message) {
+  private void onMessage(ChatMessage message) {
     Content content = message.content();
     boolean isUpdate =
         content instanceof Content.Text
@@ -133,7 +133,7 @@ final class Receiver {
     }
   }
 
-  private boolean take(LiveEvent event) {
+  private boolean handle(LiveEvent event) {
     if (event instanceof LiveEvent.Interrupted lost && !isInterrupted) {
       isInterrupted = true;
       LOG.warn("Event stream interrupted; retrying: {}", Printable.of(lost.reason()));

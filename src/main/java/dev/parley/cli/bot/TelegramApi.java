@@ -30,8 +30,8 @@ final class TelegramApi {
   /** Idle connections are closed after a longer time. */
   static final int MAX_POLL_SECONDS = 50;
 
-  private static final int MAX_UPDATES_AT_ONCE = 100;
-  private static final int MAX_ANSWER_CHARS = 500_000;
+  private static final int MAX_UPDATES_PER_POLL = 100;
+  private static final int MAX_RESPONSE_CHARS = 500_000;
   private static final Pattern FILE_ID = Pattern.compile("(\\d{1,10})-(\\d{1,2})");
 
   private final ChatClientImpl client;
@@ -88,16 +88,17 @@ final class TelegramApi {
   private JsonArray getUpdates(Parameters given) throws InterruptedException {
     int limit =
         (int)
-            Math.max(1, Math.min(given.number("limit", MAX_UPDATES_AT_ONCE), MAX_UPDATES_AT_ONCE));
+            Math.max(
+                1, Math.min(given.number("limit", MAX_UPDATES_PER_POLL), MAX_UPDATES_PER_POLL));
     long seconds = Math.max(0, Math.min(given.number("timeout", 0), MAX_POLL_SECONDS));
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     List<String> kinds = given.strings("allowed_updates", "type");
     updates.confirmBefore(given.number("offset", 0));
     while (true) {
       List<Updates.Update> next = updates.await(limit, deadline);
-      List<JsonObject> told = describe(next, kinds);
-      if (next.isEmpty() || !told.isEmpty()) {
-        return new JsonArray(told);
+      List<JsonObject> batch = describe(next, kinds);
+      if (next.isEmpty() || !batch.isEmpty()) {
+        return new JsonArray(batch);
       }
       // The program cannot confirm what it does not get.
       updates.confirmBefore(next.get(next.size() - 1).id() + 1);
@@ -106,16 +107,16 @@ final class TelegramApi {
 
   /** The first updates of the wanted kinds, until the answer is large. */
   private List<JsonObject> describe(List<Updates.Update> next, List<String> kinds) {
-    List<JsonObject> told = new ArrayList<>();
+    List<JsonObject> batch = new ArrayList<>();
     int chars = 0;
-    for (int i = 0; i < next.size() && chars < MAX_ANSWER_CHARS; i++) {
+    for (int i = 0; i < next.size() && chars < MAX_RESPONSE_CHARS; i++) {
       JsonObject update = json.update(next.get(i)).orElse(null);
       if (update != null && (kinds.isEmpty() || kinds.stream().anyMatch(update::containsKey))) {
-        told.add(update);
+        batch.add(update);
         chars += update.encode().length();
       }
     }
-    return told;
+    return batch;
   }
 
   /** Some libraries remove a webhook by setting an empty one. */

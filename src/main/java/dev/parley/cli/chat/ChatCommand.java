@@ -84,7 +84,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     try (BlockingClient link = BlockingClient.open(options(), storage())) {
       // Scripts and bots are not listed: each run may have new files, and would add a device.
       link.await(link.chat().devices().listThisDevice(DEVICE_NAME).otherwiseEmpty());
-      joinDue(link);
+      autoJoin(link);
       BooleanSupplier sendsReceipts = () -> !keepUnread.get() && link.settings().readReceipts();
       try (LineConsole console = LineConsole.multiline(this, LineChat.COMMANDS)) {
         return new LineChat(link.chat(), console, new ChatFormat(link), sendsReceipts).run();
@@ -101,8 +101,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
    * Joins the listed groups that the user belongs in. If that fails, the next {@code inbox} does
    * it.
    */
-  void joinDue(BlockingClient link) {
-    link.await(link.chat().network().joinDue().otherwise(List.of()))
+  void autoJoin(BlockingClient link) {
+    link.await(link.chat().network().autoJoin().otherwise(List.of()))
         .forEach(group -> err().println(ListedGroupText.joined(group)));
   }
 

@@ -174,7 +174,8 @@ final class ChatFormat {
   }
 
   private Duration kept() {
-    return link.await(link.client().status().map(ReadReceipt::keptBy).otherwise(Limits.RETENTION));
+    return link.await(
+        link.client().status().map(ReadReceipt::retentionOf).otherwise(Limits.RETENTION));
   }
 
   /** Explains that a dialog is hidden, if its peer is blocked. */

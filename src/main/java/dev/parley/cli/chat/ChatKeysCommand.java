@@ -45,7 +45,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
       try (BlockingClient link = chat.open()) {
         String line = terminal().readLine();
         Mnemonic words = Mnemonic.parse(line == null ? "" : line);
-        print(link.await(link.encrypted().keys().enterWords(words)));
+        print(link.await(link.encrypted().keys().importMnemonic(words)));
       }
     }
   }

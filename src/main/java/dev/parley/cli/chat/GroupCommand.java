@@ -217,7 +217,7 @@ final class GroupCommand extends Command {
           chat.confirm("Let the new key read what is written there from now on?");
         }
         for (Hash group : chosen) {
-          link.await(changes.putInPlace(group, change));
+          link.await(changes.replaceInGroup(group, change));
           chat.print(new JsonObject().put("chat_id", group.toHex()), group);
         }
       }

@@ -41,7 +41,7 @@ final class InboxCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       link.sync();
-      chat.joinDue(link);
+      chat.autoJoin(link);
       ChatClientImpl client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
       ReadResult<ConversationPage> answer =

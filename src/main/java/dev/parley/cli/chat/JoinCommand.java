@@ -77,7 +77,7 @@ final class JoinCommand extends Command implements Runnable {
       GroupListing joined =
           ListedGroupText.find(node.await(network.listedGroups()), group.chat().toHex());
       chat.print(ChatJson.listed(joined), ListedGroupText.joined(joined));
-      chat.joinDue(node);
+      chat.autoJoin(node);
     }
   }
 
@@ -105,7 +105,7 @@ final class JoinCommand extends Command implements Runnable {
         err().println("An admin must approve that. `parley chat inbox` shows whether you are in.");
         return;
       }
-      chat.joinDue(node);
+      chat.autoJoin(node);
       if (!chat.json()) {
         advise(link, joined, url(node), isRemembered);
       }

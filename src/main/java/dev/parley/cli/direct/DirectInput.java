@@ -77,7 +77,8 @@ final class DirectInput {
       case "/help" -> screen.show(HELP);
       case "/version" -> screen.show(notice("parley " + Parley.version()));
       case "/verify" ->
-          DirectFormat.verification(present(), proven).forEach(shown -> screen.show(notice(shown)));
+          DirectFormat.verification(currentSession(), proven)
+              .forEach(shown -> screen.show(notice(shown)));
       default -> {
         return say(line);
       }
@@ -96,7 +97,7 @@ final class DirectInput {
               + "; /help lists the commands, and // sends a line that begins with a slash");
     }
     String said = line.startsWith("//") ? line.substring(1) : line;
-    return report(present().send(nickname.says(said)));
+    return report(currentSession().send(nickname.says(said)));
   }
 
   private Future<Void> rename(String typed) {
@@ -112,7 +113,7 @@ final class DirectInput {
         : report(session.send(before.becomes(renamed)));
   }
 
-  private DirectSession present() {
+  private DirectSession currentSession() {
     if (session == null) {
       throw new Failure("not sent: nobody is connected");
     }

@@ -123,7 +123,7 @@ public final class SpawnedNode implements AutoCloseable {
         return line;
       }
     }
-    throw new IOException("the node did not start: " + lastWords());
+    throw new IOException("the node did not start: " + lastLogLine());
   }
 
   private void destroyIfLate() {
@@ -151,7 +151,7 @@ public final class SpawnedNode implements AutoCloseable {
     reader.start();
   }
 
-  private String lastWords() throws IOException {
+  private String lastLogLine() throws IOException {
     List<String> lines = Files.readAllLines(directory.resolve("stderr"));
     return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
   }

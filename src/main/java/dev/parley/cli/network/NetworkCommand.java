@@ -83,7 +83,8 @@ public final class NetworkCommand extends Command {
       command.out().flush();
       if (network.isAdmin()) {
         session.orWarn(
-            LinkClient.of(link.client()).revokeEnded(network.id()), "Ended links were not revoked");
+            LinkClient.of(link.client()).runHousekeeping(network.id()),
+            "Ended links were not revoked");
       }
     }
   }

@@ -74,12 +74,12 @@ final class RemoveCommand extends Command implements Runnable {
         network.waiting().contains(target)
             || session.link().await(session.admin().isPerson(target));
     if (isPerson || network.hasNode(target)) {
-      List<Address> along =
+      List<Address> alsoRemoved =
           alone.get() ? List.of() : session.link().await(session.admin().alsoRemoved(target));
       if (!isPerson && !yes.get()) {
-        confirmNodes(network, target, along);
+        confirmNodes(network, target, alsoRemoved);
       }
-      removed.addAll(remove(session, target, along));
+      removed.addAll(remove(session, target, alsoRemoved));
     } else {
       removed.addAll(revoke(session, target));
     }
@@ -96,16 +96,16 @@ final class RemoveCommand extends Command implements Runnable {
     return key.equals(session.link().client().address());
   }
 
-  private void confirmNodes(Network network, Address target, List<Address> along) {
+  private void confirmNodes(Network network, Address target, List<Address> alsoRemoved) {
     for (NetworkNode node : network.nodes()) {
-      if (along.contains(node.address())) {
+      if (alsoRemoved.contains(node.address())) {
         err()
             .println(
                 "came by the same link: "
                     + LinkFormat.user(requireNonNull(node.address()), node.name()));
       }
     }
-    if (!along.isEmpty()) {
+    if (!alsoRemoved.isEmpty()) {
       confirm("The node could have let these nodes in. Remove them too? --alone keeps them.");
     }
     boolean isAsked =
@@ -113,7 +113,8 @@ final class RemoveCommand extends Command implements Runnable {
             .filter(NetworkNode::isThis)
             .anyMatch(
                 one ->
-                    requireNonNull(one.address()).equals(target) || along.contains(one.address()));
+                    requireNonNull(one.address()).equals(target)
+                        || alsoRemoved.contains(one.address()));
     if (isAsked) {
       confirm(
           "This is the node that you are connected to. It will stop serving the network. Remove it?");
@@ -121,8 +122,8 @@ final class RemoveCommand extends Command implements Runnable {
   }
 
   /** Removes a person or a node; returns the people who were removed with it. */
-  private List<Address> remove(Session session, Address target, List<Address> along) {
-    List<Address> letIn = removeInvitees.get() ? removeInvitees(session, target) : List.of();
+  private List<Address> remove(Session session, Address target, List<Address> alsoRemoved) {
+    List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (!removeInvitees.get()) {
       session
           .links(yes.get())
@@ -133,21 +134,21 @@ final class RemoveCommand extends Command implements Runnable {
                       : NetworkClient.of(client).remove(target));
     }
     print(session, "removed", target);
-    along.forEach(
+    alsoRemoved.forEach(
         key -> print(session, session.network().hasNode(target) ? "removed" : "revoked", key));
     if (!removeInvitees.get() && !isSelf(session, target)) {
       showWhoStays(session, target);
       warnOfSharedLinks(session);
     }
-    return letIn;
+    return invitees;
   }
 
   /** The same for a link, and for a person, node or link that is gone already. */
   private List<Address> revoke(Session session, Address target) {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
-    List<Address> letIn = removeInvitees.get() ? removeInvitees(session, target) : List.of();
+    List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (link.isEmpty()) {
-      if (letIn.isEmpty()) {
+      if (invitees.isEmpty()) {
         throw new Failure(target + " is no person, node or link of this network");
       }
     } else if (removeInvitees.get()) {
@@ -155,15 +156,15 @@ final class RemoveCommand extends Command implements Runnable {
     } else {
       session.links(yes.get()).revoke(link.get(), false);
     }
-    return letIn;
+    return invitees;
   }
 
   private List<Address> removeInvitees(Session session, Address target) {
     if (!yes.get()) {
-      List<Address> letIn = session.link().await(session.admin().invitedBy(target));
-      if (!letIn.isEmpty()) {
-        show(session, letIn);
-        confirm("Remove " + count(letIn) + " too?");
+      List<Address> invitees = session.link().await(session.admin().invitedBy(target));
+      if (!invitees.isEmpty()) {
+        show(session, invitees);
+        confirm("Remove " + count(invitees) + " too?");
       }
     }
     List<Address> removed =
@@ -175,13 +176,13 @@ final class RemoveCommand extends Command implements Runnable {
   }
 
   private void showWhoStays(Session session, Address removed) {
-    List<Address> letIn =
+    List<Address> invitees =
         session
             .orWarn(session.admin().invitedBy(removed), "Cannot list their invitees")
             .orElse(List.of());
-    if (!letIn.isEmpty()) {
-      err().println("Still in the network: " + count(letIn) + " who came through " + removed);
-      show(session, letIn);
+    if (!invitees.isEmpty()) {
+      err().println("Still in the network: " + count(invitees) + " who came through " + removed);
+      show(session, invitees);
       err().println("To remove them too: parley network remove --throw-out " + removed);
     }
   }

@@ -39,14 +39,14 @@ final class Follower {
     while (true) {
       // After a restart, the node may have another port.
       if (UrlFile.read(operator.directory()).isPresent()) {
-        readWhileItAnswers();
+        readWhileReachable();
       }
       report(true);
       Thread.sleep(RETRY_MS);
     }
   }
 
-  private void readWhileItAnswers() throws InterruptedException {
+  private void readWhileReachable() throws InterruptedException {
     try (RunningNode node = new RunningNode(operator)) {
       while (true) {
         Query.Arrivals.Page page = node.arrivals(cursor);

@@ -35,7 +35,7 @@ final class HealthFormat {
       format.certificate(seen.getJsonObject("certificate"));
       URI docs = documentation(seen, node);
       objects(seen, "problems").forEach(problem -> format.problem(problem, docs));
-      format.survival(objects(seen, "survival"), docs);
+      format.recoveryChecks(objects(seen, "survival"), docs);
       return format.lines;
     } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
       throw new Failure("the node's response is incomplete: does it run another version?", e);
@@ -55,7 +55,7 @@ final class HealthFormat {
     return url == null || lacksCertificate ? asked : URI.create(url);
   }
 
-  private void survival(List<JsonObject> facts, URI docs) {
+  private void recoveryChecks(List<JsonObject> facts, URI docs) {
     if (facts.isEmpty()) {
       return;
     }

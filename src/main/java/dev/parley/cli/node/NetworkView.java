@@ -106,7 +106,7 @@ final class NetworkView {
 
   private static boolean isEqual(JsonObject peer) {
     List<JsonObject> domains = objects(peer.getJsonArray("sync"));
-    return !domains.isEmpty() && domains.stream().allMatch(NetworkView::holdsSame);
+    return !domains.isEmpty() && domains.stream().allMatch(NetworkView::isInSync);
   }
 
   private static boolean wasCompared(JsonObject domain) {
@@ -114,7 +114,7 @@ final class NetworkView {
         || domain.getLong("missing_here") + domain.getLong("missing_there") > 0;
   }
 
-  private static boolean holdsSame(JsonObject domain) {
+  private static boolean isInSync(JsonObject domain) {
     return domain.getLong("equal_ms_ago") != null
         && domain.getLong("missing_here") == 0
         && domain.getLong("missing_there") == 0;
@@ -163,7 +163,7 @@ final class NetworkView {
     String indent = below + "     ";
     line(indent + peer.getString("address") + "  " + peer.getString("agent"));
     domains.stream()
-        .filter(domain -> wasCompared(domain) && !holdsSame(domain))
+        .filter(domain -> wasCompared(domain) && !isInSync(domain))
         .forEach(domain -> line(indent + words(domain)));
     long silent = peer.getLong("silent_ms");
     if (silent > 0) {
@@ -182,7 +182,7 @@ final class NetworkView {
   private static String cell(List<JsonObject> domains, String kind) {
     for (JsonObject domain : domains) {
       if (domain.getString("domain").equals(kind) && wasCompared(domain)) {
-        return holdsSame(domain)
+        return isInSync(domain)
             ? "=" + ShortNumber.age(domain.getLong("equal_ms_ago"))
             : "-%s +%s"
                 .formatted(

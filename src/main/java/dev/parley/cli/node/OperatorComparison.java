@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 final class OperatorComparison {
 
   /** Longer than a node waits for its comparison. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final URI node;
   private final URI against;
@@ -52,7 +52,7 @@ final class OperatorComparison {
     ClientOptions options = ClientOptions.of(node, operator);
     JsonObject body = JsonObject.of("peer_id", peer.toString());
     try (BlockingClient link =
-        BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), PATIENCE))) {
+        BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), TIMEOUT))) {
       return link.await(link.client().requests().query("/operator/comparison", body, all -> all));
     } catch (ApiException e) {
       if (e.code().equals("not_found")) {

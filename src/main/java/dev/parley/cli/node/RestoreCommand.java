@@ -78,8 +78,8 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    boolean onlyLooks = list.get() || check.get();
-    if (from.get() == null && (keys.get() == null || onlyLooks || chosen.get() != null)) {
+    boolean isReadOnly = list.get() || check.get();
+    if (from.get() == null && (keys.get() == null || isReadOnly || chosen.get() != null)) {
       throw wrongUsage("name the directory with the backups: --from DIR");
     }
     if (from.get() == null) {
@@ -87,13 +87,13 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
       return 0;
     }
     List<Backup> backups = backups();
-    if (!onlyLooks) {
+    if (!isReadOnly) {
       requireOneNode(backups);
       restore(backups.get(backups.size() - 1));
       return 0;
     }
     BackupCheck files = new BackupCheck();
-    boolean areSound = true;
+    boolean areIntact = true;
     for (Backup backup : backups) {
       Manifest manifest = backup.manifestIfSound().orElse(null);
       List<String> problems =
@@ -101,9 +101,9 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
               ? files.problems(backup, new ByteProgress(err(), "checking " + backup.name()))
               : List.of();
       print(backup, manifest, problems);
-      areSound &= problems.isEmpty();
+      areIntact &= problems.isEmpty();
     }
-    return areSound ? 0 : DAMAGED;
+    return areIntact ? 0 : DAMAGED;
   }
 
   private List<Backup> backups() {

@@ -39,7 +39,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
           int.class,
           "The web client's port on this machine, by default always the same for the same node.",
           "On another port, your browser has neither your key nor your messages.");
-  private final Argument<Boolean> staysClosed =
+  private final Argument<Boolean> noBrowser =
       flag("--no-open", "Print the web client's URL, and open no browser.");
 
   public WebCommand() {
@@ -101,7 +101,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
     }
     err().println("You receive messages while this runs. Ctrl-C ends it.");
     err().flush();
-    if (!staysClosed.get()) {
+    if (!noBrowser.get()) {
       open(page);
     }
   }

@@ -155,7 +155,7 @@ public final class BlockingClient implements AutoCloseable {
       await(chat.runHousekeepingIfDue());
     }
     if (err != null) {
-      for (Recipient waiting : await(encrypted().settleKeys())) {
+      for (Recipient waiting : await(encrypted().flushKeyExchange())) {
         err.println(
             "Asked for missing keys in "
                 + waiting

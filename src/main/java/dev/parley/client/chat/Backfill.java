@@ -71,7 +71,7 @@ final class Backfill {
   FetchProgress fetchAll(Consumer<FetchProgress> progress) {
     Coverage coverage = reader.storage.coverage();
     long listedMs = plain.nowMs();
-    requireWholeNode();
+    requireCaughtUpNode();
     await(reader.client.keys().check());
     Listing listing = sync.listing();
     boolean isListWhole = listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
@@ -87,11 +87,11 @@ final class Backfill {
       return coverage.progress();
     }
     // The client may be at another node by now.
-    long keptMs = ReadReceipt.keptBy(requireWholeNode()).toMillis();
+    long retentionMs = ReadReceipt.retentionOf(requireCaughtUpNode()).toMillis();
     return coverage.addCovered(
         List.of(
             new FetchProgress.Period(
-                Instant.ofEpochMilli(Math.max(0, listedMs - keptMs)),
+                Instant.ofEpochMilli(Math.max(0, listedMs - retentionMs)),
                 Instant.ofEpochMilli(listedMs))));
   }
 
@@ -112,7 +112,7 @@ final class Backfill {
   }
 
   /** A node that is catching up would pass off a part of a chat as all of it. */
-  private JsonObject requireWholeNode() {
+  private JsonObject requireCaughtUpNode() {
     if (await(plain.isCatchingUp())) {
       throw new RefusedException(
           NODE_SYNCING, "the node is still fetching messages from other nodes; try again later");
@@ -152,14 +152,14 @@ final class Backfill {
         });
     passes.stream()
         .filter(pass -> !failed.contains(pass))
-        .forEach(pass -> attempt(() -> goOn(pass)));
+        .forEach(pass -> attempt(() -> resume(pass)));
     report.run();
     while (!left.isEmpty() && isWanted.getAsBoolean()) {
       CatchUp pass = left.remove();
       attempt(
           () -> {
             pass.step(Position.START, pageSize);
-            goOn(pass);
+            resume(pass);
           });
       report.run();
     }
@@ -168,15 +168,15 @@ final class Backfill {
     }
   }
 
-  private void goOn(CatchUp pass) {
+  private void resume(CatchUp pass) {
     // Caches the names for offline reading.
-    List<Address> users = new ArrayList<>(pass.takeAuthors());
+    List<Address> users = new ArrayList<>(pass.drainAuthors());
     if (!users.isEmpty() && pass.chat() instanceof Recipient.Peer peer) {
       users.add(peer.address());
     }
     await(reader.client.names(users));
     if (pass.isDone()) {
-      sync.openWaiting(pass.chat());
+      sync.decryptWaiting(pass.chat());
       done++;
     } else {
       left.add(pass);

@@ -322,7 +322,7 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   /** Events are the clock of a running client, so they also start its regular work. */
-  void doRegularWork(LiveEvent event) {
+  void runPeriodicTasks(LiveEvent event) {
     if (!(event instanceof LiveEvent.Interrupted)) {
       housekeeping.runIfDue();
       eraseDue();
@@ -658,7 +658,7 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> close() {
-    Future<?> settled = client.settleKeys();
+    Future<?> settled = client.flushKeyExchange();
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
         .transform(done -> nodes.saveWrites())
         .transform(saved -> procedures.start(storage::release))

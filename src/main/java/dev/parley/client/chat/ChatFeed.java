@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChatFeed {
 
-  private static final int MAX_TOLD = 8_192;
+  private static final int MAX_EMITTED = 8_192;
   private static final int MAX_CHATS = 1_024;
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
@@ -65,7 +65,7 @@ final class ChatFeed {
   private final MissedMessages missed;
 
   /** The messages that it has told, so that it tells no other attempt of the same text. */
-  private final Map<Hash, Boolean> told = new BoundedMap<>(MAX_TOLD);
+  private final Map<Hash, Boolean> emitted = new BoundedMap<>(MAX_EMITTED);
 
   /** Those whose key is missing, by chat. The store has them, however many they are. */
   private final Map<Recipient, Map<Hash, Boolean>> waiting = new BoundedMap<>(MAX_CHATS);
@@ -130,7 +130,7 @@ final class ChatFeed {
    * out or exceeds the rate limit, so failures count while the node answers other requests.
    */
   private boolean mustRetry(@Nullable Recipient chat, RuntimeException failure) {
-    if (!isPassedOn(failure)) {
+    if (!mustPropagate(failure)) {
       return false;
     }
     // The client may have repeated the request already.
@@ -146,7 +146,7 @@ final class ChatFeed {
   }
 
   /** Whether a failure says nothing about the event, so that the cursor must stay before it. */
-  private static boolean isPassedOn(@Nullable Throwable failure) {
+  private static boolean mustPropagate(@Nullable Throwable failure) {
     return Retries.isTemporary(failure) || failure instanceof ClosedException;
   }
 
@@ -180,19 +180,19 @@ final class ChatFeed {
     store(event, isHidden);
     List<ChatEvent> events = new ArrayList<>();
     // All requests come before the first message counts as told, since a failure repeats the event.
-    List<Recipient> opened = openWaiting();
+    List<Recipient> opened = decryptWaiting();
     List<StoredMessage> found = missed.take();
-    opened.forEach(chat -> tellOpened(chat, event.cursor(), events));
+    opened.forEach(chat -> emitDecrypted(chat, event.cursor(), events));
     for (StoredMessage message : found) {
       Recipient chat = Recipient.of(message.read().message(), self);
       StoreView view = reader.view();
       if (view.isAccepted(reader.storage.chats().get(chat))
           || !view.blocking.isInvitation(chat, view.facts(chat).group())) {
-        view.find(chat, message.id()).ifPresent(one -> tell(one, event.cursor(), events));
+        view.find(chat, message.id()).ifPresent(one -> emit(one, event.cursor(), events));
       }
     }
     if (event instanceof NewMessageImpl it && !isHidden) {
-      tell(it, events);
+      emit(it, events);
     } else if (!isHidden && !(event instanceof LiveEvent.Checkpoint)) {
       events.add(new OtherImpl(event));
     }
@@ -280,15 +280,15 @@ final class ChatFeed {
   }
 
   /** Decrypts what the keys open that have arrived since the last event. Returns their chats. */
-  private List<Recipient> openWaiting() {
+  private List<Recipient> decryptWaiting() {
     Map<Recipient, Long> arrivals = client.keyArrivals();
     List<Recipient> chats =
         arrivals.keySet().stream()
             .filter(chat -> requireNonNull(arrivals.get(chat)) > lastKeyArrival)
             .toList();
     for (Recipient chat : chats) {
-      RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.openWaiting(chat));
-      if (isPassedOn(failure)) {
+      RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.decryptWaiting(chat));
+      if (mustPropagate(failure)) {
         throw failure;
       }
     }
@@ -296,7 +296,7 @@ final class ChatFeed {
     return chats;
   }
 
-  private void tellOpened(Recipient chat, @Nullable String cursor, List<ChatEvent> events) {
+  private void emitDecrypted(Recipient chat, @Nullable String cursor, List<ChatEvent> events) {
     StoreView view = reader.view();
     Set<Hash> ids = waiting.getOrDefault(chat, new HashMap<>()).keySet();
     for (Hash id : List.copyOf(ids)) {
@@ -306,14 +306,14 @@ final class ChatFeed {
       }
       ids.remove(id);
       // It may turn out to be another attempt of a text that was told.
-      if (message != null && (message.id().equals(id) || told.put(message.id(), true) == null)) {
+      if (message != null && (message.id().equals(id) || emitted.put(message.id(), true) == null)) {
         eventOf(message.withoutGap(), cursor, DecryptedImpl::new).ifPresent(events::add);
       }
     }
     events.add(new KeysArrivedImpl(cursor, chat));
   }
 
-  private void tell(NewMessageImpl arrived, List<ChatEvent> events) {
+  private void emit(NewMessageImpl arrived, List<ChatEvent> events) {
     Message record = arrived.message();
     if (record.directive().isAddressed() || missed.isOld(record)) {
       return;
@@ -323,17 +323,17 @@ final class ChatFeed {
       events.add(new NotAllowedImpl(arrived.cursor()));
     } else {
       view.find(arrived.chat(), record.key())
-          .ifPresent(message -> tell(message, arrived.cursor(), events));
+          .ifPresent(message -> emit(message, arrived.cursor(), events));
     }
   }
 
-  private void tell(ChatMessage message, @Nullable String cursor, List<ChatEvent> events) {
-    if (message.read().isForDevices() || told.put(message.id(), true) != null) {
+  private void emit(ChatMessage message, @Nullable String cursor, List<ChatEvent> events) {
+    if (message.read().isForDevices() || emitted.put(message.id(), true) != null) {
       return;
     }
     if (message.read().awaitsKey()) {
       waiting
-          .computeIfAbsent(message.chat(), any -> new BoundedMap<>(MAX_TOLD))
+          .computeIfAbsent(message.chat(), any -> new BoundedMap<>(MAX_EMITTED))
           .put(message.id(), true);
     }
     if (message.isShown() || !message.read().awaitsKey()) {
@@ -349,7 +349,7 @@ final class ChatFeed {
       @Nullable String cursor,
       BiFunction<String, ChatMessage, ChatEvent> ifShown) {
     if (message.content().type().isChange()) {
-      return reader.view().mayCount(message.chat(), message.posted())
+      return reader.view().mayApply(message.chat(), message.posted())
           ? Optional.of(new ChangedImpl(cursor, message))
           : Optional.empty();
     } else if (!message.isShown()) {

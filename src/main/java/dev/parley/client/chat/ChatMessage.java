@@ -230,7 +230,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
    * Returns whether this is a text whose key is missing. Collapse consecutive ones into one line.
    */
   public boolean isUndecrypted() {
-    return read.lacksKey() && deletedBy() == null;
+    return read.isKeyMissing() && deletedBy() == null;
   }
 
   /** Returns whether this message is readable and listed in {@code pins}. */

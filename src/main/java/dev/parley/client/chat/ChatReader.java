@@ -216,7 +216,7 @@ final class ChatReader {
     if (chat instanceof Recipient.Group group) {
       sync.inGroup(chat, () -> await(client.groupState(group.chat())));
     }
-    sync.openWaiting(chat);
+    sync.decryptWaiting(chat);
     Long keysBefore = client.keyArrivals().get(chat);
     long completeTo = storage.chats().get(chat).completeTo;
     Position gap = completeTo == 0 ? Position.END : new Position(completeTo, -1);
@@ -237,7 +237,7 @@ final class ChatReader {
       pass.step(target, size);
     }
     if (!Objects.equals(keysBefore, client.keyArrivals().get(chat))) {
-      sync.openWaiting(chat);
+      sync.decryptWaiting(chat);
     }
     return pass;
   }

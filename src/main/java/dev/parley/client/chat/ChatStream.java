@@ -45,7 +45,7 @@ final class ChatStream<T> implements EventMapper<T> {
     return procedures.spawn(
         () -> {
           List<T> result = select.apply(event, feed.apply(event));
-          chat.doRegularWork(event);
+          chat.runPeriodicTasks(event);
           return result;
         });
   }
@@ -56,7 +56,7 @@ final class ChatStream<T> implements EventMapper<T> {
   }
 
   @Override
-  public Future<Boolean> mayPass(Throwable refusal) {
+  public Future<Boolean> isTransient(Throwable refusal) {
     return procedures
         .spawn(() -> chat.reader().sync.mayBeAdmitted(refusal))
         .otherwise(Retries::isTemporary);

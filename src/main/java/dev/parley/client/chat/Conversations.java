@@ -46,7 +46,7 @@ final class Conversations {
   private final Address self;
 
   /** A chat with its place in the list. */
-  private record Placed(StoredChat chat, Position place) {}
+  private record Positioned(StoredChat chat, Position position) {}
 
   Conversations(ChatReader reader) {
     this.reader = reader;
@@ -59,7 +59,8 @@ final class Conversations {
     Position before = after == null ? Position.END : Position.before(after);
     Listing listing = reader.sync.listing();
     RuntimeException failure = ChatReader.tryToFetch(() -> fetch(listing, only, after == null));
-    List<Placed> all = sorted(only).stream().filter(one -> one.place.isBefore(before)).toList();
+    List<Positioned> all =
+        sorted(only).stream().filter(one -> one.position.isBefore(before)).toList();
     return page(listing, all, limit, failure);
   }
 
@@ -67,15 +68,15 @@ final class Conversations {
    * @param failure why the node's list could not be fetched
    */
   private ReadResult<ConversationPage> page(
-      Listing listing, List<Placed> all, int limit, @Nullable RuntimeException failure) {
+      Listing listing, List<Positioned> all, int limit, @Nullable RuntimeException failure) {
     if (failure != null && storage.chats().all().isEmpty()) {
       throw failure;
     }
     // The rows share the settings, but not a view, which caches what fetchRow changes.
     Blocking blocking = reader.blocking();
     List<Conversation> rows = new ArrayList<>();
-    Iterator<Placed> left = all.iterator();
-    Placed last = null;
+    Iterator<Positioned> left = all.iterator();
+    Positioned last = null;
     while (rows.size() < limit && left.hasNext()) {
       last = left.next();
       failure = failure == null ? fetchRow(listing, last.chat.recipient, blocking) : failure;
@@ -88,7 +89,7 @@ final class Conversations {
     rows.sort(Comparator.comparingLong(this::timeOf).reversed());
     return new ReadResultImpl<>(
         new ConversationPageImpl(
-            rows, left.hasNext() ? requireNonNull(last).place.toString() : null),
+            rows, left.hasNext() ? requireNonNull(last).position.toString() : null),
         failure);
   }
 
@@ -103,7 +104,7 @@ final class Conversations {
   }
 
   /** The stored chats, and the contacts whose messages the node has deleted. The latest first. */
-  private List<Placed> sorted(InboxFilter only) {
+  private List<Positioned> sorted(InboxFilter only) {
     StoreView view = reader.view();
     SharedSettings settings = view.blocking.settings();
     Map<Recipient, StoredChat> chats = new HashMap<>();
@@ -124,24 +125,25 @@ final class Conversations {
                 only == InboxFilter.ALL || view.isAccepted(chat) == (only == InboxFilter.ACCEPTED))
         .map(
             chat ->
-                new Placed(chat, Position.of(stampOf(chat, contacts), chat.recipient.chat(self))))
+                new Positioned(
+                    chat, Position.of(sortHlcOf(chat, contacts), chat.recipient.chat(self))))
         // A dialog that was only opened is no conversation yet.
-        .filter(one -> one.place.hlc() > 0 || one.chat.kind != ChatKind.DM)
-        .sorted(Comparator.comparing(Placed::place).reversed())
+        .filter(one -> one.position.hlc() > 0 || one.chat.kind != ChatKind.DM)
+        .sorted(Comparator.comparing(Positioned::position).reversed())
         .toList();
   }
 
   /** A change moves no chat up, once the device knows that it is one. */
-  private static long stampOf(StoredChat chat, Map<Address, Instant> contacts) {
-    long stamp =
+  private static long sortHlcOf(StoredChat chat, Map<Address, Instant> contacts) {
+    long hlc =
         chat.activity > 0 && chat.previewedHlc == chat.listedHlc
             ? chat.activity
             : Math.max(chat.activity, chat.listedHlc);
-    return stamp == 0
+    return hlc == 0
             && chat.recipient instanceof Recipient.Peer peer
             && contacts.containsKey(peer.address())
         ? Hlc.of(contacts.get(peer.address()).toEpochMilli(), 1)
-        : stamp;
+        : hlc;
   }
 
   /** A group without messages has the place of the user's join. */
@@ -167,16 +169,16 @@ final class Conversations {
                           .orElse(null));
               FullMessage newest = reader.view(blocking).newest(chat);
               if (newest != null && newest.read().awaitsKey()) {
-                reader.sync.openWaiting(chat);
+                reader.sync.decryptWaiting(chat);
               }
             });
     return Backfill.isGeneral(failure) ? failure : null;
   }
 
   /** Empty if blocking hides the chat, or the user has deleted it or is no longer in it. */
-  private Optional<Conversation> row(Placed placed, StoreView view) {
+  private Optional<Conversation> row(Positioned positioned, StoreView view) {
     SharedSettings settings = view.blocking.settings();
-    Recipient with = placed.chat.recipient;
+    Recipient with = positioned.chat.recipient;
     StoredChat chat = storage.chats().get(with);
     Conversation row = view.row(chat);
     // The user's own dialog also has the messages between devices.
@@ -196,7 +198,9 @@ final class Conversations {
       storage.shared().addReturn(with, settings, view.nowMs);
     }
     return Optional.of(
-        row.last() == null && row.peer() != null ? withLastHlc(row, placed.place.hlc()) : row);
+        row.last() == null && row.peer() != null
+            ? withLastHlc(row, positioned.position.hlc())
+            : row);
   }
 
   /** Tells the user's other devices which chats are accepted, since nodes forget that. */

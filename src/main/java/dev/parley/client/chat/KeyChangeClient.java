@@ -1,10 +1,5 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.Procedures.await;
-import static dev.parley.client.RefusedException.Reason.CONFLICT;
-import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ParleyClientImpl;
@@ -29,6 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Lists and accepts the new keys of other people in a private network. Key changes are derived from
@@ -93,7 +92,7 @@ public final class KeyChangeClient {
     return changes;
   }
 
-  /** The groups and channels in which the user can {@link #putInPlace} a new key. */
+  /** The groups and channels in which the user can {@link #replaceInGroup} a new key. */
   public Future<List<Hash>> groupsToUpdate(NewKey change) {
     return procedures.call(
         () -> {
@@ -117,7 +116,7 @@ public final class KeyChangeClient {
     }
   }
 
-  /** The new keys that the user can {@link #putInPlace} in a group. */
+  /** The new keys that the user can {@link #replaceInGroup} in a group. */
   public Future<List<NewKey>> offeredIn(Hash group) {
     return procedures.call(
         () ->
@@ -139,7 +138,7 @@ public final class KeyChangeClient {
    *
    * @return fails with {@link RefusedException} if there is nothing that the user could change
    */
-  public Future<Void> putInPlace(Hash group, NewKey change) {
+  public Future<Void> replaceInGroup(Hash group, NewKey change) {
     return procedures.run(
         () -> {
           KeyChanges changes = requireCurrent(change);
@@ -168,7 +167,7 @@ public final class KeyChangeClient {
     Stream.concat(Stream.of(change.old()), changes.followers(List.of(change.old())).stream())
         .filter(key -> changes.isOut(key) && mayRemove(power, state.membership(key)))
         .forEach(key -> steps.add(Change.remove(key, Role.MEMBER)));
-    Role role = changes.roleToTake(change.old(), old);
+    Role role = changes.roleToInherit(change.old(), old);
     // A new key that has been in the group was removed or has left: that is not undone here.
     if (role != null && state.membership(change.key()).grants().isEmpty()) {
       if (!GroupClientImpl.isFull(state)) {
@@ -178,11 +177,11 @@ public final class KeyChangeClient {
       }
     }
     // An admin who has left can sign ops that count, until a senior one signs any op.
-    boolean endsPower =
+    boolean terminatesAuthority =
         old.grants().stream()
             .anyMatch(
                 grant -> grant.hasAuthority() && power.seniority().isOlderThan(grant.seniority()));
-    return steps.isEmpty() && endsPower ? List.of(Change.configure(Terms.NONE)) : steps;
+    return steps.isEmpty() && terminatesAuthority ? List.of(Change.configure(Terms.NONE)) : steps;
   }
 
   private static boolean mayRemove(Grant power, Membership target) {

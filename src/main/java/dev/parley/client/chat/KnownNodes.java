@@ -39,7 +39,7 @@ final class KnownNodes {
   private final DeviceStore store;
   private final NodeList nodes;
   private final String home;
-  private final AtomicLong askedMs = new AtomicLong();
+  private final AtomicLong queriedMs = new AtomicLong();
 
   /** The calls of {@link #refresh} that no request has served yet. */
   private final AtomicInteger wanted = new AtomicInteger();
@@ -95,15 +95,15 @@ final class KnownNodes {
       ids.fieldNames()
           .forEach(url -> stored.put(URI.create(url), NodeId.parse(ids.getString(url))));
       nodes.learn(stored);
-      askedMs.set(list.getLong("asked"));
+      queriedMs.set(list.getLong("asked"));
     }
     return null;
   }
 
   private void refreshIfDue() {
     long now = client.nowMs();
-    long asked = askedMs.get();
-    if (Math.abs(now - asked) >= REFRESH_MS && askedMs.compareAndSet(asked, now)) {
+    long asked = queriedMs.get();
+    if (Math.abs(now - asked) >= REFRESH_MS && queriedMs.compareAndSet(asked, now)) {
       refresh();
     }
   }
@@ -118,13 +118,13 @@ final class KnownNodes {
   private void ask() {
     int served = wanted.get();
     long now = client.nowMs();
-    askedMs.set(now);
+    queriedMs.set(now);
     NetworkClient.of(client)
         .fallbacks()
         .onSuccess(nodes::learn)
         .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
         // A newcomer is refused until the join, and would know no other node for an hour.
-        .onFailure(failure -> askedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
+        .onFailure(failure -> queriedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
         .onFailure(KnownNodes::log)
         .onComplete(
             done -> {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MissedMessages {
 
-  private static final Backoff PAUSES = new Backoff(2_000, 600_000);
+  private static final Backoff BACKOFF = new Backoff(2_000, 600_000);
 
   private final ChatReader reader;
   private final ParleyClientImpl plain;
@@ -111,14 +111,14 @@ final class MissedMessages {
     long fromMs = sinceMs;
     plain
         .requests()
-        .pause(failures == 0 ? 0 : PAUSES.jittered(failures - 1, SharedRandom.INSTANCE))
+        .pause(failures == 0 ? 0 : BACKOFF.jittered(failures - 1, SharedRandom.INSTANCE))
         .compose(paused -> plain.procedures().start(() -> fetch(resync, fromMs)))
         .onComplete(
             result -> {
-              boolean mayPass =
+              boolean isTransient =
                   Retries.isTemporary(result.cause())
                       || ApiException.hasCode(result.cause(), "not_member");
-              if (mayPass && resync == resyncs.get()) {
+              if (isTransient && resync == resyncs.get()) {
                 fetchLater(resync, failures + 1);
               } else {
                 caughtUp.accumulateAndGet(resync, Math::max);

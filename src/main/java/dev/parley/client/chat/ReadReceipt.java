@@ -20,7 +20,7 @@ public record ReadReceipt(@Nullable Instant time) {
   /**
    * How long a node keeps messages, from its {@code GET /node}; the usual time if it does not say.
    */
-  public static Duration keptBy(JsonObject status) {
+  public static Duration retentionOf(JsonObject status) {
     long days =
         status.getValue("message_days") instanceof Number said
             ? said.longValue()
@@ -33,7 +33,7 @@ public record ReadReceipt(@Nullable Instant time) {
    * The receipt for the message at {@code hlc}; empty if it is unread. A position also passes the
    * messages that expired before the peer came, so it counts only for those that had not.
    *
-   * @param kept see {@link #keptBy}
+   * @param kept see {@link #retentionOf}
    */
   public static Optional<ReadReceipt> of(@Nullable ReadPosition peerRead, long hlc, Duration kept) {
     if (peerRead == null || peerRead.position() < hlc) {

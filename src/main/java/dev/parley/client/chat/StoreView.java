@@ -109,7 +109,7 @@ final class StoreView {
   /** Nobody will give the user the key of what was written for others. */
   private boolean isMeantForUser(Recipient chat, ReadMessage read) {
     GroupState group = facts(chat).group();
-    return !read.lacksKey()
+    return !read.isKeyMissing()
         || group == null
         || facts(chat).wasMember(self, read.message().hlc())
         || read.isShared()
@@ -280,7 +280,7 @@ final class StoreView {
   }
 
   /** Whether a change has an effect, or may have one when its target arrives. */
-  boolean mayCount(Recipient chat, Posted change) {
+  boolean mayApply(Recipient chat, Posted change) {
     if (change.content() instanceof Content.Response) {
       // This version interprets only votes.
       return false;
@@ -294,10 +294,10 @@ final class StoreView {
             text ->
                 text == null
                     || text.posted().content() instanceof Content.Unreadable
-                    || counts(chat, change.aimedAt(text.posted().id()), text));
+                    || applies(chat, change.retargeted(text.posted().id()), text));
   }
 
-  private boolean counts(Recipient chat, Posted change, FullMessage text) {
+  private boolean applies(Recipient chat, Posted change, FullMessage text) {
     if (change.content() instanceof Content.Delete) {
       return MessageView.deletes(change, text.posted(), facts(chat));
     }

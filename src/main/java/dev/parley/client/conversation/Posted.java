@@ -136,7 +136,7 @@ public record Posted(
   }
 
   /** The same change for another attempt of its target. */
-  public Posted aimedAt(Hash target) {
+  public Posted retargeted(Hash target) {
     Content aimed = content.withTarget(target);
     return new Posted(
         id, author, ts, hlc, isText, isEncrypted, aimed, receivedAt, erased, isShared, directive);

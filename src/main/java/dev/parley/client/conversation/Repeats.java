@@ -76,7 +76,7 @@ public final class Repeats {
   }
 
   /** Whether two readable texts are equal but for what can change between two attempts. */
-  public static boolean saySame(Posted one, Posted other) {
+  public static boolean haveSameContent(Posted one, Posted other) {
     return wordsOf(one).equals(wordsOf(other));
   }
 

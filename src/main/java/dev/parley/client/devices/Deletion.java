@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * What the user has deleted of a chat.
  *
  * @param upTo all messages up to this stamp
- * @param isBack whether the chat has returned to the list
+ * @param hasReturned whether the chat has returned to the list
  * @param singles later messages, each as its stamp and its author
  */
-record Deletion(long upTo, boolean isBack, NavigableSet<Bytes> singles) {
+record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
 
   private static final int MAX_SINGLES = 32;
   private static final int HEADER_BYTES = Long.BYTES + 1;
@@ -55,7 +55,7 @@ record Deletion(long upTo, boolean isBack, NavigableSet<Bytes> singles) {
     while (singles.size() > MAX_SINGLES) {
       singles.pollFirst();
     }
-    return new Deletion(later.upTo, later.isBack, singles).encode();
+    return new Deletion(later.upTo, later.hasReturned, singles).encode();
   }
 
   /** A null author stands for any. */
@@ -81,7 +81,7 @@ record Deletion(long upTo, boolean isBack, NavigableSet<Bytes> singles) {
 
   Bytes encode() {
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + singles.size() * SINGLE_BYTES);
-    out.putLong(upTo).put((byte) (isBack ? 1 : 0));
+    out.putLong(upTo).put((byte) (hasReturned ? 1 : 0));
     singles.forEach(single -> out.put(single.view()));
     return Bytes.of(out.array());
   }

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 public final class DevicesClient {
 
   /** The shortest time between two runs in the background. */
-  private static final long PAUSE_MS = 5_000;
+  private static final long MIN_INTERVAL_MS = 5_000;
 
   private final ParleyClientImpl client;
   private final Procedures procedures;
@@ -94,7 +94,7 @@ public final class DevicesClient {
 
   /** The same in the background. A running client may call it as often as it likes. */
   public void tick() {
-    if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= PAUSE_MS) {
+    if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= MIN_INTERVAL_MS) {
       lastRunMs = nowMs();
       procedures.start(this::readAndSendIfDue);
     }

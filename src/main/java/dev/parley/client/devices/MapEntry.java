@@ -48,7 +48,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return Bytes.of(ByteBuffer.allocate(1 + key.length()).put((byte) kind).put(key.view()).array());
   }
 
-  boolean beats(MapEntry other) {
+  boolean supersedes(MapEntry other) {
     return time > other.time || time == other.time && value.compareTo(other.value) > 0;
   }
 

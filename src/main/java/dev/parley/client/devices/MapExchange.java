@@ -133,8 +133,8 @@ final class MapExchange {
       return false;
     }
     long halfDays = (plain.nowMs() - oldestSent) / (Hlc.DAY_MS / 2);
-    long keptDays = await(plain.status()).getLong("message_days", Limits.RETENTION.toDays());
-    if (keptDays > 0 && halfDays >= keptDays) {
+    long retentionDays = await(plain.status()).getLong("message_days", Limits.RETENTION.toDays());
+    if (retentionDays > 0 && halfDays >= retentionDays) {
       return true;
     }
     return !hasSeenMessages
@@ -178,15 +178,15 @@ final class MapExchange {
     if (sealed.isEmpty()) {
       return;
     }
-    List<ReadMessage> news = withNews(await(client.open(dialog, sealed)));
-    if (!news.isEmpty()) {
+    List<ReadMessage> fresh = withFreshEntries(await(client.open(dialog, sealed)));
+    if (!fresh.isEmpty()) {
       // The secret may have been replaced since the last check, because it was stolen.
       await(client.keys().check());
-      merge(news);
+      merge(fresh);
     }
   }
 
-  private List<ReadMessage> withNews(List<ReadMessage> opened) {
+  private List<ReadMessage> withFreshEntries(List<ReadMessage> opened) {
     MapState known = map.read().state;
     return opened.stream()
         .filter(read -> read.isSharedSettings() && !known.knowsAll(entries(read), ts(read)))

@@ -77,7 +77,9 @@ final class MapState {
   boolean knowsAll(List<MapEntry> entries, long sent) {
     for (MapEntry entry : entries) {
       Row old = rows.get(entry.id());
-      if (old == null || entry.beats(old.entry) || !old.entry.beats(entry) && sent > old.sent) {
+      if (old == null
+          || entry.supersedes(old.entry)
+          || !old.entry.supersedes(entry) && sent > old.sent) {
         return false;
       }
     }
@@ -97,13 +99,13 @@ final class MapState {
     if (entry.time() > nowMs + MapEntry.AHEAD_MS || old == null && rows.size() >= MAX_ENTRIES) {
       return;
     }
-    if (old == null || entry.beats(old.entry)) {
+    if (old == null || entry.supersedes(old.entry)) {
       Row row = next(old, entry, sent);
       int growth = row.size() - (old == null ? 0 : old.size());
       if (growth <= 0 || rowBytes + growth <= MAX_BYTES) {
         put(row);
       }
-    } else if (!old.entry.beats(entry) && sent > old.sent) {
+    } else if (!old.entry.supersedes(entry) && sent > old.sent) {
       put(new Row(entry, sent, old.effect));
     }
   }

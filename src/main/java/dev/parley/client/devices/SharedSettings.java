@@ -116,7 +116,7 @@ public final class SharedSettings {
     MapState.Row row = state.row(EntryKind.DELETED, key(chat));
     return row != null
         && !row.effect().isEmpty()
-        && !Deletion.of(row.effect()).isBack()
+        && !Deletion.of(row.effect()).hasReturned()
         && row.entry().time() >= sinceMs;
   }
 

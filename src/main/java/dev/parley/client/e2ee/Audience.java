@@ -118,7 +118,7 @@ record Audience(
     return isShared ? sharedState : state;
   }
 
-  boolean fits(ChatKey key) {
+  boolean isCurrent(ChatKey key) {
     return key.state().equals(state(key.isShared()));
   }
 

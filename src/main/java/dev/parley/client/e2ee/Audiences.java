@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class Audiences {
 
   private static final int CACHED = 256;
-  private static final int REFUSALS_WITHOUT_PAUSE = 5;
+  private static final int REFUSALS_WITHOUT_DELAY = 5;
   private static final int MAX_REFUSALS = 10;
-  private static final long PAUSE_MS = 1_000;
+  private static final long RETRY_DELAY_MS = 1_000;
 
   private final ParleyClientImpl client;
   private final Device device;
@@ -124,7 +124,7 @@ final class Audiences {
         if (changed(e).isEmpty() || refusals == MAX_REFUSALS) {
           throw e;
         }
-        await(client.requests().pause(refusals < REFUSALS_WITHOUT_PAUSE ? 0 : PAUSE_MS));
+        await(client.requests().pause(refusals < REFUSALS_WITHOUT_DELAY ? 0 : RETRY_DELAY_MS));
         catchUp(to, changed(e));
       }
     }

@@ -22,14 +22,14 @@ final class ChatKey {
 
   private final Bytes bytes;
   private final Hash state;
-  private final long madeMs;
+  private final long createdMs;
   private final int shared;
 
   private ChatKey(Bytes bytes) {
     ByteReader in = new ByteReader(bytes);
     this.bytes = bytes;
     this.state = in.hash();
-    this.madeMs = in.u64();
+    this.createdMs = in.u64();
     this.shared = in.u8();
   }
 
@@ -38,18 +38,19 @@ final class ChatKey {
     return Optional.of(bytes)
         .filter(all -> all.length() == BYTES)
         .map(ChatKey::new)
-        .filter(key -> key.shared <= 1 && key.madeMs >= 0 && key.madeMs <= Hlc.MAX_PHYSICAL_MS);
+        .filter(
+            key -> key.shared <= 1 && key.createdMs >= 0 && key.createdMs <= Hlc.MAX_PHYSICAL_MS);
   }
 
-  static ChatKey of(Hash state, long madeMs, boolean isShared, byte[] random) {
+  static ChatKey of(Hash state, long createdMs, boolean isShared, byte[] random) {
     return new ChatKey(
-        new ByteWriter().bytes(state).u64(madeMs).u8(isShared ? 1 : 0).bytes(random).toBytes());
+        new ByteWriter().bytes(state).u64(createdMs).u8(isShared ? 1 : 0).bytes(random).toBytes());
   }
 
-  static ChatKey random(Hash state, long madeMs, boolean isShared) {
+  static ChatKey random(Hash state, long createdMs, boolean isShared) {
     byte[] random = new byte[RANDOM_BYTES];
     SharedRandom.INSTANCE.nextBytes(random);
-    return of(state, madeMs, isShared, random);
+    return of(state, createdMs, isShared, random);
   }
 
   Hash id(Hash chat) {
@@ -64,8 +65,8 @@ final class ChatKey {
     return state;
   }
 
-  long madeMs() {
-    return madeMs;
+  long createdMs() {
+    return createdMs;
   }
 
   /** Whether later members may get it, while the group's history is on. */

@@ -50,13 +50,13 @@ record DeviceState(
     return Optional.ofNullable(secret).filter(it -> !own.hasKey() || own.announces(it));
   }
 
-  DeviceState withSecret(UserSecret other, boolean isFromWords) {
-    return new DeviceState(other, isFromWords, null, own, contacts);
+  DeviceState withSecret(UserSecret other, boolean isFromMnemonic) {
+    return new DeviceState(other, isFromMnemonic, null, own, contacts);
   }
 
   /** Gives a secret to a device that has none. */
-  DeviceState withFirstSecret(UserSecret first, boolean isFromWords) {
-    return secret == null ? withSecret(first, isFromWords) : this;
+  DeviceState withFirstSecret(UserSecret first, boolean isFromMnemonic) {
+    return secret == null ? withSecret(first, isFromMnemonic) : this;
   }
 
   DeviceState withNext(UserSecret other) {

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
  *
  * <p>It sends plain text only by {@link #sendUnencrypted}. While it reads and writes, it also asks
- * for missing keys and answers the key requests of others. Call {@link #settleKeys} before a
+ * for missing keys and answers the key requests of others. Call {@link #flushKeyExchange} before a
  * program ends.
  */
 public final class EncryptedClient {
@@ -215,7 +215,7 @@ public final class EncryptedClient {
           if (to instanceof Recipient.Peer peer) {
             audiences.requireNotOut(peer.address(), changes);
           }
-          Draft content = MessageSender.withEnd(draft, client.nowMs());
+          Draft content = MessageSender.withExpiry(draft, client.nowMs());
           Receipt receipt =
               await(client.send(to, content, concern, 0, SendConditions.NONE, onSigned));
           return new SentImpl(receipt, false, false, List.of());
@@ -252,9 +252,9 @@ public final class EncryptedClient {
     await(keys.status());
     reader.readNewest(group);
     if (user.equals(client.address())) {
-      exchange.requester.settle(group);
+      exchange.requester.reconcile(group);
     } else {
-      exchange.giver.give(group, user);
+      exchange.sharer.shareWith(group, user);
     }
   }
 
@@ -264,12 +264,12 @@ public final class EncryptedClient {
    *
    * @return the chats in which the device now waits for an answer
    */
-  public Future<List<Recipient>> settleKeys() {
+  public Future<List<Recipient>> flushKeyExchange() {
     return procedures
         .call(
             () -> {
-              exchange.giver.answerEverywhere();
-              return exchange.requester.settleAll();
+              exchange.sharer.answerEverywhere();
+              return exchange.requester.reconcileAll();
             })
         .otherwise(List.of());
   }

@@ -39,7 +39,7 @@ final class GrantReader {
   private static final int MAX_UNREAD_RANGES = 64;
 
   /** A grant can reach a node long after its stamp, so a search begins anew after this time. */
-  private static final long AGAIN_MS = Duration.ofMinutes(1).toMillis();
+  private static final long RESTART_SEARCH_MS = Duration.ofMinutes(1).toMillis();
 
   /** For this long, a restore or the end of a partition may still bring an old grant. */
   private static final long LATE_GRANTS_MS = Duration.ofDays(7).toMillis();
@@ -47,7 +47,7 @@ final class GrantReader {
   private final ParleyClientImpl client;
   private final Device device;
   private final Keyrings keyrings;
-  private final ChatLocks turns;
+  private final ChatLocks locks;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
   /** How far the grants of a chat were read with one secret. */
@@ -72,12 +72,12 @@ final class GrantReader {
     this.device = device;
     this.keyrings = keyrings;
 
-    this.turns = new ChatLocks(client.procedures());
+    this.locks = new ChatLocks(client.procedures());
   }
 
   /** Returns the chat's keyring, which may still lack some of the keys. */
   Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
-    return turns.run(audience.chat(), () -> read(with, audience, wanted, pages));
+    return locks.run(audience.chat(), () -> read(with, audience, wanted, pages));
   }
 
   private Keyring read(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
@@ -114,7 +114,7 @@ final class GrantReader {
   /** Takes the keys of a grant that has arrived as an event. */
   Keyring take(Audience audience, Message grant) {
     Hash chat = audience.chat();
-    return turns.run(
+    return locks.run(
         chat,
         () -> {
           Search search = search(chat);
@@ -139,7 +139,7 @@ final class GrantReader {
   }
 
   private void addNewest(Search search) {
-    if (search.unread.isEmpty() && Math.abs(client.nowMs() - search.beganMs) >= AGAIN_MS) {
+    if (search.unread.isEmpty() && Math.abs(client.nowMs() - search.beganMs) >= RESTART_SEARCH_MS) {
       search.beganMs = client.nowMs();
       search.newestMs = 0;
     }
@@ -208,7 +208,7 @@ final class GrantReader {
 
   /** Junk counts too, since it keeps the others from answering. */
   private boolean isFirstAnswer(Message grant, OwnRequest request) {
-    return request.stands()
+    return request.isPending()
         && !request.isAnswered()
         && KeySharer.isAnswer(grant, client.address(), request.hlc());
   }

@@ -27,7 +27,7 @@ final class KeyExchange {
   final NodeRetention retention;
   final MissingKeys missing = new MissingKeys();
   final KeyRequester requester;
-  final KeySharer giver;
+  final KeySharer sharer;
 
   private final ParleyClientImpl client;
   private final Device device;
@@ -60,7 +60,7 @@ final class KeyExchange {
     this.grants = new GrantReader(client, device, keyrings);
     this.requester =
         new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
-    this.giver = new KeySharer(client, device, contacts, audiences, keyrings, isAccepted);
+    this.sharer = new KeySharer(client, device, contacts, audiences, keyrings, isAccepted);
   }
 
   /** See {@link EncryptedClient#connection}. */
@@ -79,7 +79,7 @@ final class KeyExchange {
 
   /** Opens a grant that has just arrived, if keys are missing. Otherwise it waits at the node. */
   void arrived(Recipient chat, Message grant) {
-    if (missing.isAnyIn(chat) || known(chat).request.stands()) {
+    if (missing.isAnyIn(chat) || known(chat).request.isPending()) {
       requester.update(chat, grants.take(audiences.forReading(chat), grant));
     }
   }
@@ -126,6 +126,6 @@ final class KeyExchange {
       }
     }
     requester.update(chat, keyrings.note(audience, uses));
-    giver.note(chat, audience, unencrypted, connection() != 0);
+    sharer.note(chat, audience, unencrypted, connection() != 0);
   }
 }

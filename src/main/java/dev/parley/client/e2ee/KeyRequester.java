@@ -34,7 +34,7 @@ final class KeyRequester {
   private final NodeRetention retention;
   private final MissingKeys missing;
   private final Predicate<Recipient> isAccepted;
-  private final ChatLocks turns;
+  private final ChatLocks locks;
 
   /** The chats that have to be looked at, and since when. */
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
@@ -56,62 +56,62 @@ final class KeyRequester {
     this.retention = retention;
     this.missing = missing;
     this.isAccepted = isAccepted;
-    this.turns = new ChatLocks(client.procedures());
+    this.locks = new ChatLocks(client.procedures());
   }
 
   /** Call it after messages or grants of a chat were read. */
   void update(Recipient chat, Keyring ring) {
     missing.removeFound(chat, ring);
-    if (ring.request.stands() && lacking(chat, ring).isEmpty()) {
-      settleSoon(chat);
-    } else if (missing.isAnyIn(chat) || ring.request.stands()) {
-      settleAfter(chat, WAIT_MS);
+    if (ring.request.isPending() && missingKeyIds(chat, ring).isEmpty()) {
+      reconcileSoon(chat);
+    } else if (missing.isAnyIn(chat) || ring.request.isPending()) {
+      reconcileAfter(chat, WAIT_MS);
     }
   }
 
   /** A client without an event loop has no timers. It asks at a later read, or before it ends. */
-  private void settleAfter(Recipient chat, long delayMs) {
+  private void reconcileAfter(Recipient chat, long delayMs) {
     Long sinceMs = due.putIfAbsent(chat, client.nowMs());
     if (!client.isBlocking() && sinceMs == null) {
-      client.requests().pause(delayMs).onSuccess(paused -> settleIfDue(chat));
+      client.requests().pause(delayMs).onSuccess(paused -> reconcileIfDue(chat));
     } else if (client.isBlocking() && sinceMs != null && client.nowMs() - sinceMs >= WAIT_MS) {
-      settleSoon(chat);
+      reconcileSoon(chat);
     }
   }
 
-  private void settleIfDue(Recipient chat) {
+  private void reconcileIfDue(Recipient chat) {
     if (due.containsKey(chat)) {
-      settleSoon(chat);
+      reconcileSoon(chat);
     }
   }
 
-  private void settleSoon(Recipient chat) {
+  private void reconcileSoon(Recipient chat) {
     due.remove(chat);
-    turns.start(chat.chat(client.address()), () -> settleInTurn(chat));
+    locks.start(chat.chat(client.address()), () -> reconcileLocked(chat));
   }
 
   /** Does at once what is due in any chat. Returns the chats in which a request stands then. */
-  List<Recipient> settleAll() {
+  List<Recipient> reconcileAll() {
     List<Recipient> chats;
     synchronized (due) {
       chats = List.copyOf(due.keySet());
     }
-    turns.awaitIdle();
-    return chats.stream().filter(this::settle).toList();
+    locks.awaitIdle();
+    return chats.stream().filter(this::reconcile).toList();
   }
 
   /**
    * Reads all grants, and then asks or withdraws. Returns whether a request stands. It never fails.
    */
-  boolean settle(Recipient chat) {
+  boolean reconcile(Recipient chat) {
     due.remove(chat);
-    return turns.run(chat.chat(client.address()), () -> settleInTurn(chat));
+    return locks.run(chat.chat(client.address()), () -> reconcileLocked(chat));
   }
 
-  private boolean settleInTurn(Recipient chat) {
+  private boolean reconcileLocked(Recipient chat) {
     try {
       Audience audience = audiences.forReading(chat);
-      List<Hash> wanted = lacking(chat, keyrings.get(audience.chat()));
+      List<Hash> wanted = missingKeyIds(chat, keyrings.get(audience.chat()));
       Keyring ring = grants.find(chat, audience, wanted, GrantReader.MANY_PAGES);
       missing.removeFound(chat, ring);
       return replaceRequest(chat, ring, retention.find());
@@ -119,14 +119,14 @@ final class KeyRequester {
       LoggerFactory.getLogger(EncryptedClient.class)
           .debug("Failed to request missing keys: {}", e.toString());
       if (Retries.isTemporary(e)) {
-        settleAfter(chat, RETRY_MS);
+        reconcileAfter(chat, RETRY_MS);
       }
       return false;
     }
   }
 
   /** What this run has missed, and then what an earlier one has asked for. */
-  private List<Hash> lacking(Recipient chat, Keyring ring) {
+  private List<Hash> missingKeyIds(Recipient chat, Keyring ring) {
     return Stream.concat(missing.newest(chat).stream(), ring.request.request().ids().stream())
         .filter(id -> !ring.has(id))
         .distinct()
@@ -134,18 +134,18 @@ final class KeyRequester {
         .toList();
   }
 
-  private boolean replaceRequest(Recipient chat, Keyring ring, long keptMs) {
-    boolean hasExpired = client.nowMs() - Hlc.physicalMs(ring.request.hlc()) >= keptMs;
+  private boolean replaceRequest(Recipient chat, Keyring ring, long retentionMs) {
+    boolean hasExpired = client.nowMs() - Hlc.physicalMs(ring.request.hlc()) >= retentionMs;
     // The messages of an expired request have expired too.
-    List<Hash> ids = hasExpired ? missing.newest(chat) : lacking(chat, ring);
-    KeyRequest next = ring.request.next(ids, client.nowMs(), keptMs).orElse(null);
+    List<Hash> ids = hasExpired ? missing.newest(chat) : missingKeyIds(chat, ring);
+    KeyRequest next = ring.request.next(ids, client.nowMs(), retentionMs).orElse(null);
     if (next == null) {
-      return ring.request.stands();
+      return ring.request.isPending();
     }
     long waitMs = ring.request.waitMs(next, client.nowMs());
     if (waitMs > 0) {
-      settleAfter(chat, waitMs);
-      return ring.request.stands();
+      reconcileAfter(chat, waitMs);
+      return ring.request.isPending();
     }
     if (!(await(keys.status()) instanceof KeyStatus.Ready) || !isAccepted.test(chat)) {
       return false;
@@ -153,6 +153,6 @@ final class KeyRequester {
     Receipt receipt = await(client.send(chat, next.toDraft(), WriteConcern.ACCEPTED));
     OwnRequest sent = new OwnRequest(next, receipt.hlc(), false);
     keyrings.update(ring.chat, newest -> newest.request = sent);
-    return sent.stands();
+    return sent.isPending();
   }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyRotator {
 
-  private static final int GRANTS_AT_ONCE = 4;
+  private static final int GRANT_BATCH_SIZE = 4;
   private static final int MAX_UNFINISHED = 64;
 
   private final ParleyClientImpl client;
@@ -39,16 +39,16 @@ final class KeyRotator {
   private final Keyrings keyrings;
 
   /** After a refusal or an outage, the next attempt goes on with the same key if it still fits. */
-  private final Map<Hash, Making> unfinished =
+  private final Map<Hash, Rotation> unfinished =
       Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
 
-  private static final class Making {
+  private static final class Rotation {
 
     final ChatKey key;
     final Set<Address> granted = ConcurrentHashMap.newKeySet();
     volatile @Nullable Hash lastGrant;
 
-    Making(ChatKey key) {
+    Rotation(ChatKey key) {
       this.key = key;
     }
   }
@@ -59,48 +59,49 @@ final class KeyRotator {
     this.keyrings = keyrings;
   }
 
-  StoredKey make(Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
+  StoredKey make(
+      Audiences.Destination to, boolean isShared, WriteConcern concern, long retentionMs) {
     Audience audience = to.audience();
     Map<Address, Bytes> publicKeys = contacts.refreshReaders(audience.chat(), audience.readers());
-    Making making = begin(audience, isShared, keptMs);
+    Rotation rotation = begin(audience, isShared, retentionMs);
     List<Address> left =
-        publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
+        publicKeys.keySet().stream().filter(user -> !rotation.granted.contains(user)).toList();
     for (List<List<Address>> atOnce :
-        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
+        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANT_BATCH_SIZE)) {
       List<Future<Void>> grants = new ArrayList<>();
       for (List<Address> readers : atOnce) {
         grants.add(
-            client.procedures().start(() -> grant(to, making, readers, publicKeys, concern)));
+            client.procedures().start(() -> grant(to, rotation, readers, publicKeys, concern)));
       }
       await(Future.join(grants));
     }
-    return finish(to, making);
+    return finish(to, rotation);
   }
 
   /** The key is stored before anybody gets it. */
-  private Making begin(Audience audience, boolean isShared, long keptMs) {
+  private Rotation begin(Audience audience, boolean isShared, long retentionMs) {
     long nowMs = client.nowMs();
-    Making earlier = unfinished.get(audience.chat());
-    if (earlier != null && Keyring.isCurrent(earlier.key, audience, isShared, nowMs, keptMs)) {
+    Rotation earlier = unfinished.get(audience.chat());
+    if (earlier != null && Keyring.isCurrent(earlier.key, audience, isShared, nowMs, retentionMs)) {
       return earlier;
     }
-    Making making =
-        new Making(ChatKey.random(requireNonNull(audience.state(isShared)), nowMs, isShared));
-    keyrings.update(audience.chat(), ring -> ring.add(making.key, client.address(), null, null));
-    unfinished.put(audience.chat(), making);
-    return making;
+    Rotation rotation =
+        new Rotation(ChatKey.random(requireNonNull(audience.state(isShared)), nowMs, isShared));
+    keyrings.update(audience.chat(), ring -> ring.add(rotation.key, client.address(), null, null));
+    unfinished.put(audience.chat(), rotation);
+    return rotation;
   }
 
   private void grant(
       Audiences.Destination to,
-      Making making,
+      Rotation rotation,
       List<Address> readers,
       Map<Address, Bytes> publicKeys,
       WriteConcern concern) {
-    Draft draft = seal(to.audience(), making.key, readers, publicKeys).orElse(null);
+    Draft draft = seal(to.audience(), rotation.key, readers, publicKeys).orElse(null);
     if (draft != null) {
-      making.lastGrant = await(client.send(to.to(), draft, concern, to.conditions())).key();
-      making.granted.addAll(Drafts.directive(draft).to());
+      rotation.lastGrant = await(client.send(to.to(), draft, concern, to.conditions())).key();
+      rotation.granted.addAll(Drafts.directive(draft).to());
     }
   }
 
@@ -117,11 +118,11 @@ final class KeyRotator {
     return sealed;
   }
 
-  private StoredKey finish(Audiences.Destination to, Making making) {
+  private StoredKey finish(Audiences.Destination to, Rotation rotation) {
     Hash chat = to.audience().chat();
-    Hash id = making.key.id(chat);
+    Hash id = rotation.key.id(chat);
     unfinished.remove(chat);
-    if (to.to() instanceof Recipient.Peer peer && !making.granted.contains(peer.address())) {
+    if (to.to() instanceof Recipient.Peer peer && !rotation.granted.contains(peer.address())) {
       throw new NoEncryptionException(peer.address());
     }
     return requireNonNull(
@@ -129,7 +130,7 @@ final class KeyRotator {
             .update(
                 chat,
                 ring -> {
-                  ring.add(making.key, client.address(), null, null).grant = making.lastGrant;
+                  ring.add(rotation.key, client.address(), null, null).grant = rotation.lastGrant;
                   ring.note(new Keyring.Use(id, client.address()), to.audience());
                 })
             .keys

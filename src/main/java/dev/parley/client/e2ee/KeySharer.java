@@ -36,12 +36,12 @@ final class KeySharer {
   private final Audiences audiences;
   private final Keyrings keyrings;
   private final Predicate<Recipient> isAccepted;
-  private final ChatLocks turns;
+  private final ChatLocks locks;
 
   /** The newest request of each user that this run has seen. */
-  private final Map<Recipient, Map<Address, Standing>> standing = new BoundedMap<>(MAX_CHATS);
+  private final Map<Recipient, Map<Address, PendingRequest>> pending = new BoundedMap<>(MAX_CHATS);
 
-  private record Standing(Address asker, long hlc, KeyRequest request) {}
+  private record PendingRequest(Address requester, long hlc, KeyRequest request) {}
 
   KeySharer(
       ParleyClientImpl client,
@@ -56,15 +56,15 @@ final class KeySharer {
     this.audiences = audiences;
     this.keyrings = keyrings;
     this.isAccepted = isAccepted;
-    this.turns = new ChatLocks(client.procedures());
+    this.locks = new ChatLocks(client.procedures());
   }
 
   /** Whether a grant is another user's, to the asker alone, and later than the request. */
-  static boolean isAnswer(Message grant, Address asker, long requestHlc) {
+  static boolean isAnswer(Message grant, Address requester, long requestHlc) {
     return grant.type() == KeyGrant.TYPE
         && grant.hlc() > requestHlc
-        && !grant.author().equals(asker)
-        && grant.directive().to().equals(List.of(asker));
+        && !grant.author().equals(requester)
+        && grant.directive().to().equals(List.of(requester));
   }
 
   /**
@@ -74,43 +74,45 @@ final class KeySharer {
    *     that few answer.
    */
   void note(Recipient chat, Audience audience, List<Message> messages, boolean waits) {
-    List<Address> askers = remember(chat, messages);
+    List<Address> requesters = remember(chat, messages);
     if (!waits) {
       answerSoon(chat);
       return;
     }
-    for (Address asker : askers) {
+    for (Address requester : requesters) {
       client
           .requests()
           .pause(SharedRandom.INSTANCE.nextInt(1 + WAIT_MS_PER_READER * audience.readers().size()))
-          .onSuccess(paused -> answerSoon(chat, asker::equals));
+          .onSuccess(paused -> answerSoon(chat, requester::equals));
     }
   }
 
   /** Returns the users whose request is new. */
   private synchronized List<Address> remember(Recipient chat, List<Message> messages) {
-    List<Address> askers = new ArrayList<>();
+    List<Address> requesters = new ArrayList<>();
     for (Message message : messages) {
       KeyRequest.of(Draft.of(message))
           .ifPresent(
               request -> {
-                Map<Address, Standing> byUser =
-                    standing.computeIfAbsent(
+                Map<Address, PendingRequest> byUser =
+                    pending.computeIfAbsent(
                         chat, any -> new BoundedMap<>(EncryptedClient.MAX_READERS));
-                Standing before = byUser.get(message.author());
+                PendingRequest before = byUser.get(message.author());
                 if (before == null || before.hlc < message.hlc()) {
                   byUser.put(
-                      message.author(), new Standing(message.author(), message.hlc(), request));
-                  askers.add(message.author());
+                      message.author(),
+                      new PendingRequest(message.author(), message.hlc(), request));
+                  requesters.add(message.author());
                 }
               });
     }
-    return askers.stream().distinct().toList();
+    return requesters.stream().distinct().toList();
   }
 
-  private synchronized List<Standing> standingIn(Recipient chat, Predicate<Address> askers) {
-    return standing.getOrDefault(chat, Map.of()).values().stream()
-        .filter(one -> one.request.answers() > 0 && askers.test(one.asker))
+  private synchronized List<PendingRequest> pendingIn(
+      Recipient chat, Predicate<Address> requesters) {
+    return pending.getOrDefault(chat, Map.of()).values().stream()
+        .filter(one -> one.request.answers() > 0 && requesters.test(one.requester))
         .toList();
   }
 
@@ -118,37 +120,37 @@ final class KeySharer {
   void answerEverywhere() {
     List<Recipient> chats;
     synchronized (this) {
-      chats = List.copyOf(standing.keySet());
+      chats = List.copyOf(pending.keySet());
     }
-    turns.awaitIdle();
+    locks.awaitIdle();
     for (Recipient chat : chats) {
       answerSoon(chat);
-      turns.awaitIdle();
+      locks.awaitIdle();
     }
   }
 
   /** Answers in one chat, in the background. */
   void answerSoon(Recipient chat) {
-    answerSoon(chat, asker -> true);
+    answerSoon(chat, requester -> true);
   }
 
-  private void answerSoon(Recipient chat, Predicate<Address> askers) {
-    if (!standingIn(chat, askers).isEmpty()) {
-      turns
-          .start(chat.chat(client.address()), () -> answer(chat, askers))
+  private void answerSoon(Recipient chat, Predicate<Address> requesters) {
+    if (!pendingIn(chat, requesters).isEmpty()) {
+      locks
+          .start(chat.chat(client.address()), () -> answer(chat, requesters))
           .onFailure(KeySharer::log);
     }
   }
 
   /** A request that fails stands, and keeps no other from its answer. */
-  private void answer(Recipient chat, Predicate<Address> askers) {
+  private void answer(Recipient chat, Predicate<Address> requesters) {
     Audience audience = audiences.forReading(chat);
-    List<Standing> open =
-        standingIn(chat, askers).stream().filter(one -> canAnswer(one, audience)).toList();
+    List<PendingRequest> open =
+        pendingIn(chat, requesters).stream().filter(one -> canAnswer(one, audience)).toList();
     if (open.isEmpty() || !isAccepted.test(chat)) {
       return;
     }
-    for (Standing one : open) {
+    for (PendingRequest one : open) {
       try {
         answerOne(chat, one);
       } catch (RuntimeException e) {
@@ -160,31 +162,35 @@ final class KeySharer {
     }
   }
 
-  private boolean canAnswer(Standing one, Audience audience) {
+  private boolean canAnswer(PendingRequest one, Audience audience) {
     Keyring ring = keyrings.get(audience.chat());
-    return one.hlc > ring.answered.getOrDefault(one.asker, 0L)
-        && !(one.asker.equals(client.address()) && one.hlc <= ring.request.hlc())
-        && one.request.ids().stream().anyMatch(toGive(ring, one.asker, audience)::containsKey);
+    return one.hlc > ring.answered.getOrDefault(one.requester, 0L)
+        && !(one.requester.equals(client.address()) && one.hlc <= ring.request.hlc())
+        && one.request.ids().stream()
+            .anyMatch(keysToShare(ring, one.requester, audience)::containsKey);
   }
 
-  private Map<Hash, ChatKey> toGive(Keyring ring, Address user, Audience audience) {
-    return ring.toGive(user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
+  private Map<Hash, ChatKey> keysToShare(Keyring ring, Address user, Audience audience) {
+    return ring.keysToShare(
+        user, device.state().contact(user).newSecretMs(), audience, client.nowMs());
   }
 
-  private void answerOne(Recipient chat, Standing one) {
-    if (answersTo(chat, one) >= one.request.answers() || give(chat, one.asker)) {
+  private void answerOne(Recipient chat, PendingRequest one) {
+    if (answersTo(chat, one) >= one.request.answers() || shareWith(chat, one.requester)) {
       keyrings.update(
-          chat.chat(client.address()), ring -> ring.answered.merge(one.asker, one.hlc, Math::max));
+          chat.chat(client.address()),
+          ring -> ring.answered.merge(one.requester, one.hlc, Math::max));
     }
   }
 
   /** How many other readers have answered a request. */
-  private long answersTo(Recipient chat, Standing one) {
+  private long answersTo(Recipient chat, PendingRequest one) {
     MessageFilter since =
-        MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
+        MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS)
+            .addressedTo(one.requester);
     Audience audience = audiences.forReading(chat);
     return await(client.recordPage(chat, since)).records().stream()
-        .filter(grant -> isAnswer(grant, one.asker, one.hlc))
+        .filter(grant -> isAnswer(grant, one.requester, one.hlc))
         .map(Message::author)
         .filter(author -> !author.equals(client.address()))
         .filter(audience.readers()::contains)
@@ -193,7 +199,7 @@ final class KeySharer {
   }
 
   /** Grants all that a user may get. Returns false if the user has no public key yet. */
-  boolean give(Recipient chat, Address user) {
+  boolean shareWith(Recipient chat, Address user) {
     Map<Address, Bytes> publicKey =
         contacts.refreshKeys(chat.chat(client.address()), List.of(user));
     if (publicKey.isEmpty()) {
@@ -203,7 +209,7 @@ final class KeySharer {
         chat,
         to -> {
           Keyring ring = keyrings.reload(to.audience().chat());
-          List<ChatKey> keys = List.copyOf(toGive(ring, user, to.audience()).values());
+          List<ChatKey> keys = List.copyOf(keysToShare(ring, user, to.audience()).values());
           Chunks.of(keys, KeyGrant.MAX_KEYS).forEach(some -> grant(to, user, publicKey, some));
           return true;
         });

@@ -33,7 +33,7 @@ final class Keyring {
 
   private static final long MAX_AHEAD_MS = Duration.ofMinutes(2).toMillis();
   private static final long MAX_AGE_MS = Duration.ofDays(30).toMillis();
-  private static final long GIVEN_MS = Duration.ofHours(1).toMillis();
+  private static final long REGRANT_INTERVAL_MS = Duration.ofHours(1).toMillis();
 
   final Hash chat;
 
@@ -120,7 +120,7 @@ final class Keyring {
       return;
     }
     stored.writers.set(number(use.author));
-    if (audience.fits(stored.key)) {
+    if (audience.isCurrent(stored.key)) {
       audience.readers().forEach(reader -> stored.readers.set(number(reader)));
     }
   }
@@ -130,7 +130,7 @@ final class Keyring {
     StoredKey stored = keys.get(use.keyId);
     return stored != null
         && contains(stored.writers, use.author)
-        && (!audience.fits(stored.key)
+        && (!audience.isCurrent(stored.key)
             || audience.readers().stream().allMatch(reader -> contains(stored.readers, reader)));
   }
 
@@ -138,28 +138,29 @@ final class Keyring {
    * The newest key with which a user may write. A grant alone proves nothing, since anybody can
    * make one: somebody who is still a reader must have written with the key.
    *
-   * @param keptMs how long nodes keep a message, and so the key's grants
+   * @param retentionMs how long nodes keep a message, and so the key's grants
    */
   Optional<StoredKey> toWrite(
-      Address user, Audience audience, boolean isShared, long nowMs, long keptMs) {
+      Address user, Audience audience, boolean isShared, long nowMs, long retentionMs) {
     return keys.values().stream()
         .filter(
             stored ->
-                stored.grant != null && isCurrent(stored.key, audience, isShared, nowMs, keptMs))
+                stored.grant != null
+                    && isCurrent(stored.key, audience, isShared, nowMs, retentionMs))
         .filter(
             stored ->
                 usersOf(stored.writers).stream().anyMatch(author -> audience.trusts(user, author)))
-        .max(Comparator.comparingLong(stored -> stored.key.madeMs()));
+        .max(Comparator.comparingLong(stored -> stored.key.createdMs()));
   }
 
   /** Whether a key fits, is of the right kind, and is neither too old nor from the future. */
   static boolean isCurrent(
-      ChatKey key, Audience audience, boolean isShared, long nowMs, long keptMs) {
-    long ageMs = nowMs - key.madeMs();
+      ChatKey key, Audience audience, boolean isShared, long nowMs, long retentionMs) {
+    long ageMs = nowMs - key.createdMs();
     return key.isShared() == isShared
-        && audience.fits(key)
+        && audience.isCurrent(key)
         && ageMs >= -MAX_AHEAD_MS
-        && ageMs <= Math.min(keptMs / 12, MAX_AGE_MS);
+        && ageMs <= Math.min(retentionMs / 12, MAX_AGE_MS);
   }
 
   /**
@@ -167,9 +168,9 @@ final class Keyring {
    *
    * @param newSecretMs when the user's public key last changed; 0 for never
    */
-  Map<Hash, ChatKey> toGive(Address user, long newSecretMs, Audience audience, long nowMs) {
+  Map<Hash, ChatKey> keysToShare(Address user, long newSecretMs, Audience audience, long nowMs) {
     Map<Hash, ChatKey> found = new LinkedHashMap<>();
-    boolean gave = hasGivenLately(user, nowMs);
+    boolean gave = hasGrantedRecently(user, nowMs);
     keys.forEach(
         (id, stored) -> {
           if (mayShare(stored, user, newSecretMs, audience)
@@ -194,16 +195,16 @@ final class Keyring {
 
   /** Whoever publishes a new public key for a user gets only the keys of the 30 days before. */
   boolean isNoted(StoredKey stored, Address user, long newSecretMs) {
-    return contains(stored.readers, user) && stored.key.madeMs() >= newSecretMs - MAX_AGE_MS;
+    return contains(stored.readers, user) && stored.key.createdMs() >= newSecretMs - MAX_AGE_MS;
   }
 
-  private boolean hasGivenLately(Address user, long nowMs) {
-    return Math.abs(nowMs - givenMs.getOrDefault(user, 0L)) < GIVEN_MS;
+  private boolean hasGrantedRecently(Address user, long nowMs) {
+    return Math.abs(nowMs - givenMs.getOrDefault(user, 0L)) < REGRANT_INTERVAL_MS;
   }
 
   void gave(Address user, Collection<Hash> ids, long nowMs) {
     int number = number(user);
-    if (!hasGivenLately(user, nowMs)) {
+    if (!hasGrantedRecently(user, nowMs)) {
       keys.values().forEach(stored -> stored.given.clear(number));
       givenMs.put(user, nowMs);
     }

@@ -87,10 +87,10 @@ final class Keyrings {
   /** Notes that messages were written or opened. */
   Keyring note(Audience audience, Collection<Keyring.Use> uses) {
     Keyring known = get(audience.chat());
-    List<Keyring.Use> news = uses.stream().filter(use -> !known.knows(use, audience)).toList();
-    return news.isEmpty()
+    List<Keyring.Use> fresh = uses.stream().filter(use -> !known.knows(use, audience)).toList();
+    return fresh.isEmpty()
         ? known
-        : update(audience.chat(), ring -> news.forEach(use -> ring.note(use, audience)));
+        : update(audience.chat(), ring -> fresh.forEach(use -> ring.note(use, audience)));
   }
 
   private void failed(Hash chat, RuntimeException cause) {

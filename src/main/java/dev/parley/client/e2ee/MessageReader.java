@@ -65,7 +65,7 @@ final class MessageReader {
         with instanceof Recipient.Group it && !messages.isEmpty()
             ? groupOf(it.chat(), messages)
             : null;
-    List<Message> taken = messages.stream().filter(message -> takes(message, group)).toList();
+    List<Message> taken = messages.stream().filter(message -> accepts(message, group)).toList();
     boolean involvesKeys =
         taken.stream().anyMatch(one -> SealedControl.isIn(one) || one.type() == KeyRequest.TYPE);
     Audience audience = involvesKeys ? audiences.forReading(with) : null;
@@ -76,17 +76,17 @@ final class MessageReader {
 
     long joined = group == null ? 0 : group.state().membership(client.address()).since();
     List<ReadMessage> all = messages.stream().map(message -> open(message, ring, joined)).toList();
-    List<ReadMessage> counting =
+    List<ReadMessage> applicable =
         all.stream()
-            .filter(read -> takes(read.record(), group) && counts(read, group))
-            .filter(read -> !read.lacksKey() || isMeantForUser(read, group, audience))
+            .filter(read -> accepts(read.record(), group) && counts(read, group))
+            .filter(read -> !read.isKeyMissing() || isMeantForUser(read, group, audience))
             .toList();
     if (involvesKeys) {
-      exchange.afterReading(with, requireNonNull(audience), counting);
+      exchange.afterReading(with, requireNonNull(audience), applicable);
     }
     List<Rejected> strangers =
-        messages.stream().filter(one -> !takes(one, group)).map(MessageReader::reject).toList();
-    return new Opened(all, counting, strangers);
+        messages.stream().filter(one -> !accepts(one, group)).map(MessageReader::reject).toList();
+    return new Opened(all, applicable, strangers);
   }
 
   /** Decrypts a message with the keys that the device has. It asks no node. */
@@ -102,16 +102,16 @@ final class MessageReader {
   /** Returns the group from the cache, or reloads it if it does not take a message. */
   private VerifiedGroup groupOf(Hash chat, List<Message> messages) {
     VerifiedGroup known = groups.find(chat);
-    return messages.stream().allMatch(known::takes) ? known : groups.read(chat);
+    return messages.stream().allMatch(known::accepts) ? known : groups.read(chat);
   }
 
-  private static boolean takes(Message message, @Nullable VerifiedGroup group) {
-    return group == null || group.takes(message);
+  private static boolean accepts(Message message, @Nullable VerifiedGroup group) {
+    return group == null || group.accepts(message);
   }
 
   private static Set<Hash> keyIds(List<Message> messages, @Nullable VerifiedGroup group) {
     return messages.stream()
-        .filter(message -> mayCount(message, group))
+        .filter(message -> mayApply(message, group))
         .flatMap(message -> SealedControl.of(message).stream())
         .map(SealedControl::keyId)
         .collect(Collectors.toSet());
@@ -127,7 +127,7 @@ final class MessageReader {
   /**
    * Of somebody who only reads a channel, a text counts for nothing, also if it stays undecrypted.
    */
-  private static boolean mayCount(Message message, @Nullable VerifiedGroup group) {
+  private static boolean mayApply(Message message, @Nullable VerifiedGroup group) {
     return message.type() != Content.Type.TEXT.number() || isByWriter(message, group);
   }
 
@@ -137,7 +137,7 @@ final class MessageReader {
         || !message.directive().erases().isEmpty()
         || message.type() == KeyRequest.TYPE
         || read.content().type().isResponse()
-        || read.lacksKey() && mayCount(message, group);
+        || read.isKeyMissing() && mayApply(message, group);
   }
 
   private static boolean isByWriter(Message message, @Nullable VerifiedGroup group) {

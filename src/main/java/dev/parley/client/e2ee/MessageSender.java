@@ -46,11 +46,11 @@ final class MessageSender {
   private final Audiences audiences;
   private final KeyExchange exchange;
   private final MessageReader reader;
-  private final KeyRotator maker;
-  private final ChatLocks turns;
+  private final KeyRotator rotator;
+  private final ChatLocks locks;
 
   /** When the newest page of a chat was last read for a message to it. */
-  private final Map<Recipient, Long> lookedMs =
+  private final Map<Recipient, Long> polledMs =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   MessageSender(
@@ -66,8 +66,8 @@ final class MessageSender {
     this.audiences = audiences;
     this.exchange = exchange;
     this.reader = reader;
-    this.turns = new ChatLocks(client.procedures());
-    this.maker = new KeyRotator(client, contacts, exchange.keyrings);
+    this.locks = new ChatLocks(client.procedures());
+    this.rotator = new KeyRotator(client, contacts, exchange.keyrings);
   }
 
   /** See {@link EncryptedClient#send(Recipient, Function, Delivery)}. */
@@ -75,7 +75,7 @@ final class MessageSender {
     Sending sending = new Sending(compose, delivery);
     try {
       Sent sent = audiences.write(to, sending::attempt);
-      exchange.giver.answerSoon(to);
+      exchange.sharer.answerSoon(to);
       return sent;
     } catch (RuntimeException e) {
       throw sending.lost == null ? e : sending.lost;
@@ -83,7 +83,7 @@ final class MessageSender {
   }
 
   /** Gives a text with a timer the time at which nodes delete it. */
-  static Draft withEnd(Draft draft, long nowMs) {
+  static Draft withExpiry(Draft draft, long nowMs) {
     return Drafts.directive(draft).isNone()
             && Content.of(draft) instanceof Content.Text text
             && !text.timer().isZero()
@@ -120,7 +120,7 @@ final class MessageSender {
 
     /** A message that is too long fails here, before a key is made for it. */
     private Draft content(Audience audience) {
-      Draft draft = withEnd(compose.apply(audience.timer()), client.nowMs());
+      Draft draft = withExpiry(compose.apply(audience.timer()), client.nowMs());
       if (!Drafts.directive(draft).isErasable()) {
         throw new Malformed("directive", "of an encrypted message can only be until");
       }
@@ -165,7 +165,7 @@ final class MessageSender {
     }
 
     private Receipt postAgain(Audiences.Destination to) {
-      if (!exchange.isOwnDialog(to.to()) && !to.audience().fits(key)) {
+      if (!exchange.isOwnDialog(to.to()) && !to.audience().isCurrent(key)) {
         throw new RefusedException(CONFLICT, "the readers have changed");
       }
       return await(
@@ -192,32 +192,33 @@ final class MessageSender {
               .keys
               .get(requireNonNull(device.state().secret()).ownChatKey().id(chat)));
     }
-    long keptMs = exchange.retention.find();
-    Optional<StoredKey> known = usable(exchange.known(to.to()), to.audience(), isShared, keptMs);
-    return known.isPresent() && !mustLook(to.to())
+    long retentionMs = exchange.retention.find();
+    Optional<StoredKey> known =
+        usable(exchange.known(to.to()), to.audience(), isShared, retentionMs);
+    return known.isPresent() && !mustPoll(to.to())
         ? known.get()
-        : turns.run(chat, () -> findOrMake(to, isShared, concern, keptMs));
+        : locks.run(chat, () -> findOrCreate(to, isShared, concern, retentionMs));
   }
 
   /** Events bring the key requests. Without them, the newest page does. */
-  private boolean mustLook(Recipient chat) {
-    Long lastMs = lookedMs.get(chat);
+  private boolean mustPoll(Recipient chat) {
+    Long lastMs = polledMs.get(chat);
     return lastMs == null
         || exchange.connection() == 0 && Math.abs(client.nowMs() - lastMs) >= LOOK_MS;
   }
 
   /** Another member may have made a key already, and written with it. */
-  private StoredKey findOrMake(
-      Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
-    lookedMs.put(to.to(), client.nowMs());
+  private StoredKey findOrCreate(
+      Audiences.Destination to, boolean isShared, WriteConcern concern, long retentionMs) {
+    polledMs.put(to.to(), client.nowMs());
     reader.readNewest(to.to());
     Keyring ring = exchange.keyrings.reload(to.audience().chat());
-    return usable(ring, to.audience(), isShared, keptMs)
-        .orElseGet(() -> maker.make(to, isShared, concern, keptMs));
+    return usable(ring, to.audience(), isShared, retentionMs)
+        .orElseGet(() -> rotator.make(to, isShared, concern, retentionMs));
   }
 
   private Optional<StoredKey> usable(
-      Keyring ring, Audience audience, boolean isShared, long keptMs) {
+      Keyring ring, Audience audience, boolean isShared, long retentionMs) {
     int readers = audience.readers().size();
     if (readers > EncryptedClient.MAX_READERS) {
       throw new RefusedException(
@@ -227,6 +228,6 @@ final class MessageSender {
               + " members, and messages can be encrypted for at most "
               + EncryptedClient.MAX_READERS);
     }
-    return ring.toWrite(client.address(), audience, isShared, client.nowMs(), keptMs);
+    return ring.toWrite(client.address(), audience, isShared, client.nowMs(), retentionMs);
   }
 }

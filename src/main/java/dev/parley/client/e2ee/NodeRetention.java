@@ -14,9 +14,9 @@ final class NodeRetention {
   private final ParleyClientImpl client;
 
   /** While the node has not said it, this is for ever. */
-  private volatile long keptMs = Long.MAX_VALUE;
+  private volatile long retentionMs = Long.MAX_VALUE;
 
-  private volatile long askedMs;
+  private volatile long queriedMs;
 
   NodeRetention(ParleyClientImpl client) {
     this.client = client;
@@ -24,15 +24,15 @@ final class NodeRetention {
 
   /** In milliseconds. It asks the node a few times a day. */
   long find() {
-    if (Math.abs(client.nowMs() - askedMs) < FRESH_MS) {
-      return keptMs;
+    if (Math.abs(client.nowMs() - queriedMs) < FRESH_MS) {
+      return retentionMs;
     }
     // A node leaves the days out while it does not know them, and 0 stands for no limit.
     if (await(client.status()).getValue("message_days") instanceof Number days) {
-      boolean isForEver = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
-      keptMs = isForEver ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;
+      boolean isUnlimited = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
+      retentionMs = isUnlimited ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;
     }
-    askedMs = client.nowMs();
-    return keptMs;
+    queriedMs = client.nowMs();
+    return retentionMs;
   }
 }

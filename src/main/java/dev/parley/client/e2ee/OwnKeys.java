@@ -71,7 +71,9 @@ public final class OwnKeys {
 
   private KeyStatus findStatus() {
     DeviceState state = device.state();
-    return state.own().isFresh(client.nowMs()) && due(state).isEmpty() ? status(state) : askNode();
+    return state.own().isFresh(client.nowMs()) && due(state).isEmpty()
+        ? status(state)
+        : queryNode();
   }
 
   /** Asks for the {@link #status} in the background, until a node has answered it. */
@@ -81,16 +83,16 @@ public final class OwnKeys {
     }
   }
 
-  private Future<?> retryStatus(long pauseMs) {
+  private Future<?> retryStatus(long backoffMs) {
     return client
         .requests()
-        .pause(pauseMs)
+        .pause(backoffMs)
         .compose(paused -> client.procedures().spawn(this::isAnswered))
         .compose(
             isAnswered ->
                 isAnswered
                     ? Future.succeededFuture()
-                    : retryStatus(Math.min(2 * pauseMs, LAST_RETRY_MS)));
+                    : retryStatus(Math.min(2 * backoffMs, LAST_RETRY_MS)));
   }
 
   private boolean isAnswered() {
@@ -107,7 +109,7 @@ public final class OwnKeys {
    * was made elsewhere.
    */
   public Future<KeyStatus> check() {
-    return client.procedures().call(this::askNode);
+    return client.procedures().call(this::queryNode);
   }
 
   /**
@@ -116,17 +118,17 @@ public final class OwnKeys {
    * where a missing identity is expected and no sign that the node hides one.
    */
   public Future<KeyStatus> restore() {
-    return client.procedures().call(this::askNodeAndRestore);
+    return client.procedures().call(this::queryNodeAndRestore);
   }
 
-  private KeyStatus askNodeAndRestore() {
-    KeyStatus status = askNode();
+  private KeyStatus queryNodeAndRestore() {
+    KeyStatus status = queryNode();
     return status instanceof KeyStatus.Unpublished unpublished && unpublished.seenBefore()
         ? publishAgain(device.state())
         : status;
   }
 
-  private KeyStatus askNode() {
+  private KeyStatus queryNode() {
     Optional<Identity> served = servedIdentity();
     if (served.isPresent()) {
       DeviceState state = note(served.get());
@@ -225,7 +227,7 @@ public final class OwnKeys {
 
   /** Changes the name or the picture in the identity, keeping the key. */
   void publishProfile(UnaryOperator<IdentityBlob> edit) {
-    KeyStatus status = askNode();
+    KeyStatus status = queryNode();
     replaceIdentity(own -> edit.apply(editable(own.blob(), status)));
   }
 
@@ -293,12 +295,12 @@ public final class OwnKeys {
    *
    * @return fails with {@link Malformed} if the user's current keys do not derive from them
    */
-  public Future<KeyStatus> enterWords(Mnemonic words) {
+  public Future<KeyStatus> importMnemonic(Mnemonic words) {
     return client.procedures().call(() -> importSecret(UserSecret.of(words)));
   }
 
   private KeyStatus importSecret(UserSecret secret) {
-    askNode();
+    queryNode();
     return status(device.update(state -> withAnnounced(secret, state)));
   }
 

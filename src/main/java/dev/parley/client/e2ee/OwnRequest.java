@@ -17,21 +17,21 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
   static final OwnRequest NONE = new OwnRequest(KeyRequest.NONE, 0, false);
 
   /** The shortest time between two requests in a chat. */
-  private static final long PAUSE_MS = Duration.ofMinutes(1).toMillis();
+  private static final long MIN_INTERVAL_MS = Duration.ofMinutes(1).toMillis();
 
-  boolean stands() {
+  boolean isPending() {
     return request.answers() > 0;
   }
 
   /**
    * The request that has to replace this one; empty if it may stay.
    *
-   * @param keptMs how long nodes keep a message
+   * @param retentionMs how long nodes keep a message
    */
-  Optional<KeyRequest> next(List<Hash> missing, long nowMs, long keptMs) {
+  Optional<KeyRequest> next(List<Hash> missing, long nowMs, long retentionMs) {
     if (missing.isEmpty()) {
-      return stands() ? Optional.of(KeyRequest.NONE) : Optional.empty();
-    } else if (!stands() || nowMs - Hlc.physicalMs(hlc) >= keptMs) {
+      return isPending() ? Optional.of(KeyRequest.NONE) : Optional.empty();
+    } else if (!isPending() || nowMs - Hlc.physicalMs(hlc) >= retentionMs) {
       return Optional.of(new KeyRequest(1, missing));
     }
     int answers = Math.min(KeyRequest.MAX_ANSWERS, request.answers() * (isAnswered ? 2 : 1));
@@ -42,6 +42,8 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
 
   /** How long the next request has to wait. A withdrawal does not. */
   long waitMs(KeyRequest next, long nowMs) {
-    return next.answers() == 0 ? 0 : Math.max(0, PAUSE_MS - Math.abs(nowMs - Hlc.physicalMs(hlc)));
+    return next.answers() == 0
+        ? 0
+        : Math.max(0, MIN_INTERVAL_MS - Math.abs(nowMs - Hlc.physicalMs(hlc)));
   }
 }

@@ -85,7 +85,7 @@ public record ReadMessage(Message message, Message record, Protection protection
    */
   public boolean isSilent() {
     Content.Type type = content().type();
-    boolean isForOthers = lacksKey() && message.type() != Content.Type.TEXT.number();
+    boolean isForOthers = isKeyMissing() && message.type() != Content.Type.TEXT.number();
     boolean isReserved =
         type == Content.Type.UNKNOWN
             && protection instanceof Protection.Encrypted
@@ -108,20 +108,20 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /** Whether the message is undecrypted because the device lacks its key. */
-  public boolean lacksKey() {
+  public boolean isKeyMissing() {
     return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
   }
 
   /** Whether its key is missing, and could still arrive. */
   public boolean awaitsKey() {
-    return lacksKey() && SealedControl.of(record).isPresent();
+    return isKeyMissing() && SealedControl.of(record).isPresent();
   }
 
   /** Whether its key is one that later members may get, also if it is undecrypted. */
   public boolean isShared() {
     return protection instanceof Protection.Encrypted how
         ? how.isShared()
-        : lacksKey() && SealedControl.of(record).filter(SealedControl::isShared).isPresent();
+        : isKeyMissing() && SealedControl.of(record).filter(SealedControl::isShared).isPresent();
   }
 
   boolean isUnreadable(Protection.Reason reason) {

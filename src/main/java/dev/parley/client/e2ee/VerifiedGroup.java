@@ -136,7 +136,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   /** Whether readers take a message at all: its author may write, or respond in a channel. */
-  boolean takes(Message message) {
+  boolean accepts(Message message) {
     return message.kind() == kind()
         && state
             .membership(message.author())

@@ -44,7 +44,7 @@ final class VerifiedRoster {
   private @Nullable Known known;
 
   /** When the node was last asked; 0 if the roster has changed since. */
-  private volatile long askedMs;
+  private volatile long queriedMs;
 
   /** Counts the calls of {@link #forget}, so that an older answer does not hide one. */
   private final AtomicLong changes = new AtomicLong();
@@ -84,7 +84,7 @@ final class VerifiedRoster {
 
   /** The roster for a message whose conditions name its cursor, so that its age does not matter. */
   Roster forWriting() {
-    if (view().cursor() == null || askedMs == 0) {
+    if (view().cursor() == null || queriedMs == 0) {
       find();
     }
     applyStoredOps();
@@ -117,7 +117,7 @@ final class VerifiedRoster {
    */
   KeyChanges find() {
     try {
-      if (Math.abs(client.nowMs() - askedMs) >= FRESH_MS) {
+      if (Math.abs(client.nowMs() - queriedMs) >= FRESH_MS) {
         update();
       }
     } catch (RuntimeException e) {
@@ -152,7 +152,7 @@ final class VerifiedRoster {
       throw e;
     } finally {
       // After an outage, ask again at once: this may have been the moment of a lock-out.
-      askedMs = isOutage || changes.get() != before ? 0 : startMs;
+      queriedMs = isOutage || changes.get() != before ? 0 : startMs;
     }
   }
 
@@ -188,6 +188,6 @@ final class VerifiedRoster {
   /** Makes the next {@link #find} ask the node. */
   void forget() {
     changes.incrementAndGet();
-    askedMs = 0;
+    queriedMs = 0;
   }
 }

@@ -55,34 +55,34 @@ final class EventFilter {
    * @param reached the node's cursor after them
    */
   List<LiveEvent> pass(List<LiveEvent> events, @Nullable String reached, long nowMs) {
-    List<LiveEvent> news = new ArrayList<>();
-    events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, news));
-    boolean isQuiet = isReady() && news.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
+    List<LiveEvent> fresh = new ArrayList<>();
+    events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, fresh));
+    boolean isQuiet = isReady() && fresh.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
     if (isQuiet && reached != null && !reached.equals(cursor)) {
-      news.add(new CheckpointImpl(reached));
+      fresh.add(new CheckpointImpl(reached));
     }
-    if (!news.isEmpty()) {
-      cursor = news.get(news.size() - 1).cursor();
+    if (!fresh.isEmpty()) {
+      cursor = fresh.get(fresh.size() - 1).cursor();
       toldMs = nowMs;
     }
-    return news;
+    return fresh;
   }
 
   private static boolean isStale(LiveEvent event, long nowMs) {
     return event instanceof Typing it && Math.abs(it.ts() - nowMs) > Limits.REQUEST_WINDOW_MS;
   }
 
-  private void pass(LiveEvent event, List<LiveEvent> news) {
+  private void pass(LiveEvent event, List<LiveEvent> fresh) {
     if (event instanceof Ready) {
       if (state == State.BEHIND) {
-        news.add(new ResyncImpl(event.cursor(), "another_node"));
+        fresh.add(new ResyncImpl(event.cursor(), "another_node"));
       }
       if (state != State.READY) {
-        news.add(event);
+        fresh.add(event);
       }
       state = State.READY;
     } else if (progress.isNew(event)) {
-      news.add(event);
+      fresh.add(event);
       state = event instanceof Resync ? State.CATCHING_UP : state;
     }
   }

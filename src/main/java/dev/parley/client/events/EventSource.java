@@ -23,7 +23,7 @@ final class EventSource {
   private final SignedRequests requests;
   private final StreamCursors progress;
   private final EventFilter filter;
-  private final Function<Throwable, Future<Boolean>> mayPass;
+  private final Function<Throwable, Future<Boolean>> isTransient;
   private final StandbyCursorRefresher others;
   private final RetryDelay backoff = new RetryDelay();
 
@@ -43,13 +43,13 @@ final class EventSource {
 
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
-   * @param mayPass see {@link EventMapper#mayPass}
+   * @param isTransient see {@link EventMapper#isTransient}
    */
   EventSource(
       SignedRequests requests,
       @Nullable String after,
-      Function<Throwable, Future<Boolean>> mayPass) {
-    this.mayPass = mayPass;
+      Function<Throwable, Future<Boolean>> isTransient) {
+    this.isTransient = isTransient;
     this.requests = requests;
     this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
@@ -109,9 +109,9 @@ final class EventSource {
   }
 
   private Future<List<LiveEvent>> notConnected(Throwable failure) {
-    Future<Boolean> goesOn =
-        isFinal(failure) ? mayPass.apply(failure) : Future.succeededFuture(true);
-    return goesOn.compose(
+    Future<Boolean> shouldRetry =
+        isFinal(failure) ? isTransient.apply(failure) : Future.succeededFuture(true);
+    return shouldRetry.compose(
         yes -> yes ? Future.succeededFuture(waitAfter(failure)) : Future.failedFuture(failure));
   }
 
@@ -159,11 +159,11 @@ final class EventSource {
       useful = true;
       progress.advance(node, reached);
     }
-    List<LiveEvent> news = filter.pass(events, reached, requests.nowMs());
+    List<LiveEvent> fresh = filter.pass(events, reached, requests.nowMs());
     if (filter.isReady()) {
       others.renew(node);
     }
-    return news;
+    return fresh;
   }
 
   private static boolean isUnknown(LiveEvent event) {

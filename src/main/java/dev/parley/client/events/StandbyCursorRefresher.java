@@ -22,7 +22,7 @@ final class StandbyCursorRefresher {
   private final StreamCursors progress;
   private List<URI> asked = List.of();
   private long renewedMs;
-  private long renewedTold;
+  private long deliveredAtRenewal;
 
   StandbyCursorRefresher(SignedRequests requests, StreamCursors progress) {
     this.requests = requests;
@@ -36,12 +36,12 @@ final class StandbyCursorRefresher {
     boolean isDue =
         !nodes.equals(asked)
             || Math.abs(now - renewedMs) > RENEWAL_MS
-            || progress.delivered() - renewedTold > StreamCursors.REFRESH_INTERVAL;
+            || progress.delivered() - deliveredAtRenewal > StreamCursors.REFRESH_INTERVAL;
     if (!isDue) {
       return;
     }
     renewedMs = now;
-    renewedTold = progress.delivered();
+    deliveredAtRenewal = progress.delivered();
     asked = nodes;
     progress.retain(nodes);
     nodes.stream().filter(node -> !node.equals(current)).forEach(this::ask);

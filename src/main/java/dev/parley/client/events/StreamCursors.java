@@ -32,10 +32,10 @@ final class StreamCursors {
    *
    * @param delivered the number of events that had been delivered when the cursor was fetched
    */
-  private record Place(String cursor, long delivered) {}
+  private record ResumePoint(String cursor, long delivered) {}
 
-  private final Map<URI, Place> older = new HashMap<>();
-  private final Map<URI, Place> newer = new HashMap<>();
+  private final Map<URI, ResumePoint> older = new HashMap<>();
+  private final Map<URI, ResumePoint> newer = new HashMap<>();
 
   /** The version of each delivered record; the same or an older version is a duplicate. */
   private final Map<Object, Long> versions = new BoundedMap<>(MAX_REMEMBERED);
@@ -50,7 +50,7 @@ final class StreamCursors {
 
   /** The cursor for resuming at a node without gaps or duplicates. */
   @Nullable String cursor(URI node) {
-    for (Place place : new Place[] {older.get(node), newer.get(node)}) {
+    for (ResumePoint place : new ResumePoint[] {older.get(node), newer.get(node)}) {
       if (place != null && delivered - place.delivered() <= MAX_REMEMBERED / 2) {
         return place.cursor();
       }
@@ -61,12 +61,12 @@ final class StreamCursors {
   /** Records that the current node has delivered all events up to this cursor. */
   void advance(URI node, String cursor) {
     older.remove(node);
-    newer.put(node, new Place(cursor, delivered));
+    newer.put(node, new ResumePoint(cursor, delivered));
   }
 
   /** Records the current cursor of a standby node. */
   void recordStandby(URI node, String cursor) {
-    older.put(node, newer.put(node, new Place(cursor, delivered)));
+    older.put(node, newer.put(node, new ResumePoint(cursor, delivered)));
   }
 
   long delivered() {

@@ -15,7 +15,7 @@ public final class FileDownload {
   final Recipient chat;
   final Address author;
 
-  volatile Duration patience = TransferRetries.DEFAULT;
+  volatile Duration retryTimeout = TransferRetries.DEFAULT;
   volatile Consumer<FileProgress> listener = progress -> {};
   volatile boolean isCancelled;
 
@@ -49,7 +49,7 @@ public final class FileDownload {
 
   /** Sets how long the download of a piece is retried; by default one minute. */
   public FileDownload retryFor(Duration time) {
-    patience = time;
+    retryTimeout = time;
     return this;
   }
 

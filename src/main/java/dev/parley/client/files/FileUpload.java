@@ -39,7 +39,7 @@ public final class FileUpload {
   /** The source file, if the content is on disk. It lets a later process resume the upload. */
   final @Nullable Path path;
 
-  volatile Duration patience = TransferRetries.DEFAULT;
+  volatile Duration retryTimeout = TransferRetries.DEFAULT;
 
   /** Set when the file is encrypted for a chat, and cleared when it is withdrawn. */
   volatile @Nullable SealedFile sealed;
@@ -189,7 +189,7 @@ public final class FileUpload {
 
   /** Sets for how long the upload tries again while it makes no progress; by default a minute. */
   public FileUpload retryFor(Duration time) {
-    patience = time;
+    retryTimeout = time;
     return this;
   }
 

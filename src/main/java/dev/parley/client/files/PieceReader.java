@@ -49,7 +49,7 @@ final class PieceReader {
     if (download.list != null) {
       return Future.succeededFuture();
     }
-    return patiently(node::list)
+    return withRetries(node::list)
         .map(
             list -> {
               if (list.bytes().length != Slices.count(file.size()) * Hash.LENGTH) {
@@ -67,7 +67,7 @@ final class PieceReader {
     return new Pipeline<>(
         indexes,
         index ->
-            patiently(() -> node.piece(requireNonNull(download.list), index))
+            withRetries(() -> node.piece(requireNonNull(download.list), index))
                 .compose(piece -> node.client().compute(() -> chunk(index, piece, from, to))));
   }
 
@@ -108,8 +108,8 @@ final class PieceReader {
     }
   }
 
-  private <T> Future<T> patiently(Supplier<Future<T>> request) {
-    return new TransferRetries(node.requests(), download.patience, PieceReader::isTemporary)
+  private <T> Future<T> withRetries(Supplier<Future<T>> request) {
+    return new TransferRetries(node.requests(), download.retryTimeout, PieceReader::isTemporary)
         .run(
             () -> {
               requireWanted();

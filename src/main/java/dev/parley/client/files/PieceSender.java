@@ -22,7 +22,7 @@ final class PieceSender {
   private final FileUpload upload;
   private final SealedFile sealed;
   private final long size;
-  private final TransferRetries patience;
+  private final TransferRetries retries;
 
   /** The bytes that the node has, now and at its best. */
   private long done;
@@ -34,7 +34,8 @@ final class PieceSender {
     this.upload = upload;
     this.sealed = sealed;
     this.size = upload.content.size();
-    this.patience = new TransferRetries(node.requests(), upload.patience, PieceSender::isTemporary);
+    this.retries =
+        new TransferRetries(node.requests(), upload.retryTimeout, PieceSender::isTemporary);
   }
 
   /** A node that was restarted, or the next one after a failover, may lack what was sent. */
@@ -46,7 +47,7 @@ final class PieceSender {
   }
 
   Future<Void> send() {
-    return patience.run(
+    return retries.run(
         () -> {
           upload.requireWanted();
           return state().compose(this::complete);
@@ -91,7 +92,7 @@ final class PieceSender {
     done += bytes;
     if (done > best) {
       best = done;
-      patience.progressed();
+      retries.progressed();
     }
     upload.report(Stage.SENDING, done);
     return Future.succeededFuture();

@@ -69,7 +69,7 @@ public record Change(OpType type, @Nullable Address target, Role role, String ti
   }
 
   /** Whether the user leaves by it, or stops being an admin. */
-  boolean lowers(Address user) {
+  boolean demotes(Address user) {
     return user.equals(target) && role == Role.MEMBER;
   }
 

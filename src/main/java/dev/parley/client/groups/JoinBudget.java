@@ -6,7 +6,7 @@ import dev.parley.protocol.clock.Hlc;
 /** Counts the joins and links that a client confirms without asking its user. Thread-safe. */
 public final class JoinBudget {
 
-  static final int MAX_JOINS_A_DAY = 200;
+  static final int MAX_JOINS_PER_DAY = 200;
 
   private long startMs;
   private int spent;
@@ -17,8 +17,8 @@ public final class JoinBudget {
       startMs = nowMs;
       spent = 0;
     }
-    if (spent + count > MAX_JOINS_A_DAY) {
-      throw new ManyJoinsException(MAX_JOINS_A_DAY);
+    if (spent + count > MAX_JOINS_PER_DAY) {
+      throw new ManyJoinsException(MAX_JOINS_PER_DAY);
     }
     spent += count;
   }

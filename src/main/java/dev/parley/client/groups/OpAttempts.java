@@ -101,11 +101,11 @@ public final class OpAttempts<T> {
   }
 
   private Future<T> again(Throwable failure) {
-    Optional<List<Hash>> lacking = target.unseen(failure);
-    if (lacking.isEmpty()) {
+    Optional<List<Hash>> missingOps = target.unseen(failure);
+    if (missingOps.isEmpty()) {
       return Future.failedFuture(failure);
     }
-    List<Hash> more = lacking.get().stream().filter(asked::add).toList();
+    List<Hash> more = missingOps.get().stream().filter(asked::add).toList();
     if (more.isEmpty() ? --attempts == 0 : --rounds == 0) {
       return Future.failedFuture(failure);
     }

@@ -43,10 +43,10 @@ public final class OpSender {
 
   private static final int CACHED = 4_096;
   private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
-  private static final int OPS_A_REQUEST = 100;
+  private static final int OPS_PER_REQUEST = 100;
 
   /** Fewer of the ops that have terms or many ids, so that a request stays small. */
-  private static final int LARGE_OPS_A_REQUEST = 25;
+  private static final int LARGE_OPS_PER_REQUEST = 25;
 
   private final SignedRequests requests;
   private final OpVerifier verifier;
@@ -94,11 +94,11 @@ public final class OpSender {
   public Future<Receipt> sendAll(Hash chat, List<Change> changes) {
     return verifiedHeads(chat, List.of())
         .compose(group -> chain(chat, group.kind(), group.ids(), changes))
-        .compose(ops -> postAll(ops, LARGE_OPS_A_REQUEST));
+        .compose(ops -> postAll(ops, LARGE_OPS_PER_REQUEST));
   }
 
   /** Makes a change after the heads alone. It voids the joins that no admin's op has named. */
-  public Future<Receipt> sendVoiding(Hash chat, Change change) {
+  public Future<Receipt> sendAfterHeadsOnly(Hash chat, Change change) {
     return verifiedHeads(chat, List.of())
         .compose(group -> sign(chat, group.kind(), group.ids(), change))
         .compose(op -> post(op, true));
@@ -130,7 +130,7 @@ public final class OpSender {
             first ->
                 chain(first.chat(), first.kind(), List.of(first.key()), changes)
                     .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
-        .compose(ops -> postAll(ops, OPS_A_REQUEST))
+        .compose(ops -> postAll(ops, OPS_PER_REQUEST))
         .recover(
             failure ->
                 isStale(failure) && attempts > 1
@@ -148,7 +148,7 @@ public final class OpSender {
    * if the heads turn void. A node that can't list them must not keep the user from leaving.
    */
   private Future<List<Hash>> ownAdds(Hash chat, Change change) {
-    if (!change.lowers(requests.address())) {
+    if (!change.demotes(requests.address())) {
       return Future.succeededFuture(List.of());
     }
     return requests
@@ -213,7 +213,7 @@ public final class OpSender {
 
     @Override
     public Future<?> storeAll(List<MemberOp> chain) {
-      return postAll(chain, LARGE_OPS_A_REQUEST);
+      return postAll(chain, LARGE_OPS_PER_REQUEST);
     }
 
     @Override

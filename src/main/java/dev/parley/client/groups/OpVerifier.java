@@ -29,7 +29,7 @@ final class OpVerifier {
   private static final int PAGE = 500;
 
   /** Keeps the request line short. */
-  private static final int IDS_A_REQUEST = 50;
+  private static final int IDS_PER_REQUEST = 50;
 
   /** Behind a load balancer, the node that answers may not have an op yet. */
   private static final int ATTEMPTS = 3;
@@ -109,12 +109,12 @@ final class OpVerifier {
         throw new UntrustedResponseException(
             "it names changes to the group that it withholds; try again later, or at another node");
       }
-      List<String> ids = missing.stream().limit(IDS_A_REQUEST).map(Hash::toHex).toList();
+      List<String> ids = missing.stream().limit(IDS_PER_REQUEST).map(Hash::toHex).toList();
       // Pages grow along a chain of unknown ops. Many ids at once are joins, whose ancestors are
       // few.
       limit =
-          ids.size() == IDS_A_REQUEST
-              ? IDS_A_REQUEST
+          ids.size() == IDS_PER_REQUEST
+              ? IDS_PER_REQUEST
               : Math.min(PAGE, Math.max(ids.size(), 4 * limit));
       return requests
           .get(

@@ -6,7 +6,7 @@ import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.client.http.HttpTransport.Response;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
@@ -37,14 +37,14 @@ public final class BlockingHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<Answer> send(
+  public Future<Response> send(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return compute(
-        () -> exchange(node, method, path, headers, body, HttpTransport.MAX_ANSWER_BYTES));
+        () -> exchange(node, method, path, headers, body, HttpTransport.MAX_RESPONSE_BYTES));
   }
 
   @Override
-  public Future<Answer> transfer(
+  public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return compute(() -> exchange(node, method, path, headers, body, Pieces.PIECE_BYTES));
   }
@@ -54,7 +54,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     return Future.failedFuture(new UnsupportedOperationException("events need an event loop"));
   }
 
-  private Answer exchange(
+  private Response exchange(
       URI node,
       String method,
       String path,
@@ -80,7 +80,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     int status = request.getResponseCode();
     try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
       byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
-      return new Answer(
+      return new Response(
           status,
           request.getHeaderField("Date"),
           request.getHeaderField(HttpTransport.WRITTEN),

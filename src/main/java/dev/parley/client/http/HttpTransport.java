@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpTransport {
 
   /** About 500 messages of the largest size. */
-  static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
+  static final int MAX_RESPONSE_BYTES = 128 * 1024 * 1024;
 
   static final String WRITTEN = "X-Written";
 
@@ -67,11 +67,11 @@ public final class HttpTransport {
 
   /** Sends requests, and runs work that would block an event loop. */
   public interface Http {
-    Future<Answer> send(
+    Future<Response> send(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
     /** The same for the bytes of a file. The response may be as long as a piece. */
-    Future<Answer> transfer(
+    Future<Response> transfer(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
     /** Sends a GET for a streaming response, which is returned paused. */
@@ -91,7 +91,8 @@ public final class HttpTransport {
    * @param date the header
    * @param written the header {@code X-Written}
    */
-  public record Answer(int status, @Nullable String date, @Nullable String written, byte[] body) {}
+  public record Response(
+      int status, @Nullable String date, @Nullable String written, byte[] body) {}
 
   /** A token with which the node has named a write, and who has signed that request. */
   private record Write(Address user, String token) {}
@@ -174,7 +175,7 @@ public final class HttpTransport {
                 .map(answer -> answer.status() / 100 == 2 ? answer.body() : refuse(node, answer)));
   }
 
-  private byte[] refuse(URI node, Answer answer) {
+  private byte[] refuse(URI node, Response answer) {
     interpret(node, answer);
     throw new UntrustedResponseException("it is an error without a code");
   }
@@ -192,7 +193,7 @@ public final class HttpTransport {
             response ->
                 isStream(response)
                     ? Future.succeededFuture(response)
-                    : VertxHttp.collect(response, MAX_ANSWER_BYTES)
+                    : VertxHttp.collect(response, MAX_RESPONSE_BYTES)
                         .timeout(Timeouts.perNode(options).toMillis(), TimeUnit.MILLISECONDS)
                         .eventually(() -> response.request().reset())
                         .map(answer -> notStream(node, answer)))
@@ -204,7 +205,7 @@ public final class HttpTransport {
     return response.statusCode() == 200 && type != null && type.startsWith(EVENTS);
   }
 
-  private HttpClientResponse notStream(URI node, Answer answer) {
+  private HttpClientResponse notStream(URI node, Response answer) {
     interpret(node, answer);
     throw new UntrustedResponseException("it is not a stream of events");
   }
@@ -279,7 +280,7 @@ public final class HttpTransport {
     return headers;
   }
 
-  private JsonObject interpret(URI node, Answer answer) {
+  private JsonObject interpret(URI node, Response answer) {
     boolean success = answer.status() / 100 == 2;
     JsonObject json;
     try {
@@ -297,7 +298,7 @@ public final class HttpTransport {
     throw error(node, answer, json);
   }
 
-  private ApiException error(URI node, Answer answer, JsonObject problem) {
+  private ApiException error(URI node, Response answer, JsonObject problem) {
     try {
       List<FieldError> errors =
           problem.containsKey("errors")

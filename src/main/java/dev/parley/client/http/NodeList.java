@@ -31,7 +31,7 @@ public final class NodeList {
   private final Map<URI, Boolean> hasSiblings = new ConcurrentHashMap<>();
   private volatile URI current;
   private volatile Future<?> loaded = Future.succeededFuture();
-  private volatile Runnable onAnswer = () -> {};
+  private volatile Runnable onResponse = () -> {};
   private volatile Runnable onChange = () -> {};
 
   NodeList(List<URI> given) {
@@ -43,12 +43,12 @@ public final class NodeList {
    * Connects the list to what keeps it up to date.
    *
    * @param loaded completes when the stored nodes are in this list; it must not fail
-   * @param onAnswer runs whenever a node has served the user
+   * @param onResponse runs whenever a node has served the user
    * @param onChange runs when an event stream says that the nodes may have changed
    */
-  public void keepUpToDate(Future<?> loaded, Runnable onAnswer, Runnable onChange) {
+  public void keepUpToDate(Future<?> loaded, Runnable onResponse, Runnable onChange) {
     this.loaded = loaded;
-    this.onAnswer = onAnswer;
+    this.onResponse = onResponse;
     this.onChange = onChange;
   }
 
@@ -131,7 +131,7 @@ public final class NodeList {
   }
 
   void answered() {
-    onAnswer.run();
+    onResponse.run();
   }
 
   /** Notes what the answer to {@code GET /node} says about siblings, and returns it. */

@@ -75,7 +75,7 @@ public final class Retries {
         .recover(
             failure ->
                 isTemporary(failure) && hasTime()
-                    ? isHopeless(failure)
+                    ? isPermanent(failure)
                         .compose(
                             hopeless ->
                                 hopeless
@@ -89,7 +89,7 @@ public final class Retries {
     return Future.failedFuture(failure);
   }
 
-  private Future<Boolean> isHopeless(Throwable failure) {
+  private Future<Boolean> isPermanent(Throwable failure) {
     return failure instanceof ApiException refusal && refusal.status() == 429
         ? Future.succeededFuture(false)
         : requests.isServed().map(served -> served && ++failures == MAX_FAILURES);

@@ -42,7 +42,7 @@ public final class SignedRequests {
   private static final byte[] NO_BODY = new byte[0];
 
   /** A little more than nodes demand, since a signal is signed a moment after the call. */
-  private static final long SIGNAL_PAUSE_MS = Signal.INTERVAL_MS + 1_000;
+  private static final long SIGNAL_INTERVAL_MS = Signal.INTERVAL_MS + 1_000;
 
   /** How often a request is sent to one URL while a balancer may have a better node for it. */
   private static final int BALANCER_ATTEMPTS = 3;
@@ -196,7 +196,7 @@ public final class SignedRequests {
   public Future<Void> signal(String path, Function<Signed, Signal> content) {
     long now = nowMs();
     long last = lastSignalMs.get();
-    if (Math.abs(now - last) < SIGNAL_PAUSE_MS || !lastSignalMs.compareAndSet(last, now)) {
+    if (Math.abs(now - last) < SIGNAL_INTERVAL_MS || !lastSignalMs.compareAndSet(last, now)) {
       return Future.succeededFuture();
     }
     Function<RequestSigner, Outgoing> signing =

@@ -5,7 +5,7 @@ import dev.parley.base.HttpsProxy;
 import dev.parley.base.Malformed;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.http.HttpTransport.Answer;
+import dev.parley.client.http.HttpTransport.Response;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -66,19 +66,19 @@ public final class VertxHttp implements HttpTransport.Http {
   }
 
   @Override
-  public Future<Answer> send(
+  public Future<Response> send(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return exchange(
-        http, node, target(node, method, path), headers, body, HttpTransport.MAX_ANSWER_BYTES);
+        http, node, target(node, method, path), headers, body, HttpTransport.MAX_RESPONSE_BYTES);
   }
 
   @Override
-  public Future<Answer> transfer(
+  public Future<Response> transfer(
       URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body) {
     return exchange(streams, node, target(node, method, path), headers, body, Pieces.PIECE_BYTES);
   }
 
-  private Future<Answer> exchange(
+  private Future<Response> exchange(
       HttpClient client,
       URI node,
       RequestOptions target,
@@ -145,8 +145,8 @@ public final class VertxHttp implements HttpTransport.Http {
     return body == null ? request.send() : request.send(Buffer.buffer(body));
   }
 
-  static Future<Answer> collect(HttpClientResponse response, int maxBytes) {
-    Promise<Answer> answer = Promise.promise();
+  static Future<Response> collect(HttpClientResponse response, int maxBytes) {
+    Promise<Response> answer = Promise.promise();
     Buffer body = Buffer.buffer();
     response.exceptionHandler(answer::tryFail);
     response.handler(
@@ -161,7 +161,7 @@ public final class VertxHttp implements HttpTransport.Http {
     response.endHandler(
         end ->
             answer.tryComplete(
-                new Answer(
+                new Response(
                     response.statusCode(),
                     response.getHeader("Date"),
                     response.getHeader(HttpTransport.WRITTEN),

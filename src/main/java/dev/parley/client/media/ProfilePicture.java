@@ -42,7 +42,7 @@ public final class ProfilePicture {
 
   private static Optional<String> defect(byte[] file) {
     Picture picture = Picture.of(file).orElse(null);
-    if (picture == null || mayMove(picture, file)) {
+    if (picture == null || mayBeAnimated(picture, file)) {
       return Optional.of("must be a small PNG, JPEG or WebP without animation");
     }
     if (file.length > MAX_BYTES || Math.max(picture.width(), picture.height()) > MAX_SIDE) {
@@ -55,7 +55,7 @@ public final class ProfilePicture {
   }
 
   /** Hundreds of frames fit into a few kilobytes, and a list shows many pictures at once. */
-  private static boolean mayMove(Picture picture, byte[] file) {
+  private static boolean mayBeAnimated(Picture picture, byte[] file) {
     return switch (requireNonNull(picture.format())) {
       case GIF -> true;
       case JPEG -> false;

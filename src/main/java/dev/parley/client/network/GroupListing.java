@@ -26,7 +26,7 @@ public record GroupListing(
     MEMBER,
     /** The user may join. */
     OPEN,
-    /** The user belongs in it: see {@link NetworkClient#joinDue}. */
+    /** The user belongs in it: see {@link NetworkClient#autoJoin}. */
     DUE,
     /** An admin has removed the user, and only an admin can add them again. */
     BANNED;

@@ -1,9 +1,5 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.Procedures.await;
-import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
@@ -35,6 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Ends the authority of dead links and of departed admins in one group or roster. The group rules
@@ -136,7 +135,7 @@ public final class Housekeeping {
     boolean isUndo = task.change().type() == OpType.REMOVE && task.change().role() == Role.MEMBER;
     await(
         isUndo
-            ? sender.sendVoiding(chat, task.change())
+            ? sender.sendAfterHeadsOnly(chat, task.change())
             : sender.send(chat, task.change(), task.after()));
   }
 
@@ -219,11 +218,13 @@ public final class Housekeeping {
                             grant.hasAuthority()
                                 && !grant.isOpen()
                                 && own.isOlderThan(grant.seniority()))
-                    .flatMap(grant -> endPower(user, state.revokers().get(grant.seniority().op()))))
+                    .flatMap(
+                        grant ->
+                            terminateAuthority(user, state.revokers().get(grant.seniority().op()))))
         .distinct();
   }
 
-  private Stream<Task> endPower(Address admin, @Nullable Hash leave) {
+  private Stream<Task> terminateAuthority(Address admin, @Nullable Hash leave) {
     if (graph.indexOf(leave) >= 0) {
       return Stream.of(new Task(Change.configure(Terms.NONE), List.of(leave)));
     }

@@ -135,7 +135,7 @@ final class Joining {
       List<MemberOp> ops =
           Stream.of(network, group).filter(Objects::nonNull).map(to -> add(to, role)).toList();
       return await(
-          newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::stamp));
+          newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::hlc));
     } catch (ApiException e) {
       throw explained(e);
     }
@@ -154,7 +154,7 @@ final class Joining {
   }
 
   /** The stamp of the last op; 0 if the newcomer was in already. */
-  static long stamp(JsonObject json) {
+  static long hlc(JsonObject json) {
     ResponseReader.requireAccepted(json);
     List<JsonObject> results = ResponseReader.objects(json, "results");
     if (results.isEmpty()) {

@@ -285,16 +285,16 @@ public final class KeyChanges {
    * The role that an old key has in a group, or had when it left for the lock-out; null if there is
    * none for its new key to take.
    */
-  public @Nullable Role roleToTake(Address old, Membership inGroup) {
+  public @Nullable Role roleToInherit(Address old, Membership inGroup) {
     if (inGroup.isMember()) {
       return inGroup.role();
     }
     long left = inGroup.grants().stream().mapToLong(Grant::until).max().orElse(0);
     List<Grant> last = inGroup.grants().stream().filter(grant -> grant.until() == left).toList();
-    long wentOut = state.membership(old).removedAt();
+    long removedAt = state.membership(old).removedAt();
     if (last.isEmpty()
         || last.stream().anyMatch(Grant::removed)
-        || Hlc.physicalMs(left) < Hlc.physicalMs(wentOut) - LEAVING_MS) {
+        || Hlc.physicalMs(left) < Hlc.physicalMs(removedAt) - LEAVING_MS) {
       return null;
     }
     return last.stream().anyMatch(Grant::isAdmin) ? Role.ADMIN : Role.MEMBER;

@@ -210,7 +210,7 @@ public final class LinkClient {
    *
    * @param chat a group, or {@link Network#id}
    */
-  public Future<Void> revokeEnded(Hash chat) {
+  public Future<Void> runHousekeeping(Hash chat) {
     return procedures.run(() -> new Housekeeping(client, chat, key -> false).run());
   }
 }

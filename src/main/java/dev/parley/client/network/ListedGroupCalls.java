@@ -67,7 +67,7 @@ final class ListedGroupCalls {
     String path = "/network/groups/" + group + "/join";
     try {
       Joining.accept(
-          client, group, await(client.requests().query(path, new JsonObject(), Joining::stamp)));
+          client, group, await(client.requests().query(path, new JsonObject(), Joining::hlc)));
       await(client.groups().verifyJoin(group));
     } catch (ApiException e) {
       throw e.code().equals("invitation_ended") ? explained(e) : e;
@@ -87,7 +87,7 @@ final class ListedGroupCalls {
   }
 
   /** A group that refuses the user stays due, and keeps the user out of no other. */
-  List<GroupListing> joinDue() {
+  List<GroupListing> autoJoin() {
     List<GroupListing> joined = new ArrayList<>();
     for (GroupListing group : lists.listedGroups()) {
       if (group.state() == GroupListing.State.DUE && tryToJoin(group.chat())) {

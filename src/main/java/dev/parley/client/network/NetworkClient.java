@@ -240,8 +240,8 @@ public final class NetworkClient {
    * Joins the listed groups that the user belongs in, and returns them: those for everyone, and
    * those that an earlier key was in. The client never calls it by itself.
    */
-  public Future<List<GroupListing>> joinDue() {
-    return procedures.call(listed::joinDue);
+  public Future<List<GroupListing>> autoJoin() {
+    return procedures.call(listed::autoJoin);
   }
 
   /** Sets whether all people join a listed group on arrival; it is for admins. Up to 16 can be. */
@@ -298,7 +298,7 @@ public final class NetworkClient {
    * user is left out.
    */
   public Future<List<Address>> invitedBy(Address address) {
-    return procedures.call(() -> removal(address).letIn());
+    return procedures.call(() -> removal(address).invitees());
   }
 
   /** Removes a person, node or link, and the people of {@link #invitedBy}, whom it returns. */

@@ -189,7 +189,7 @@ final class Removal {
       } else if (round == ROUNDS) {
         throw new RefusedException(CONFLICT, keys.get(0) + " is still in the network: try again");
       }
-      keys.forEach(this::removeIfIn);
+      keys.forEach(this::removeIfMember);
     }
   }
 
@@ -212,7 +212,7 @@ final class Removal {
     return read.with(lists.successors(network.id())).requireComplete().ops();
   }
 
-  private void removeIfIn(Address key) {
+  private void removeIfMember(Address key) {
     try {
       remove(key);
     } catch (ApiException e) {
@@ -223,7 +223,7 @@ final class Removal {
   }
 
   /** The people whom the target has let in, and their new keys. */
-  List<Address> letIn() {
+  List<Address> invitees() {
     List<MemberOp> ops = rosterOps();
     GroupState roster = GroupState.of(ops);
     KeyChanges changes = KeyChanges.of(ops, roster);
@@ -266,19 +266,19 @@ final class Removal {
    * @return the people who were removed with the target
    */
   List<Address> removeInvitees() {
-    Optional<List<Address>> found = unlessFlooded(this::letIn);
+    Optional<List<Address>> found = unlessFlooded(this::invitees);
     Set<Address> people = new LinkedHashSet<>(found.orElse(List.of()));
     boolean areFew = found.isPresent() && found.get().size() <= FEW;
     if (areFew) {
-      people.forEach(this::removeIfIn);
+      people.forEach(this::removeIfMember);
     }
-    endLinks(!areFew);
+    revokeLinks(!areFew);
     if (!isSelf()) {
-      removeIfIn(target);
+      removeIfMember(target);
     }
-    people.addAll(letIn());
-    Set<Address> stillIn = lists.membersAmong(network.id(), people);
-    people.stream().filter(stillIn::contains).forEach(this::remove);
+    people.addAll(invitees());
+    Set<Address> stillMembers = lists.membersAmong(network.id(), people);
+    people.stream().filter(stillMembers::contains).forEach(this::remove);
     // A user who leaves can only go last.
     if (isSelf()) {
       remove(target);
@@ -292,12 +292,12 @@ final class Removal {
     removeInvitees();
   }
 
-  private void endLinks(boolean unauthorizedJoins) {
+  private void revokeLinks(boolean unauthorizedJoins) {
     revokeOwnLinks();
     if (network.hasNode(target)) {
       List<Address> others = otherNodes();
-      voidNode(target);
-      others.forEach(this::voidNode);
+      invalidateNode(target);
+      others.forEach(this::invalidateNode);
     }
     links(this::isOfTarget)
         .forEach(link -> revoker.revoke(link, unauthorizedJoins || link.forNodes()));
@@ -314,8 +314,8 @@ final class Removal {
   /**
    * The removal must be after the node's own join. The revocation of its link makes the heads so.
    */
-  private void voidNode(Address node) {
-    await(sender.sendVoiding(network.id(), Change.remove(node, Role.NODE)));
+  private void invalidateNode(Address node) {
+    await(sender.sendAfterHeadsOnly(network.id(), Change.remove(node, Role.NODE)));
     if (lists.requireNetwork().hasNode(node)) {
       // It has a further add that the heads were not after.
       removeNode(node);

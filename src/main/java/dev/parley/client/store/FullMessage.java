@@ -56,12 +56,15 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
     List<StoredMessage> all =
         candidates.stream().sorted(Comparator.comparing(StoredMessage::position)).toList();
     StoredMessage original = all.stream().filter(FullMessage::hasWords).findFirst().orElse(row);
-    boolean isOriginal = !hasWords(row) || Repeats.saySame(row.posted(), original.posted());
+    boolean isOriginal = !hasWords(row) || Repeats.haveSameContent(row.posted(), original.posted());
     StoredMessage words = isOriginal ? original : row;
     List<StoredMessage> attempts =
         all.stream()
             .filter(
-                one -> hasWords(one) ? Repeats.saySame(one.posted(), words.posted()) : isOriginal)
+                one ->
+                    hasWords(one)
+                        ? Repeats.haveSameContent(one.posted(), words.posted())
+                        : isOriginal)
             .toList();
     Posted last =
         attempts.stream()

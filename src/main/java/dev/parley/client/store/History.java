@@ -264,7 +264,7 @@ public final class History {
     database.change(
         () -> {
           settings.deletedHlcs(with).stream()
-              .flatMap(stamp -> rows.withStamp(chat, stamp).stream())
+              .flatMap(hlc -> rows.findByHlc(chat, hlc).stream())
               .filter(row -> settings.isDeleted(with, row.posted().hlc(), row.posted().author()))
               .forEach(this::removeWithChanges);
           List<StoredMessage> some;
@@ -353,7 +353,7 @@ public final class History {
             .flatMap(
                 one ->
                     changesOf(row.chat(), one).stream()
-                        .map(change -> one.equals(id) ? change : change.aimedAt(id)))
+                        .map(change -> one.equals(id) ? change : change.retargeted(id)))
             .toList();
     return new FullMessage(message.posted(), message.attempts(), changes);
   }

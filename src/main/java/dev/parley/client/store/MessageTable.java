@@ -21,7 +21,7 @@ final class MessageTable {
   private static final int CHANGES_PER_SLOT = 8;
 
   private static final int MAX_REPEATS = 16;
-  private static final int EVICTED_AT_ONCE = 200;
+  private static final int EVICTION_BATCH_SIZE = 200;
 
   private static final String SELECT = "SELECT chat, id, stamp, prefix, content FROM messages ";
   private static final String IN_RANGE = "(stamp, prefix) >= (?, ?) AND (stamp, prefix) < (?, ?) ";
@@ -139,8 +139,8 @@ final class MessageTable {
         limit);
   }
 
-  List<StoredMessage> withStamp(Hash chat, long stamp) {
-    return select("WHERE chat = ? AND stamp = ?", cipher.tag(chat), stamp);
+  List<StoredMessage> findByHlc(Hash chat, long hlc) {
+    return select("WHERE chat = ? AND stamp = ?", cipher.tag(chat), hlc);
   }
 
   /** The messages that need keys and lie before a position, the newest first. */
@@ -273,7 +273,7 @@ final class MessageTable {
         DELETE FROM messages WHERE arrival IN (SELECT arrival FROM messages WHERE chat =
           (SELECT chat FROM messages GROUP BY chat ORDER BY sum(length(content)) DESC)
           ORDER BY stamp LIMIT ?)""",
-            EVICTED_AT_ONCE);
+            EVICTION_BATCH_SIZE);
   }
 
   private long tag(StoredMessage message) {

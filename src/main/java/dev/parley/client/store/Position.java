@@ -78,8 +78,8 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return prefix ^ Long.MIN_VALUE;
   }
 
-  static Position ofColumns(long stamp, long column) {
-    return new Position(stamp, column ^ Long.MIN_VALUE);
+  static Position ofColumns(long hlc, long column) {
+    return new Position(hlc, column ^ Long.MIN_VALUE);
   }
 
   @Override

@@ -84,7 +84,7 @@ public final class CatchUp {
   }
 
   /** The authors of the messages that it has stored since the last call. */
-  public List<Address> takeAuthors() {
+  public List<Address> drainAuthors() {
     List<Address> taken = List.copyOf(authors);
     authors.clear();
     return taken;
@@ -120,9 +120,9 @@ public final class CatchUp {
     return Position.atTime(target.timeMs()).orLater(floor);
   }
 
-  ReplicaApi.Question question(Position target) {
+  ReplicaApi.Query question(Position target) {
     boolean asksForOps = chat instanceof Recipient.Group && reached.equals(Position.END);
-    return new ReplicaApi.Question(
+    return new ReplicaApi.Query(
         chat, startOf(target), reached, asksForOps ? sync.client.knownOpsCursor(id) : null);
   }
 
@@ -182,16 +182,16 @@ public final class CatchUp {
                 .map(ReplicaApi.Listed::position)
                 .filter(Objects::nonNull)
                 .toList());
-    List<Message> news =
+    List<Message> fresh =
         page.messages().stream()
             .filter(one -> !listed.contains(one.position()))
             .map(one -> one.verify(chat, sync.client.plain().address(), rejected))
             .filter(message -> message != null && !message.directive().isAddressed())
             .toList();
 
-    sync.ingest.take(chat, news, stored -> stored.addPeerRead(page.peerRead()));
-    news.forEach(message -> listed.add(Position.of(message)));
-    news.forEach(message -> authors.add(message.author()));
+    sync.ingest.take(chat, fresh, stored -> stored.addPeerRead(page.peerRead()));
+    fresh.forEach(message -> listed.add(Position.of(message)));
+    fresh.forEach(message -> authors.add(message.author()));
     boolean hasLost =
         sync.storage.write(() -> inventory.replace(id, page.from(), page.before(), listed));
     reach(page.from());

@@ -139,8 +139,8 @@ public final class DeviceSync {
 
   /** The time before which the node has deleted all messages. Nodes delete by whole days. */
   private long cutoffMs() {
-    long keptDays = await(client.retentionMs()) / Hlc.DAY_MS;
-    return Math.max(0, plain.nowMs() / Hlc.DAY_MS - keptDays) * Hlc.DAY_MS;
+    long retentionDays = await(client.retentionMs()) / Hlc.DAY_MS;
+    return Math.max(0, plain.nowMs() / Hlc.DAY_MS - retentionDays) * Hlc.DAY_MS;
   }
 
   /** Stores the renewals of a pinned text. Sync the group first: a later message may delete it. */
@@ -148,7 +148,7 @@ public final class DeviceSync {
     Recipient chat = new Recipient.Group(group);
     List<Message> records = Renewals.fetch(plain, group, pin, cutoffMs());
     if (!records.isEmpty()) {
-      ingest.takeOpened(
+      ingest.ingestDecrypted(
           chat, Renewals.textAndEdits(pin, await(client.openAll(chat, records))), stored -> {});
     }
   }
@@ -246,7 +246,7 @@ public final class DeviceSync {
 
   /** Stores a message that a node has just confirmed. */
   public void sent(Recipient chat, Message message) {
-    ingest.takeOpened(
+    ingest.ingestDecrypted(
         chat,
         List.of(client.openOffline(message)),
         stored -> {
@@ -325,8 +325,8 @@ public final class DeviceSync {
   }
 
   /** Decrypts the stored messages of a chat whose keys have come. */
-  public void openWaiting(Recipient chat) {
-    inGroup(chat, () -> ingest.openWaiting(chat));
+  public void decryptWaiting(Recipient chat) {
+    inGroup(chat, () -> ingest.decryptWaiting(chat));
   }
 
   /**
@@ -345,14 +345,14 @@ public final class DeviceSync {
     scheduleReupload(0, 0);
   }
 
-  private void scheduleReupload(long pauseMs, int failures) {
+  private void scheduleReupload(long backoffMs, int failures) {
     if (plain.isBlocking()) {
       return;
     }
     long plan = plans.incrementAndGet();
     plain
         .requests()
-        .pause(pauseMs)
+        .pause(backoffMs)
         .compose(paused -> plain.procedures().spawn(() -> plan != plans.get() || reupload()))
         .onComplete(
             result -> {

@@ -44,16 +44,17 @@ final class Ingest {
   /**
    * Stores verified messages of a chat, and enters them in its inventory.
    *
-   * @param along runs last in the same transaction
+   * @param inTransaction runs last in the same transaction
    * @return whether the store has changed
    */
-  boolean take(Recipient chat, List<Message> records, Consumer<StoredChat> along) {
-    return takeOpened(
-        chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), along);
+  boolean take(Recipient chat, List<Message> records, Consumer<StoredChat> inTransaction) {
+    return ingestDecrypted(
+        chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), inTransaction);
   }
 
   /** The same for messages that are decrypted already. */
-  boolean takeOpened(Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> along) {
+  boolean ingestDecrypted(
+      Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
     GroupState group =
         chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
@@ -75,7 +76,8 @@ final class Ingest {
                   .map(ReadMessage::record)
                   .filter(record -> isOwnAndRecent(record, nowMs))
                   .forEach(storage.signed()::put);
-              return store(chat, kept, ChatFacts.of(self, chat, group, user -> false), along);
+              return store(
+                  chat, kept, ChatFacts.of(self, chat, group, user -> false), inTransaction);
             });
     shareTimer(chat, kept);
     return hasChanged;
@@ -98,7 +100,10 @@ final class Ingest {
   }
 
   private boolean store(
-      Recipient chat, List<ReadMessage> opened, ChatFacts facts, Consumer<StoredChat> along) {
+      Recipient chat,
+      List<ReadMessage> opened,
+      ChatFacts facts,
+      Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
     StoredChat before = storage.chats().get(chat);
     List<StoredMessage> messages =
@@ -117,7 +122,7 @@ final class Ingest {
               stored.addActivity(messages);
               stored.kind =
                   facts.group() == null ? stored.kind : facts.group().requireGroup().kind();
-              along.accept(stored);
+              inTransaction.accept(stored);
             });
     return hasChanged;
   }
@@ -153,14 +158,14 @@ final class Ingest {
    *
    * @return whether the store has changed
    */
-  boolean openWaiting(Recipient chat) {
+  boolean decryptWaiting(Recipient chat) {
     boolean hasChanged = false;
     List<StoredMessage> waiting = storage.history().needingKeys(chat.chat(self), Position.END);
     while (!waiting.isEmpty()) {
       List<Message> records =
           waiting.stream()
               .map(StoredMessage::read)
-              .filter(this::isWorthOpening)
+              .filter(this::isWorthDecrypting)
               .map(ReadMessage::record)
               .toList();
       if (!records.isEmpty()) {
@@ -180,9 +185,9 @@ final class Ingest {
   }
 
   /** The key of an expired message is no longer requested, but may have come anyway. */
-  private boolean isWorthOpening(ReadMessage read) {
+  private boolean isWorthDecrypting(ReadMessage read) {
     return !hasExpired(read.record())
-        || read.lacksKey() && !client.openOffline(read.record()).lacksKey();
+        || read.isKeyMissing() && !client.openOffline(read.record()).isKeyMissing();
   }
 
   /** Whether the nodes have deleted a message. For a recent one, that needs no request. */

@@ -90,7 +90,7 @@ final class LostJoins {
     }
     List<Hash> adds = ownAdds(chat, known);
     return !adds.isEmpty()
-        && (!knowsRemoval || refusal.code().equals("not_member") && lacksAdd(chat, adds));
+        && (!knowsRemoval || refusal.code().equals("not_member") && isAddMissing(chat, adds));
   }
 
   /** Those that hold, and those that have come as an event before their past. */
@@ -110,7 +110,7 @@ final class LostJoins {
   }
 
   /** A node that is behind may know an earlier removal and lack the add that followed. */
-  private boolean lacksAdd(Hash group, List<Hash> adds) {
+  private boolean isAddMissing(Hash group, List<Hash> adds) {
     Hash create =
         client.knownGroupOps(group).stream()
             .filter(op -> op.type() == OpType.CREATE)
@@ -120,11 +120,11 @@ final class LostJoins {
     Set<Hash> missing =
         api.missing("ops", Stream.concat(Stream.of(create), adds.stream()).distinct().toList());
     // Of a purged group it lacks all ops.
-    return missing.isEmpty() ? isBackIn(group) : !missing.contains(create);
+    return missing.isEmpty() ? isMemberAgain(group) : !missing.contains(create);
   }
 
   /** The add may have come back since the refusal. */
-  private boolean isBackIn(Hash group) {
+  private boolean isMemberAgain(Hash group) {
     try {
       await(client.plain().groups().members(group, 1, null));
       return true;
@@ -147,7 +147,7 @@ final class LostJoins {
       return false;
     }
     try {
-      await(LinkClient.of(client.plain()).joinAgain(link.get(), this::isStillIn));
+      await(LinkClient.of(client.plain()).joinAgain(link.get(), this::isStillMember));
       return true;
     } catch (LinkRefusedException e) {
       // An unknown link may be lost too, and come back with the ops that the members hand back.
@@ -159,7 +159,7 @@ final class LostJoins {
   }
 
   /** She may have left the group by whose link she came into the network. */
-  private boolean isStillIn(Hash group) {
+  private boolean isStillMember(Hash group) {
     GroupState known = client.knownGroupState(group);
     return linkOf(group).isPresent()
         && (known == null || known.membership(client.plain().address()).isMember());

@@ -135,7 +135,7 @@ final class ReplicaApi {
   /**
    * @param ops the cursor of the group's ops that the device has; null not to ask about them
    */
-  record Question(Recipient chat, Position floor, Position before, @Nullable String ops) {}
+  record Query(Recipient chat, Position floor, Position before, @Nullable String ops) {}
 
   /** The messages from one position on that are before another, as the node has summed them up. */
   record Part(Position from, Position before, int count, String hash) {}
@@ -146,7 +146,7 @@ final class ReplicaApi {
   record Comparison(List<Part> parts, boolean hasNewOps) {}
 
   /** Compares chats in one request. The node may leave out the last ones. */
-  List<Comparison> compare(List<Question> questions) {
+  List<Comparison> compare(List<Query> questions) {
     JsonObject body =
         JsonObject.of("chats", new JsonArray(questions.stream().map(ReplicaApi::json).toList()));
     return await(
@@ -167,7 +167,7 @@ final class ReplicaApi {
                 }));
   }
 
-  private static JsonObject json(Question question) {
+  private static JsonObject json(Query question) {
     JsonObject json =
         JsonObject.of(
             question.chat instanceof Recipient.Peer ? "peer" : "chat_id",
@@ -182,7 +182,7 @@ final class ReplicaApi {
     return json;
   }
 
-  private static Comparison comparison(JsonObject json, Question asked) {
+  private static Comparison comparison(JsonObject json, Query asked) {
     List<Part> parts = new ArrayList<>();
     Position before = asked.before;
     for (JsonObject part :

@@ -54,8 +54,8 @@ final class Reupload {
     sync.storage.chats().all().stream()
         .filter(chat -> chat.kind != ChatKind.DM)
         .forEach(chat -> groups.add(chat.recipient.chat(self)));
-    boolean tookOps = offerOps(groups);
-    return offerMessages(null) && tookOps;
+    boolean opsAccepted = offerOps(groups);
+    return offerMessages(null) && opsAccepted;
   }
 
   /**
@@ -79,23 +79,23 @@ final class Reupload {
             .map(MemberOp::key)
             .toList();
     Set<Hash> missing = sync.api.missing("ops", ids);
-    boolean tookAll = true;
+    boolean allAccepted = true;
     for (Hash group : missing.isEmpty() ? List.<Hash>of() : groups) {
-      List<MemberOp> lacking =
+      List<MemberOp> missingOps =
           client.knownGroupOps(group).stream()
               .filter(op -> missing.contains(op.key()) && RecordJson.isSigned(op))
               .toList();
-      if (!lacking.isEmpty()) {
+      if (!missingOps.isEmpty()) {
         List<List<JsonObject>> units =
             OpsToReupload.of(
-                    requireNonNull(client.knownGroupState(group)), lacking, isAdminOf(group))
+                    requireNonNull(client.knownGroupState(group)), missingOps, isAdminOf(group))
                 .stream()
                 .map(unit -> unit.stream().map(RecordJson::listedOp).toList())
                 .toList();
-        tookAll &= FINAL.containsAll(sync.api.reupload("ops", units).values());
+        allAccepted &= FINAL.containsAll(sync.api.reupload("ops", units).values());
       }
     }
-    return tookAll;
+    return allAccepted;
   }
 
   private boolean isAdminOf(Hash group) {
@@ -108,7 +108,7 @@ final class Reupload {
    */
   private boolean offerMessages(@Nullable Hash chat) {
     SignedCopies signed = sync.storage.signed();
-    boolean tookAll = true;
+    boolean allAccepted = true;
     for (List<Message> copies = signed.after(chat, null, BATCH);
         !copies.isEmpty();
         copies = signed.after(chat, copies.get(copies.size() - 1), BATCH)) {
@@ -120,21 +120,21 @@ final class Reupload {
               "messages",
               byChat.values().stream().flatMap(List::stream).map(Message::key).toList());
       for (List<Message> own : byChat.values()) {
-        tookAll &= offerMessages(own, missing);
+        allAccepted &= offerMessages(own, missing);
       }
     }
-    return tookAll;
+    return allAccepted;
   }
 
   private boolean offerMessages(List<Message> copies, Set<Hash> missing) {
     SignedCopies signed = sync.storage.signed();
     // The user may have deleted a text since its copy was read.
-    List<List<JsonObject>> lacking =
+    List<List<JsonObject>> missingOps =
         copies.stream()
             .filter(copy -> missing.contains(copy.key()) && signed.has(copy))
             .map(copy -> List.of(RecordJson.message(copy)))
             .toList();
-    Map<Hash, String> refused = sync.api.reupload("messages", lacking);
+    Map<Hash, String> refused = sync.api.reupload("messages", missingOps);
 
     sync.storage.write(
         () -> {

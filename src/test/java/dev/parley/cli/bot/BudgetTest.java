@@ -14,7 +14,7 @@ class BudgetTest {
     assertThat(budget.tryTake("hook", 1)).isFalse();
     assertThat(budget.tryTake(Budget.TOKEN, 75)).isTrue();
     assertThat(budget.tryTake("other", 1)).isFalse();
-    budget.giveBack("hook", 25);
+    budget.release("hook", 25);
     assertThat(budget.tryTake("other", 25)).isTrue();
   }
 }

@@ -287,7 +287,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void an_option_counts_more_than_the_environment_and_that_more_than_the_key_file() {
+  void an_option_overrides_the_environment_which_overrides_the_key_file() {
     as("bob", "join", linkToNewGroup());
     Shell elsewhere =
         shell()

@@ -191,7 +191,7 @@ class ExportFollowTest {
   }
 
   @Test
-  void options_that_do_not_fit_are_wrong_usage() {
+  void incompatible_options_are_wrong_usage() {
     assertThat(run("export", data, "--after", "0-00000000").code()).isEqualTo(2);
     assertThat(run("export", data, "--follow", "--after", "1&x=2").code()).isEqualTo(2);
     assertThat(run("export", data, "--follow", "--to", directory.resolve("x")).code()).isEqualTo(2);

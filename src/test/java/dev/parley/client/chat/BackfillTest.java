@@ -140,7 +140,7 @@ class BackfillTest {
     assertThat(ada.finds("boat")).isEmpty();
 
     ben.reads(group);
-    await(ben.chat.encrypted().settleKeys());
+    await(ben.chat.encrypted().flushKeyExchange());
     fetchAll();
 
     assertThat(ada.finds("boat")).containsExactly("boat before Ada");

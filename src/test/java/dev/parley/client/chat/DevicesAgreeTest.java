@@ -205,7 +205,7 @@ class DevicesAgreeTest {
   }
 
   @Test
-  void a_chat_that_was_deleted_elsewhere_is_erased_for_good_and_returns_with_a_new_message() {
+  void a_chat_that_was_deleted_elsewhere_is_erased_permanently_and_returns_with_a_new_message() {
     Hash secret = ada.says(ben.dialog, "treasure");
     Bytes upTo =
         Bytes.of(ByteBuffer.allocate(9).putLong(ada.reads(ben.dialog).get(0).hlc()).array());

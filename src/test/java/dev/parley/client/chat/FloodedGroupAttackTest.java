@@ -67,7 +67,7 @@ class FloodedGroupAttackTest {
   }
 
   @Test
-  void a_backdated_leave_does_not_drag_a_chain_of_void_ops_to_the_clients() {
+  void a_backdated_leave_does_not_drag_a_chain_of_unauthorized_ops_to_the_clients() {
     User eve = chatters.user();
     Hash added = await(ada.chat.groups().add(group, eve.address, Role.MEMBER)).key();
     long early = await(ada.chat.groups().setTitle(group, "Rowing")).ts();
@@ -91,7 +91,7 @@ class FloodedGroupAttackTest {
   }
 
   @Test
-  void ten_thousand_joins_are_loaded_and_forgotten_once_they_are_thrown_out() {
+  void ten_thousand_joins_are_loaded_and_forgotten_once_they_are_removed() {
     SigningKey key = await(ada.chat.links().forGroup(group, LinkOptions.GROUP)).link().key();
     Link link = await(ada.chat.links().list(group)).get(0);
     long now = System.currentTimeMillis();

@@ -64,7 +64,7 @@ class ForgedQuoteAttackTest {
   }
 
   @Test
-  void a_change_that_does_not_count_is_not_described() {
+  void a_change_without_effect_is_not_described() {
     Hash crew = alice.createsGroup(mallory).chat(alice.address);
     GroupState state = await(alice.chat.encrypted().groupState(crew));
     Signed signed = await(alice.chat.groups().ops(crew)).get(0).signed();

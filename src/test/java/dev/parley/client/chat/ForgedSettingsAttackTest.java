@@ -57,7 +57,7 @@ class ForgedSettingsAttackTest {
   }
 
   @Test
-  void entries_from_others_in_other_chats_unencrypted_or_postdated_do_not_count()
+  void entries_from_others_in_other_chats_unencrypted_or_postdated_are_ignored()
       throws InterruptedException {
     Chatters.Events events = new Chatters.Events(ada.chat);
     MapEntry entry = block(ben.address, 0);
@@ -73,7 +73,7 @@ class ForgedSettingsAttackTest {
   }
 
   @Test
-  void a_replaced_secret_counts_no_more_and_the_map_is_sent_with_the_new_one() {
+  void a_replaced_secret_is_ignored_and_the_map_is_sent_with_the_new_one() {
     await(ada.chat.devices().setNickname(ben.address, "Benny"));
     ChatClientImpl thief = ada.start(ada.newStorage());
     ChatStorageImpl unaware = ada.newStorage();

@@ -150,10 +150,10 @@ class KeyChangeClientTest {
     assertThat(await(ben.keyChanges().groupsToUpdate(change))).containsExactly(rowing);
     assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
     assertThat(rows(next)).isEmpty();
-    await(ben.keyChanges().putInPlace(rowing, change));
+    await(ben.keyChanges().replaceInGroup(rowing, change));
     await(ben.send(new Recipient.Group(rowing), "welcome back"));
     assertThat(texts(next, new Recipient.Group(rowing), 10)).endsWith("welcome back");
-    assertThatThrownBy(() -> await(ben.keyChanges().putInPlace(removed, change)))
+    assertThatThrownBy(() -> await(ben.keyChanges().replaceInGroup(removed, change)))
         .hasMessageContaining("cannot put");
   }
 
@@ -178,7 +178,7 @@ class KeyChangeClientTest {
   }
 
   @Test
-  void the_old_key_of_an_admin_loses_its_power_by_an_op_of_the_root_key_and_of_a_senior() {
+  void the_old_key_of_an_admin_loses_its_authority_by_an_op_of_the_root_key_and_of_a_senior() {
     Hash rowing = group(ben, "Rowing");
     await(ben.groups().add(rowing, ada.address(), Role.ADMIN));
 
@@ -187,7 +187,7 @@ class KeyChangeClientTest {
     assertThat(await(next.network().get()).isAdmin()).isTrue();
     await().until(() -> !hasPower(club.network.id(), ada));
     assertThat(hasPower(rowing, ada)).isTrue();
-    await(ben.keyChanges().putInPlace(rowing, newKeys(ben).get(0)));
+    await(ben.keyChanges().replaceInGroup(rowing, newKeys(ben).get(0)));
     assertThat(hasPower(rowing, ada)).isFalse();
   }
 

@@ -79,7 +79,7 @@ class ManyVotesTest {
 
     for (StoredMessage message : all) {
       storage.history().add(List.of(message), view.facts(GROUP), NOW);
-      assertThat(view.mayCount(GROUP, message.posted())).isEqualTo(message != poll);
+      assertThat(view.mayApply(GROUP, message.posted())).isEqualTo(message != poll);
     }
 
     assertThat(view.find(GROUP, poll.id()).orElseThrow().votes().byOption())

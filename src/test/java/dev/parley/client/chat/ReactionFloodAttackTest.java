@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReactionFloodAttackTest {
 
   @Test
-  void one_reaction_counts_and_the_other_messages_are_unharmed(@TempDir Path directory) {
+  void one_reaction_applies_and_the_other_messages_are_unharmed(@TempDir Path directory) {
     try (Chatters chatters = new Chatters(directory)) {
       User alice = chatters.user();
       User mallory = chatters.user();

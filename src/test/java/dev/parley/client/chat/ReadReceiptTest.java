@@ -36,7 +36,7 @@ class ReadReceiptTest {
     try (ApiNode node = ApiNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
       ParleyClient client =
           ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
-      Duration kept = ReadReceipt.keptBy(await(client.status()));
+      Duration kept = ReadReceipt.retentionOf(await(client.status()));
       await(client.close());
 
       assertThat(ReadReceipt.of(read(HLC + 1, 6), HLC, kept)).isPresent();

@@ -71,7 +71,7 @@ class ReplicaTest {
   }
 
   @Test
-  void after_a_restore_the_author_hands_back_a_group_and_her_messages() throws IOException {
+  void after_a_restore_the_author_reuploads_a_group_and_her_messages() throws IOException {
     copyWhileStopped("node", "backup");
     Recipient crew = ada.createsGroup(ben);
     ada.says(crew, "in the group");
@@ -124,7 +124,7 @@ class ReplicaTest {
   }
 
   @Test
-  void a_bot_whose_cursor_is_void_gets_what_it_has_missed_and_nothing_twice() throws Exception {
+  void a_bot_whose_cursor_is_invalid_gets_what_it_has_missed_and_nothing_twice() throws Exception {
     copyWhileStopped("node", "backup");
     ChatClientImpl bot = ben.start(ben.storage);
     Events before = new Events(bot);

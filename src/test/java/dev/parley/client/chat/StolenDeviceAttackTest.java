@@ -120,9 +120,9 @@ class StolenDeviceAttackTest {
         .containsExactlyInAnyOrder(ada.address(), ben.address(), next.address());
     NewKey confirmed = new NewKey(dora.address(), next.address(), ada.address());
     assertThat(newKeys(ben)).containsExactly(confirmed);
-    assertThatThrownBy(() -> await(ben.keyChanges().putInPlace(rowing, claimed)))
+    assertThatThrownBy(() -> await(ben.keyChanges().replaceInGroup(rowing, claimed)))
         .hasMessageContaining("is not the new key");
-    await(ben.keyChanges().putInPlace(rowing, confirmed));
+    await(ben.keyChanges().replaceInGroup(rowing, confirmed));
     assertThat(await(next.group(rowing)).members()).containsOnlyKeys(ben.address(), next.address());
   }
 

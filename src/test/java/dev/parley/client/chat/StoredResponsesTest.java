@@ -61,7 +61,7 @@ class StoredResponsesTest {
     List<StoredMessage> weeks = weeks(20);
 
     add(storage, weeks);
-    assertThat(weeks).noneMatch(one -> view(storage).mayCount(CHAT, one.posted()));
+    assertThat(weeks).noneMatch(one -> view(storage).mayApply(CHAT, one.posted()));
     add(storage, List.of(POLL, vote(0, 1)));
 
     assertThat(weeks)

@@ -53,7 +53,7 @@ class HostileChangeAttackTest {
   }
 
   @Test
-  void a_former_admin_deletes_nothing_with_any_stamp() {
+  void a_former_admin_deletes_nothing_with_any_timestamp() {
     for (long ts : new long[] {5, DEMOTED_AT - 1, DEMOTED_AT, YEAR_LATER}) {
       Posted delete = posted(2, user("dan"), ts, new Content.Delete(List.of(text.id())));
 

@@ -154,7 +154,7 @@ class EncryptionVectorsTest {
     for (JsonNode vector : all("keys")) {
       assertThat(key(vector))
           .returns(hash(vector.get("state")), ChatKey::state)
-          .returns(vector.get("made").asLong(), ChatKey::madeMs)
+          .returns(vector.get("made").asLong(), ChatKey::createdMs)
           .returns(vector.get("shared").asBoolean(), ChatKey::isShared)
           .returns(hash(vector.get("id")), key -> key.id(hash(vector.get("chat"))));
     }

@@ -68,7 +68,7 @@ class FormerMemberAttackTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void what_follows_his_removal_stays_closed_also_from_a_writer_who_has_not_heard_of_it(
+  void what_follows_his_removal_stays_undecryptable_also_from_a_writer_who_has_not_heard_of_it(
       boolean history) {
     Hash group = ada.createsGroup(history, ben, xaver);
     ben.send(group, "before");
@@ -82,7 +82,8 @@ class FormerMemberAttackTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void what_follows_his_join_and_his_leave_or_the_voiding_of_his_join_stays_closed(boolean leaves) {
+  void what_follows_his_join_and_his_leave_or_the_invalidation_of_his_join_stays_undecryptable(
+      boolean leaves) {
     Hash group = ada.createsGroup(true, ben);
     JoinLink link = ada.link(group);
     ben.send(group, "before");
@@ -100,7 +101,7 @@ class FormerMemberAttackTest {
   }
 
   @Test
-  void what_follows_his_departure_from_the_network_stays_closed(@TempDir Path directory) {
+  void what_follows_his_departure_from_the_network_stays_undecryptable(@TempDir Path directory) {
     try (Club club = new Club(directory)) {
       URI url = TestNetwork.url(club.network.first());
       List<TestDevice> two =
@@ -155,7 +156,7 @@ class FormerMemberAttackTest {
     xaver.post(group, SealedControl.seal(planted, group, xaver.address(), Draft.text("bye")));
 
     node.receive(List.of(leave));
-    await().until(() -> ada.audience(group).fits(planted));
+    await().until(() -> ada.audience(group).isCurrent(planted));
     ben.send(group, "after");
 
     assertThat(ben.texts(group)).containsExactlyInAnyOrder("bye", "after");
@@ -192,7 +193,7 @@ class FormerMemberAttackTest {
     }
 
     assertThat(ring.keys).hasSize(2);
-    assertThat(ring.toGive(xaver.address(), 0, outdated, CLOCK.millis()))
+    assertThat(ring.keysToShare(xaver.address(), 0, outdated, CLOCK.millis()))
         .containsOnlyKeys(ada.keyIds(group).get(1));
   }
 

@@ -150,7 +150,7 @@ class KeyCostsTest {
       await().until(() -> newcomer.records(group, newcomer.address()).size() > 0);
       admin.send(group, "hello");
       await().until(() -> sawRequest.size() == members.size());
-      online.forEach(client -> await(client.encrypted().settleKeys()));
+      online.forEach(client -> await(client.encrypted().flushKeyExchange()));
 
       assertThat(newcomer.texts(group)).containsExactly("welcome", "hello");
       assertThat(admin.records(group, newcomer.address())).hasSizeLessThan(members.size() * 3 / 4);

@@ -141,7 +141,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_removal_that_the_device_has_seen_cannot_be_taken_back() {
+  void a_removal_that_the_device_has_seen_cannot_be_rolled_back() {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
     AtomicReference<JsonObject> earlier = new AtomicReference<>();
@@ -170,7 +170,7 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void the_users_own_removal_cannot_be_taken_back_after_a_restart() {
+  void the_users_own_removal_cannot_be_rolled_back_after_a_restart() {
     GroupCache cache = new GroupCache(DeviceStore.inMemory());
     ParleyClientImpl plain = alice.client().plain();
     alice =

@@ -124,10 +124,10 @@ class MissingKeysTest {
     List<Message> records = cy.accepts(group).records(group, null);
 
     assertThat(await(cy.client().openAll(chat, records)))
-        .extracting(ReadMessage::lacksKey)
+        .extracting(ReadMessage::isKeyMissing)
         .containsExactly(false, true);
     assertThat(await(cy.client().open(chat, records))).hasSize(1);
-    assertThat(await(cy.client().settleKeys())).isEmpty();
+    assertThat(await(cy.client().flushKeyExchange())).isEmpty();
     assertThat(requests(ada, group)).isEmpty();
   }
 
@@ -324,7 +324,7 @@ class MissingKeysTest {
     await(phone.client().keys().reset());
 
     phone.texts(ada.recipient());
-    assertThat(await(phone.client().settleKeys())).containsExactly(ada.recipient());
+    assertThat(await(phone.client().flushKeyExchange())).containsExactly(ada.recipient());
     ada.texts(ben.recipient());
 
     assertThat(anew(phone).texts(ada.recipient()))

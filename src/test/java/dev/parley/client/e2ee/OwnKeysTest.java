@@ -141,7 +141,7 @@ class OwnKeysTest {
     assertThat(phone.check()).isInstanceOf(Elsewhere.class);
     assertThat(phone.texts(bob.recipient())).containsExactly("[" + Protection.Reason.WAITING + "]");
 
-    assertThat(await(phone.client().keys().enterWords(words))).isInstanceOf(Ready.class);
+    assertThat(await(phone.client().keys().importMnemonic(words))).isInstanceOf(Ready.class);
     phone.send(bob.recipient(), "from the phone");
 
     assertThat(phone.texts(bob.recipient()))
@@ -155,7 +155,7 @@ class OwnKeysTest {
     TestDevice phone = second(alice);
     Mnemonic other = Mnemonic.random(12, new SecureRandom());
 
-    assertThatThrownBy(() -> await(phone.client().keys().enterWords(other)))
+    assertThatThrownBy(() -> await(phone.client().keys().importMnemonic(other)))
         .hasCauseInstanceOf(Malformed.class);
   }
 
@@ -163,7 +163,7 @@ class OwnKeysTest {
   void after_a_reset_old_messages_open_and_other_devices_need_the_new_words() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words));
+    await(phone.client().keys().importMnemonic(words));
     bob.send(alice.recipient(), "before");
     alice.texts(bob.recipient());
     Mnemonic second = reset(alice);
@@ -175,7 +175,7 @@ class OwnKeysTest {
         .containsExactly("before", "[" + Protection.Reason.WAITING + "]");
     assertThat(phone.check()).isInstanceOf(Elsewhere.class);
 
-    await(phone.client().keys().enterWords(second));
+    await(phone.client().keys().importMnemonic(second));
     assertThat(phone.texts(bob.recipient())).containsExactly("before", "after");
   }
 
@@ -194,13 +194,13 @@ class OwnKeysTest {
   void the_last_of_two_resets_on_different_devices_wins() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words));
+    await(phone.client().keys().importMnemonic(words));
     await(alice.client().keys().reset());
     Mnemonic last = reset(phone);
 
     assertThat(phone.check()).isInstanceOf(Ready.class);
     assertThat(alice.check()).isInstanceOf(Elsewhere.class);
-    await(alice.client().keys().enterWords(last));
+    await(alice.client().keys().importMnemonic(last));
     assertThat(alice.check()).isInstanceOf(Ready.class);
   }
 

@@ -79,7 +79,7 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   /** Reads a group as a command does, which asks and answers before it ends. */
   List<String> visits(Hash group) {
     List<String> texts = texts(group);
-    await(client.settleKeys());
+    await(client.flushKeyExchange());
     return texts;
   }
 

@@ -117,7 +117,7 @@ final class ChatWatcher {
   }
 
   private void fetch() {
-    await(client.network().joinDue().otherwiseEmpty());
+    await(client.network().autoJoin().otherwiseEmpty());
     await(client.fetchAll());
   }
 

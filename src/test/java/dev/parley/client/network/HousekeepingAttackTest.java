@@ -122,7 +122,7 @@ class HousekeepingAttackTest {
   }
 
   @Test
-  void a_leave_with_a_missing_ancestor_preserves_no_power() {
+  void a_leave_with_a_missing_ancestor_preserves_no_authority() {
     List<Hash> prev = List.of(addOf(ben.address()), Records.fileId(1));
     long nowMs = club.clock.millis();
     MemberOp leave =

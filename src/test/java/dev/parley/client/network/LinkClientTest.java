@@ -245,7 +245,7 @@ class LinkClientTest {
     Address joined = club.join(usedUp, 1).get(0);
 
     club.clock.advance(Duration.ofMinutes(50));
-    await(ada.links().revokeEnded(group));
+    await(ada.links().runHousekeeping(group));
     assertThat(listed(ada, group, usedUp)).isNotNull();
 
     club.clock.advance(Duration.ofMinutes(11));

@@ -63,7 +63,7 @@ class ListedGroupsClientTest {
     club = new Club(directory.resolve("nodes"));
     ada = club.person("Ada", Role.ADMIN);
     ben = club.person("Ben", Role.MEMBER);
-    general = await(ben.network().joinDue()).get(0).chat();
+    general = await(ben.network().autoJoin()).get(0).chat();
   }
 
   @AfterEach
@@ -132,7 +132,7 @@ class ListedGroupsClientTest {
     ChatClientImpl mara = club.person("Mara", Role.MEMBER);
     assertThat(state(mara, general)).isEqualTo(State.DUE);
 
-    assertThat(await(mara.network().joinDue()))
+    assertThat(await(mara.network().autoJoin()))
         .extracting(GroupListing::title)
         .containsExactly("General");
 
@@ -143,10 +143,10 @@ class ListedGroupsClientTest {
         .untilAsserted(
             () -> {
               reads(ben, general);
-              await(ben.encrypted().settleKeys());
+              await(ben.encrypted().flushKeyExchange());
               assertThat(reads(mara, general)).containsExactly("welcome");
             });
-    assertThat(await(mara.network().joinDue())).isEmpty();
+    assertThat(await(mara.network().autoJoin())).isEmpty();
   }
 
   @Test
@@ -195,7 +195,7 @@ class ListedGroupsClientTest {
     assertThat(await(club.root().identity(stranger.address()))).isPresent();
 
     ChatClientImpl writer = club.person("Carl", Role.MEMBER);
-    await(writer.network().joinDue());
+    await(writer.network().autoJoin());
     smuggle(stranger.address(), general);
     smuggle(waiting.address(), general);
     assertThat(members(writer, general)).containsKeys(stranger.address(), waiting.address());
@@ -243,7 +243,7 @@ class ListedGroupsClientTest {
     await(ada.groups().remove(juniors, ben.address()));
     await(ben.groups().leave(general));
 
-    assertThat(await(ben.network().joinDue())).isEmpty();
+    assertThat(await(ben.network().autoJoin())).isEmpty();
     assertThat(state(ben, juniors)).isEqualTo(State.BANNED);
     assertThat(failure(ben.network().joinListed(juniors))).hasMessageContaining("you were removed");
   }
@@ -273,7 +273,7 @@ class ListedGroupsClientTest {
     await(ada.network().setForEveryone(general, false));
 
     assertThat(state(ada, general)).isEqualTo(State.OPEN);
-    assertThat(await(ben.network().joinDue())).hasSize(15);
+    assertThat(await(ben.network().autoJoin())).hasSize(15);
   }
 
   @Test
@@ -288,7 +288,7 @@ class ListedGroupsClientTest {
 
     NewKey change = await(ada.encrypted().readKeyChanges()).newKey(ben.address()).orElseThrow();
     assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
-    assertThat(await(club.chat(key, storage).network().joinDue()))
+    assertThat(await(club.chat(key, storage).network().autoJoin()))
         .extracting(GroupListing::chat)
         .containsExactlyInAnyOrder(general, juniors);
     await()
@@ -382,7 +382,7 @@ class ListedGroupsClientTest {
 
     assertThat(await(mara.network().isWaiting())).isFalse();
     assertThat(await(ada.encrypted().readKeyChanges()).isIn(mara.address())).isTrue();
-    await(mara.network().joinDue());
+    await(mara.network().autoJoin());
     says(ben, general, "hello");
     assertThat(reads(mara, general)).containsExactly("hello");
     assertThat(failure(ada.network().approve(ada.address()))).hasMessageContaining("does not wait");

@@ -87,7 +87,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void a_removal_keeps_whom_the_person_let_in_and_ends_the_stream_for_good() throws Exception {
+  void a_removal_keeps_the_invitees_and_ends_the_stream_permanently() throws Exception {
     Address guest = guestOfBen();
     CompletableFuture<Void> ready = new CompletableFuture<>();
     CompletableFuture<Throwable> ended = new CompletableFuture<>();
@@ -128,7 +128,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void who_was_thrown_out_with_a_link_does_not_return_by_another_one() {
+  void who_was_removed_with_a_link_does_not_return_by_another_one() {
     JoinLink leaked = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     ChatClientImpl eve = club.stranger();
     await(eve.links().join(leaked));
@@ -153,7 +153,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void a_new_key_neither_escapes_a_throw_out_nor_saves_the_link_of_the_old_one() {
+  void a_new_key_neither_escapes_a_removal_of_invitees_nor_saves_the_link_of_the_old_one() {
     JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     ChatClientImpl eve = club.stranger();
     await(eve.links().join(link));
@@ -194,7 +194,7 @@ class NetworkClientTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_removed_node_takes_along_the_nodes_that_came_by_its_link(boolean removeInvitees) {
+  void removing_a_node_also_removes_the_nodes_that_came_by_its_link(boolean removeInvitees) {
     JoinLink link = await(ada.links().forNode(LinkOptions.NODE.withUses(3))).link();
     Address[] nodes = {joinAsNode(link), joinAsNode(link), joinAsNode(link)};
     Address other = joinAsNode(await(ada.links().forNode(LinkOptions.NODE)).link());
@@ -227,7 +227,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void a_node_that_joined_by_a_link_is_thrown_out_and_the_guests_of_another_stay() {
+  void a_node_that_joined_by_a_link_is_removed_and_the_guests_of_another_stay() {
     Address guest = guestOfBen();
     Address node = Signatures.addressOf(club.network.addNode("second").peerId());
 
@@ -265,7 +265,7 @@ class NetworkClientTest {
   }
 
   @Test
-  void above_the_quota_a_large_message_is_refused_for_good_and_a_short_one_is_sent() {
+  void above_the_quota_a_large_message_is_refused_permanently_and_a_short_one_is_sent() {
     Recipient toAda = new Recipient.Peer(ada.address());
     await(admin.configure(new NetworkSettings(365, 30, 1, 0)));
 

@@ -72,7 +72,7 @@ class HistoryTest {
   }
 
   @Test
-  void a_stamp_that_was_replaced_leaves_the_inventory() {
+  void a_timestamp_that_was_replaced_leaves_the_inventory() {
     StoredMessage listed = ann.gets(storage, bob, Draft.text("yes"), NOW - 2);
     List<Position> positions = List.of(listed.position());
     storage.inventory().add(listed.chat(), positions);
