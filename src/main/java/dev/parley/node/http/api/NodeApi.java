@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.StoreCondition;
@@ -30,7 +32,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** The endpoint {@code GET /node}, which clients call before they can sign. */
 public final class NodeApi {
