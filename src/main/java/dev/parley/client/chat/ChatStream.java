@@ -56,7 +56,7 @@ final class ChatStream<T> implements EventMapper<T> {
   }
 
   @Override
-  public Future<Boolean> isTransient(Throwable refusal) {
+  public Future<Boolean> isRecoverable(Throwable refusal) {
     return procedures
         .spawn(() -> chat.reader().sync.mayBeAdmitted(refusal))
         .otherwise(Retries::isTemporary);

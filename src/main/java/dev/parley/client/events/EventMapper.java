@@ -29,7 +29,7 @@ public interface EventMapper<T> {
   }
 
   /** Whether to go on connecting although the nodes refuse the user. */
-  default Future<Boolean> isTransient(Throwable refusal) {
+  default Future<Boolean> isRecoverable(Throwable refusal) {
     return Future.succeededFuture(false);
   }
 }

@@ -23,7 +23,7 @@ final class EventSource {
   private final SignedRequests requests;
   private final StreamCursors progress;
   private final EventFilter filter;
-  private final Function<Throwable, Future<Boolean>> isTransient;
+  private final Function<Throwable, Future<Boolean>> isRecoverable;
   private final StandbyCursorRefresher others;
   private final RetryDelay backoff = new RetryDelay();
 
@@ -43,13 +43,13 @@ final class EventSource {
 
   /**
    * @param after the cursor of the last event that the program has handled, null to begin now
-   * @param isTransient see {@link EventMapper#isTransient}
+   * @param isRecoverable see {@link EventMapper#isRecoverable}
    */
   EventSource(
       SignedRequests requests,
       @Nullable String after,
-      Function<Throwable, Future<Boolean>> isTransient) {
-    this.isTransient = isTransient;
+      Function<Throwable, Future<Boolean>> isRecoverable) {
+    this.isRecoverable = isRecoverable;
     this.requests = requests;
     this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
@@ -110,7 +110,7 @@ final class EventSource {
 
   private Future<List<LiveEvent>> notConnected(Throwable failure) {
     Future<Boolean> shouldRetry =
-        isFinal(failure) ? isTransient.apply(failure) : Future.succeededFuture(true);
+        isFinal(failure) ? isRecoverable.apply(failure) : Future.succeededFuture(true);
     return shouldRetry.compose(
         yes -> yes ? Future.succeededFuture(waitAfter(failure)) : Future.failedFuture(failure));
   }

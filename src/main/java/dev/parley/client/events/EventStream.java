@@ -72,7 +72,7 @@ public final class EventStream<T> implements ReadStream<T> {
       Context context, SignedRequests requests, @Nullable String after, EventMapper<T> mapper) {
     this.context = NettyContext.of(context);
     this.requests = requests;
-    this.source = new EventSource(requests, after, mapper::isTransient);
+    this.source = new EventSource(requests, after, mapper::isRecoverable);
     this.cursor = after;
     this.mapper = mapper;
     mapper.attach(this::wake);
