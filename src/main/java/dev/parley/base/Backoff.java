@@ -6,19 +6,24 @@ import java.util.random.RandomGenerator;
 public record Backoff(long firstMillis, long maxMillis) {
 
   /**
-   * @param retries how many delays came before this one; 0 gives the first delay
+   * Returns the delay before a retry, in milliseconds.
+   *
+   * @param retries the number of earlier retries; 0 gives the first delay
    */
   public long delay(int retries) {
     boolean overflows = retries >= Long.numberOfLeadingZeros(firstMillis);
     return overflows ? maxMillis : Math.min(maxMillis, firstMillis << retries);
   }
 
-  /** Between half of the delay and all of it, so that those who failed together retry apart. */
+  /**
+   * Returns between half and all of the delay. The jitter keeps clients that failed together from
+   * retrying together.
+   */
   public long jittered(int retries, RandomGenerator random) {
     return jittered(retries, random.nextDouble());
   }
 
-  /** The same for a random number from 0 to 1 that the caller has drawn. */
+  /** Returns the jittered delay for a caller-supplied random number from 0 to 1. */
   public long jittered(int retries, double chance) {
     long most = delay(retries);
     return most / 2 + (long) (chance * (most - most / 2));

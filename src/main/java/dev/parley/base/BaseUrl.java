@@ -3,8 +3,8 @@ package dev.parley.base;
 import java.net.URI;
 
 /**
- * The address of a node. It may have a path, as in {@code https://example.org/chat}. Requests go
- * below that path, and are signed without it.
+ * Handles a node's base URL, which may have a path prefix, as in {@code https://example.org/chat}.
+ * Requests go below that prefix, but are signed without it.
  */
 public final class BaseUrl {
 

@@ -3,7 +3,7 @@ package dev.parley.base;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits lists. */
+/** Partitions lists into fixed-size batches. */
 public final class Chunks {
 
   private Chunks() {}

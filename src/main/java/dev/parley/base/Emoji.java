@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes one emoji by its form. It uses fixed ranges and no Unicode tables, so that clients of
- * any age agree, also about emoji that are newer than they are.
+ * Recognizes a single emoji by its structure. It uses fixed ranges instead of Unicode tables, so
+ * that all client versions agree, even about newer emoji.
  */
 public final class Emoji {
 

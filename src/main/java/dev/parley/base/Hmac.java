@@ -11,7 +11,7 @@ public final class Hmac {
 
   private Hmac() {}
 
-  /** The 32 bytes for the concatenation of {@code parts}. */
+  /** Returns the 32-byte MAC of the concatenated {@code parts}. */
   public static byte[] sha256(byte[] key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);

@@ -46,14 +46,16 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return isDirect ? Optional.empty() : Optional.of(parse(url));
   }
 
-  /** The proxy for a URL, by the environment of this process; none unless it is one of HTTPS. */
+  /**
+   * Returns the proxy for an HTTPS URL from this process's environment; empty for other schemes.
+   */
   public static Optional<HttpsProxy> forUrl(URI url) {
     return "https".equals(url.getScheme())
         ? forServer(url.getHost(), url.getPort() < 0 ? 443 : url.getPort(), System.getenv())
         : Optional.empty();
   }
 
-  /** The name in lower case wins, as with curl. */
+  /** Reads a proxy variable. The lowercase name takes precedence, as in curl. */
   private static String variable(String name, Map<String, String> environment) {
     return Stream.of(name.toLowerCase(Locale.ROOT), name)
         .map(each -> environment.getOrDefault(each, "").strip())
@@ -62,7 +64,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
         .orElse("");
   }
 
-  /** No message quotes the text, since it may hold a password. */
+  /** Parses a proxy URL. Errors never quote it, since it may contain a password. */
   private static HttpsProxy parse(String text) {
     URI url;
     try {
@@ -96,7 +98,10 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
     return new String(PercentEncoding.decode(text), StandardCharsets.UTF_8);
   }
 
-  /** An entry is {@code *}, a domain, an IP address or a block of them; a port may follow. */
+  /**
+   * Whether a server matches a {@code NO_PROXY} entry: {@code *}, a domain, an IP address or a CIDR
+   * block, with an optional port.
+   */
   private static boolean matches(String entry, String server, int port) {
     String suffix = ":" + port;
     boolean hasPort = entry.endsWith(suffix) && !IP6.matcher(entry).matches();
@@ -132,7 +137,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
       return null;
     }
     try {
-      // In brackets, a wrong IPv6 address is not looked up as a name.
+      // The brackets keep an invalid IPv6 address from triggering a DNS lookup.
       return InetAddress.getByName(isIp6 ? "[" + text + "]" : text).getAddress();
     } catch (UnknownHostException e) {
       return null;

@@ -29,7 +29,7 @@ public final class RecentValues<T> {
     }
   }
 
-  /** The oldest first. */
+  /** Returns the unexpired values, oldest first. */
   public synchronized List<T> list() {
     added.values().removeIf(ms -> Math.abs(clock.millis() - ms) > lifetimeMs);
     return List.copyOf(added.keySet());

@@ -52,18 +52,18 @@ public final class SecretFile {
     replace(file, bytes(content));
   }
 
-  /** The same for content that is written in parts. */
+  /** Atomically creates or replaces a file with streamed content. Requires a single writer. */
   public static void replace(Path file, Content content) throws IOException {
-    // The name is fixed, so that crashes leave at most one such file.
+    // The temporary file has a fixed name, so that crashes leave at most one behind.
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
     replaceWith(createEmpty(temporary), file, content);
   }
 
-  /** The same for any number of writers: the last one to finish wins. */
+  /** Atomically replaces a file that may have concurrent writers. The last one to finish wins. */
   public static void replaceConcurrently(Path file, Content content) throws IOException {
     Path temporary = createTemporary(file);
-    // After Ctrl-C, no later writer would delete it.
+    // The temporary file has a random name, so no later writer would clean it up after Ctrl-C.
     temporary.toFile().deleteOnExit();
     replaceWith(temporary, file, content);
   }
@@ -121,7 +121,7 @@ public final class SecretFile {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     } catch (IOException e) {
-      // Windows cannot open a directory, so nothing more can be done there.
+      // Windows cannot open a directory, so it cannot be synced there.
     }
   }
 

@@ -29,7 +29,7 @@ public final class Sizes {
     throw new Malformed("write a size such as 500MB or 2GB");
   }
 
-  /** Such as {@code 38 GB} or {@code 1.2 MB}. */
+  /** Formats a size, such as {@code 38 GB} or {@code 1.2 MB}. */
   public static String text(long bytes) {
     double scaled = bytes;
     int unit = 0;

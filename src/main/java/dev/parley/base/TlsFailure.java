@@ -13,7 +13,7 @@ public final class TlsFailure {
 
   private TlsFailure() {}
 
-  /** The explanation; empty if the failure is not about the certificate. */
+  /** Explains a TLS failure; empty if it is not about the certificate. */
   public static Optional<String> explain(Throwable failure) {
     if (cause(failure, CertificateExpiredException.class) != null) {
       return Optional.of("the server's certificate has expired, by the clock of this machine");
@@ -42,7 +42,7 @@ public final class TlsFailure {
     return cause;
   }
 
-  /** The text may quote the certificate. */
+  /** Truncates and sanitizes an error message, which may quote an untrusted certificate. */
   private static String printable(String text) {
     return String.format("%.200s", text).replaceAll("\\P{Print}", "?").replaceFirst("\\.$", "");
   }

@@ -18,12 +18,12 @@ public final class TokenBuckets<K> {
     return tryTake(key, 1, now);
   }
 
-  /** The same for several tokens. */
+  /** Takes several tokens from the key's bucket, if it has enough. */
   public boolean tryTake(K key, int tokens, long now) {
     return bucketOf(key, now).tryTake(tokens, now);
   }
 
-  /** Takes tokens even if there are too few. */
+  /** Takes tokens from the key's bucket unconditionally, going into debt if necessary. */
   public void takeInAdvance(K key, int tokens, long now) {
     bucketOf(key, now).takeInAdvance(tokens, now);
   }

@@ -5,7 +5,10 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Strict UTF-8: it throws for invalid text, which the JDK's short forms replace silently. */
+/**
+ * Strict UTF-8 conversion. It throws on invalid input, which the JDK's convenience methods silently
+ * replace.
+ */
 public final class Utf8 {
 
   private Utf8() {}

@@ -21,8 +21,8 @@ import dev.parley.protocol.records.Pieces;
 import java.util.Locale;
 
 /**
- * The limits that people and programs meet, for the documentation. It is in this package because no
- * lower one may use both the client and the store.
+ * Generates the documentation's tables of user-facing limits. It is in this package because no
+ * lower layer may depend on both the client and the store.
  */
 public final class EverydayLimitsSection implements GeneratedSection {
 
@@ -144,7 +144,7 @@ public final class EverydayLimitsSection implements GeneratedSection {
     return String.format(Locale.ROOT, "%,d", count).replace(',', ' ');
   }
 
-  /** In the largest unit that gives a whole number. */
+  /** Formats a size in the largest unit that gives a whole number. */
   private static String size(long bytes) {
     String[] units = {"bytes", "KiB", "MiB", "GiB"};
     int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, units.length - 1);

@@ -26,9 +26,9 @@ final class FishCompletion {
   }
 
   /**
-   * Adds a command.
+   * Adds the completions of a command.
    *
-   * @param path the words that lead to it
+   * @param path the subcommand names that lead to it
    */
   private void add(CommandSpec command, List<String> path) {
     String here =

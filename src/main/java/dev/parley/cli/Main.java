@@ -19,7 +19,7 @@ public final class Main {
     // By default, the JDK sends no password to the proxy of HTTPS_PROXY.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     if ("?".equals(System.getProperty("user.home"))) {
-      // In a container, the user may have no entry in the system.
+      // In a container, the user may have no passwd entry, and so no home directory.
       System.setProperty("user.home", System.getenv().getOrDefault("HOME", "/"));
     }
     int code;

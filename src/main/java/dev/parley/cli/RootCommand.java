@@ -38,7 +38,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** {@code parley}: the list of commands, and the options that all of them have. */
 final class RootCommand extends Command implements Runnable {
 
-  /** It fits on one screen, and so has shorter texts than the commands themselves. */
+  /** The top-level help. It is handwritten with shorter descriptions, to fit on one screen. */
   private static final String HELP =
       """
       Usage: parley COMMAND [OPTION]...
@@ -108,7 +108,7 @@ final class RootCommand extends Command implements Runnable {
     subcommand("version", VersionCommand::new);
   }
 
-  /** Without a command. */
+  /** Prints the usage when no subcommand is given. */
   @Override
   public void run() {
     spec().commandLine().usage(out());

@@ -60,7 +60,10 @@ final class Startup implements IExecutionStrategy {
     }
   }
 
-  /** For a few signatures, unpacking the native library costs more than it saves. */
+  /**
+   * Loads the secp256k1 implementation. For only a few signatures, unpacking the native library
+   * costs more than it saves.
+   */
   private static void loadSignatures(boolean few) {
     if (NativeLibraries.loadCachedSignatures()) {
       return;

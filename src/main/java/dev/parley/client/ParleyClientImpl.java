@@ -52,7 +52,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link ParleyClient}, and adds the methods that only Parley itself uses. */
+/**
+ * The low-level client of a node's HTTP API. Implements {@link ParleyClient}, and adds internal
+ * methods.
+ *
+ * <p>It turns a draft into a request, has {@link SignedRequests} sign and send it, and verifies the
+ * records in responses. Encryption and local storage belong to the layers above. Thread-safe.
+ */
 public final class ParleyClientImpl implements ParleyClient {
 
   /** A blocking client has no Vert.x instance. */
@@ -63,7 +69,7 @@ public final class ParleyClientImpl implements ParleyClient {
 
   private final GroupClientImpl.@Nullable OpStore ops;
 
-  /** The limit on joins, or null if the user has agreed to any number. */
+  /** Limits the joins that this client confirms. Absent if the user has allowed any number. */
   private final @Nullable JoinBudget joins;
 
   private final Procedures procedures;
@@ -99,7 +105,7 @@ public final class ParleyClientImpl implements ParleyClient {
         null, new SignedRequests(nodes -> new BlockingHttp(options, nodes), options));
   }
 
-  /** Whether it has no event loop, and so can do nothing in the background. */
+  /** Whether this client runs without an event loop, and so cannot do background work. */
   public boolean isBlocking() {
     return vertx == null;
   }
@@ -124,7 +130,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.get("/node", json -> json);
   }
 
-  /** Whether the node says that it may still lack records of other nodes. */
+  /** Whether the node reports that it may still be missing records from its peers. */
   public Future<Boolean> isCatchingUp() {
     return status()
         .map(
@@ -149,11 +155,11 @@ public final class ParleyClientImpl implements ParleyClient {
   }
 
   /**
-   * The same with more control.
+   * Sends a message conditionally, and reports each signed attempt to the caller.
    *
-   * @param replacedTs the signed time of a message that it replaces, so that it is signed later
-   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
-   *     sent.
+   * @param replacedTs the signed time of the message being replaced; the new one is signed later
+   * @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
+   *     nothing is sent.
    */
   public Future<Receipt> send(
       Recipient to,
@@ -165,7 +171,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions, onSigned);
   }
 
-  /** Sends a message whose answer was lost again, with the same id but with other conditions. */
+  /** Retries a message whose response was lost, with the same id but new preconditions. */
   public Future<Receipt> sendAgain(
       UnconfirmedException lost,
       Recipient to,
@@ -335,16 +341,17 @@ public final class ParleyClientImpl implements ParleyClient {
     return groups;
   }
 
-  /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
+  /** Returns a client on the same connections whose {@link #groups} use locally stored ops. */
   public ParleyClientImpl keeping(GroupClientImpl.OpStore ops) {
     return new ParleyClientImpl(vertx, procedures, requests, ops, joins, onStored);
   }
 
   /**
-   * A client on the same connections that reports each message of its own that a node has stored.
+   * Returns a client on the same connections that reports each sent message once a node has stored
+   * it.
    *
-   * @param listener gets it with its stamp, before the sender does. It may block, and must not
-   *     throw.
+   * @param listener receives the message with its HLC timestamp before the send completes. It may
+   *     block, and must not throw.
    */
   public ParleyClientImpl reportingTo(Consumer<Message> listener) {
     return new ParleyClientImpl(vertx, procedures, requests, ops, joins, listener);
@@ -401,15 +408,15 @@ public final class ParleyClientImpl implements ParleyClient {
                     : Future.failedFuture(failure));
   }
 
-  /** Gets and verifies the identities of the users who have one, with a request for each 256. */
+  /** Fetches and verifies the identities of users, in batches of 256. Omits users without one. */
   public Future<Map<Address, Identity>> identities(Collection<Address> users) {
     return identities(users, Map.of());
   }
 
   /**
-   * The same, but the node may leave out the identities that the caller has.
+   * Fetches identities conditionally: the node may omit those that the caller has cached.
    *
-   * @param versions the versions of those identities
+   * @param versions the versions of the cached identities
    */
   public Future<Map<Address, Identity>> identities(
       Collection<Address> users, Map<Address, Identity.Version> versions) {
@@ -459,7 +466,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return events(after, event -> Future.succeededFuture(List.of(event)));
   }
 
-  /** Streams the events after a cursor, each replaced by what {@code mapper} makes of it. */
+  /** Streams the events after a cursor, transformed by {@code mapper}. */
   public <T> ReadStream<T> events(@Nullable String after, EventMapper<T> mapper) {
     if (vertx == null) {
       throw new UnsupportedOperationException("a blocking client has no events");
@@ -470,7 +477,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return new EventStream<>(vertx.getOrCreateContext(), requests, after, mapper);
   }
 
-  /** Whether a node answers a cheap signed read right now. It never fails. */
+  /** Probes with a cheap signed read whether a node currently serves the user. Never fails. */
   public Future<Boolean> isServed() {
     return requests.isServed();
   }
@@ -501,7 +508,7 @@ public final class ParleyClientImpl implements ParleyClient {
     return requests.compute(work);
   }
 
-  /** Runs code that waits for answers. */
+  /** Returns the executor for blocking, sequential client code. */
   public Procedures procedures() {
     return procedures;
   }

@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs procedures: code that reads from top to bottom, and waits for the node and the disk. They
- * run on the client's own threads, never on an event loop. A blocking client runs them on the
- * caller's thread. Thread-safe.
+ * Runs procedures: sequential code that blocks on requests and on disk I/O. They run on the
+ * client's own threads, never on an event loop. A blocking client runs them on the caller's thread.
+ * Thread-safe.
  *
  * <pre>{@code
  * Future<String> title = client.procedures().call(() -> titleOf(await(client.groups().ops(chat))));
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Procedures {
 
-  /** How many calls of a program run at the same time. Further ones wait for their turn. */
+  /** The maximum number of concurrent API calls. Further calls are queued. */
   private static final int MAX_CALLS = 32;
 
   private static final long IDLE_SECONDS = 10;
@@ -48,7 +48,7 @@ public final class Procedures {
   /** A blocking client has no Vert.x instance. */
   private final @Nullable Vertx vertx;
 
-  /** The procedures that have not ended, and do not {@link #await} anything. */
+  /** The number of unfinished procedures that are not blocked in {@link #await}. */
   private final AtomicInteger busy = new AtomicInteger();
 
   private final ThreadPoolExecutor calls =
@@ -74,30 +74,36 @@ public final class Procedures {
     calls.allowCoreThreadTimeOut(true);
   }
 
-  /** Runs the procedure of a public method. Within another procedure, it is an ordinary call. */
+  /**
+   * Runs the procedure of a public method on the bounded pool, or inline if the caller is a
+   * procedure.
+   */
   public <T> Future<T> call(Callable<T> procedure) {
     return Thread.currentThread() instanceof Worker ? runHere(procedure) : submit(calls, procedure);
   }
 
-  /** The same without a result. */
+  /** Like {@link #call}, for a procedure without a result. */
   public Future<Void> run(Task procedure) {
     return call(withoutResult(procedure));
   }
 
   /**
-   * Runs a procedure beside the caller, without waiting for a turn. It is for the client's
-   * background work, and for steps that other procedures may be waiting for.
+   * Runs a procedure on the unbounded pool. Use this for background work, and for steps that other
+   * procedures wait for, which could deadlock the bounded pool.
    */
   public <T> Future<T> spawn(Callable<T> procedure) {
     return submit(steps, procedure);
   }
 
-  /** The same without a result. */
+  /** Like {@link #spawn}, for a procedure without a result. */
   public Future<Void> start(Task procedure) {
     return spawn(withoutResult(procedure));
   }
 
-  /** Waits for a result, or throws the failure as it is. Only a procedure may call it. */
+  /**
+   * Blocks until a future completes, and rethrows its failure unwrapped. Only procedures may call
+   * this.
+   */
   public static <T extends @Nullable Object> T await(Future<T> answer) {
     if (!answer.isComplete()) {
       sleepUntil(answer);
@@ -167,7 +173,7 @@ public final class Procedures {
     }
   }
 
-  /** A procedure whose result goes to the context of its caller. */
+  /** A procedure whose result is delivered on the caller's Vert.x context. */
   private record Call<T>(
       Context caller, Callable<T> procedure, Promise<T> result, AtomicInteger busy)
       implements Runnable {

@@ -23,7 +23,7 @@ public final class HexSecretFile {
     return (HexFormat.of().formatHex(secret) + "\n").getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The bytes of a key file in any form. */
+  /** Reads the raw bytes of a key file of any format, up to a size limit. */
   static byte[] content(Path file, int maxLength) throws IOException {
     try {
       return SecretFile.read(file, maxLength);
@@ -46,7 +46,7 @@ public final class HexSecretFile {
       String digits = new String(content, StandardCharsets.US_ASCII).strip();
       return HexFormat.of().parseHex(digits);
     } catch (IllegalArgumentException e) {
-      // Its message would repeat the secret.
+      // Drops the cause, since its message would leak the secret.
       throw new InvalidKey(file + " must hold hex digits and no other characters");
     }
   }

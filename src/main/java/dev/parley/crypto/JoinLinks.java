@@ -17,10 +17,10 @@ public final class JoinLinks {
   private JoinLinks() {}
 
   /**
-   * A link that its maker can compute again from the same arguments, on any device.
+   * Derives a link deterministically, so that its creator can recover it on any device.
    *
-   * @param to the maker's address, the group's id or the network id
-   * @param expires the value of the invitation's term
+   * @param to the creator's address, the group's id or the network id
+   * @param expires the invitation's expiry term
    */
   public static JoinLink derive(URI node, Form form, Bytes to, SigningKey maker, long expires) {
     byte[] lead = lead(form, to);
@@ -30,9 +30,10 @@ public final class JoinLinks {
   }
 
   /**
-   * A link with approval. Everybody who can read the network's roster can compute it.
+   * Derives a link that requires approval. Anybody who can read the network's roster can compute
+   * it.
    *
-   * @param expires the value of the invitation's term
+   * @param expires the invitation's expiry term
    */
   public static JoinLink withApproval(URI node, Hash network, long expires) {
     ByteBuffer input =
@@ -42,9 +43,9 @@ public final class JoinLinks {
   }
 
   /**
-   * A link that nobody can compute again.
+   * Creates a link with a random secret, which cannot be recovered.
    *
-   * @param to the maker's address, the group's id or the network id
+   * @param to the creator's address, the group's id or the network id
    */
   public static JoinLink random(URI node, Form form, Bytes to, Random secure) {
     byte[] secret = new byte[SECRET_BYTES];

@@ -22,27 +22,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs the ops by which a listed group begins, and by which people join it. They join by its
- * <em>open link</em>: an invitation without limits, whose key follows from the group's id.
+ * Signs the ops that create and join a listed group. Joins use its <em>open link</em>: an unlimited
+ * invitation whose key derives from the group's id.
  *
- * @param node the node at which the ops are signed
+ * @param node the node for which the ops are signed
  */
 public record ListedGroupOps(NodeId node) {
 
-  /** What a new group is like. */
+  /** The parameters of a new listed group. */
   public record Draft(ChatKind kind, Bytes nonce, String title, Terms terms) {}
 
-  /** The key of a group's open link. It is no secret. */
+  /** Derives the key of a group's open link, which is public. */
   public static SigningKey linkKey(Hash chat) {
     return SigningKey.of(hash("parley/listed/1", chat));
   }
 
   /**
-   * The create, the add of the open link, and the add of the founder as admin. Each names the one
-   * before it.
+   * Signs a chain of ops: the create, the add of the open link, and the add of the founder as
+   * admin.
    *
-   * @param key the node's own
-   * @param founder the member who has asked for the group; null for the first group of a network
+   * @param key the node's signing key
+   * @param founder the member who requested the group; a network's first group has none
    */
   public List<MemberOp> create(SigningKey key, Draft draft, @Nullable Address founder, long ts) {
     ChatKind kind = draft.kind();
@@ -50,7 +50,8 @@ public record ListedGroupOps(NodeId node) {
     Bytes nonce = draft.nonce();
     if (founder != null) {
       terms = terms.with(Term.INVITER, founder);
-      // So nobody gets the id of another member's group.
+      // Mixes the founder into the nonce, so that nobody can claim the id of another member's
+      // group.
       nonce =
           Bytes.of(Arrays.copyOf(hash("parley/listed-nonce/1", founder, nonce), nonce.length()));
     }

@@ -35,7 +35,7 @@ public final class Mnemonic {
     return of(entropy);
   }
 
-  /** The words for 16 or 32 bytes. */
+  /** Encodes 16 or 32 bytes of entropy as a mnemonic. */
   public static Mnemonic of(byte[] entropy) {
     if (entropy.length != 16 && entropy.length != 32) {
       throw new InvalidKey("a mnemonic stands for 16 or 32 bytes");
@@ -79,7 +79,6 @@ public final class Mnemonic {
     return words;
   }
 
-  /** The bytes that the words stand for. */
   public byte[] entropy() {
     return MnemonicUtils.generateEntropy(words);
   }

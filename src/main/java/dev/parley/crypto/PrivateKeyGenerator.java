@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Generates private keys. */
 final class PrivateKeyGenerator {
 
   private static final byte[] ORDER =
@@ -13,7 +12,7 @@ final class PrivateKeyGenerator {
 
   private PrivateKeyGenerator() {}
 
-  /** Draws random numbers until one is in range, nearly always the first one. */
+  /** Generates a secp256k1 private key by rejection sampling. */
   static byte[] random(SecureRandom random) {
     byte[] key = new byte[Secp256k1.PRIVATE_KEY_LENGTH];
     do {

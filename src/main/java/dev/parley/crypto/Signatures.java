@@ -12,7 +12,11 @@ import java.util.Arrays;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the signatures of records and requests. Thread-safe. */
+/**
+ * Authenticates records and requests, on nodes and in clients. It recovers the secp256k1 public key
+ * from the signature of a {@link SigningString}, and compares the derived address with the claimed
+ * one. Thread-safe.
+ */
 public final class Signatures {
 
   private static final int ADDRESS_OFFSET = Keccak256.LENGTH - Address.LENGTH;
@@ -50,7 +54,7 @@ public final class Signatures {
         || matches(claimed, curve.recover(hash, signature.view(), 1 - recoveryId));
   }
 
-  /** Compares in constant time. */
+  /** Whether a recovered public key has the claimed address, compared in constant time. */
   private static boolean matches(Address claimed, byte @Nullable [] point) {
     if (point == null) {
       return false;
@@ -63,7 +67,7 @@ public final class Signatures {
     return difference == 0;
   }
 
-  /** The address by which a node is in a roster; null if its id contains no valid key. */
+  /** Derives a node's roster address from its peer id, if that contains a valid key. */
   public static @Nullable Address addressOf(NodeId node) {
     try {
       byte[] point =

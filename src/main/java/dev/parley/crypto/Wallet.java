@@ -33,11 +33,11 @@ public final class Wallet {
   /** Limits n * r * p, and so the time, to twice that of the standard cost. */
   private static final long MAX_SCRYPT_WORK = 1 << 22;
 
-  /** The cost of trying a passphrase, for attackers and the owner alike. */
+  /** The scrypt cost of trying a passphrase, for attackers and the owner alike. */
   public enum Cost {
-    /** About a second, and 256 MiB of memory. */
+    /** Key derivation takes about a second, and 256 MiB of memory. */
     STANDARD(1 << 18, 1),
-    /** A tenth of that, and 4 MiB: for small machines and tests. */
+    /** About a tenth of the standard time, and 4 MiB of memory: for small machines and tests. */
     LIGHT(1 << 12, 6);
 
     private final int n;

@@ -30,7 +30,10 @@ final class WordCorrections {
     return MnemonicUtils.getWords().stream().filter(isValid).limit(SUGGESTIONS).toList();
   }
 
-  /** A typo is a letter that is wrong, missing, added, or swapped with the next one. */
+  /**
+   * Whether two words are within an edit distance, counting substitutions, insertions, deletions
+   * and transpositions.
+   */
   private static boolean isWithin(int typos, String a, String b) {
     if (Math.abs(a.length() - b.length()) > typos) {
       return false;

@@ -3,15 +3,15 @@ package dev.parley.base.async;
 import io.vertx.core.Vertx;
 
 /**
- * Runs a task once after it was set, so that no timer runs while there is no work. A task that
- * leaves work sets the alarm again. For one thread.
+ * A re-armable one-shot timer, so that nothing is scheduled while there is no work. A task that
+ * leaves work behind arms it again. Not thread-safe.
  */
 public final class Alarm {
 
   /** A source of timers. */
   public interface Timers {
 
-    /** Runs a task after a delay. Returns how to cancel that. */
+    /** Schedules a task after a delay, and returns an action that cancels it. */
     Runnable schedule(long delayMs, Runnable task);
   }
 
@@ -28,7 +28,7 @@ public final class Alarm {
     this.task = task;
   }
 
-  /** An alarm that rings on the context that sets it, unless its verticle is undeployed. */
+  /** Creates an alarm that fires on the context that arms it, unless its verticle is undeployed. */
   public static Alarm of(Vertx vertx, Runnable task) {
     return new Alarm(
         (delayMs, ring) -> {
@@ -38,7 +38,10 @@ public final class Alarm {
         task);
   }
 
-  /** Makes sure that the task runs within this time. Calling it often does not put the task off. */
+  /**
+   * Ensures that the task runs within this delay. Unlike a debounce, repeated calls do not postpone
+   * it.
+   */
   public void within(long delayMs) {
     if (delayMs < setToMs && !isClosed) {
       cancel.run();
@@ -53,7 +56,7 @@ public final class Alarm {
     task.run();
   }
 
-  /** Cancels the alarm for good. */
+  /** Cancels the alarm permanently. */
   public void close() {
     isClosed = true;
     cancel.run();

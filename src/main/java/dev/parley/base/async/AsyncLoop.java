@@ -38,7 +38,7 @@ public final class AsyncLoop {
     return whileTrue(rest::hasNext, () -> step.apply(rest.next()));
   }
 
-  /** The results of a step for each item, in the order of the items. */
+  /** Runs a step for each item sequentially, and collects the results in order. */
   public static <T, R extends @Nullable Object> Future<List<R>> map(
       Iterable<T> items, Function<T, Future<R>> step) {
     List<R> results = new ArrayList<>();

@@ -98,7 +98,7 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     return this;
   }
 
-  /** Returns null, and ends the drain loop, if there is nothing to do. */
+  /** Returns the drain loop's next action, or ends the loop if there is none. */
   private synchronized @Nullable Runnable nextStep() {
     Runnable step = null;
     if (handler != null && !isTerminated && !isFetching) {
@@ -109,7 +109,10 @@ public final class PagedStream<P, T> implements ReadStream<T> {
     return step;
   }
 
-  /** The outcome is kept until its handler is set, which may be after the last item. */
+  /**
+   * Returns the call of the end or exception handler. The outcome is retained until that handler is
+   * set, even after the last item.
+   */
   private @Nullable Runnable terminalStep() {
     Runnable step = failure == null ? bind(endHandler, null) : bind(exceptionHandler, failure);
     isTerminated = step != null;

@@ -14,12 +14,12 @@ public final class Buffers {
     return BufferInternal.buffer(bytes);
   }
 
-  /** The bytes of a buffer, with a read position of their own. */
+  /** Returns a Netty view of a buffer, with an independent reader index. */
   public static ByteBuf unwrap(Buffer buffer) {
     return ((BufferInternal) buffer).getByteBuf();
   }
 
-  /** Memory outside the heap, from the pool of Vert.x. The caller must release it. */
+  /** Allocates a direct buffer from Vert.x's pool. The caller must release it. */
   public static ByteBuf pooledDirect(int capacity) {
     return VertxByteBufAllocator.POOLED_ALLOCATOR.directBuffer(capacity);
   }

@@ -17,7 +17,7 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.nio.channels.ClosedChannelException;
 
-/** The Netty channels of the connections of Vert.x. */
+/** Gives access to the Netty channels behind Vert.x connections. */
 public final class Channels {
 
   /** The name of the last handler of a pipeline, which passes messages to Vert.x. */
@@ -49,7 +49,7 @@ public final class Channels {
     Channel channel = of(connection);
     Promise<Channel> detached = Promise.promise();
     channel.config().setAutoRead(false);
-    // In a later turn, because the HTTP decoder is still at work.
+    // Deferred to a later event loop iteration, since the HTTP decoder is still running.
     channel
         .eventLoop()
         .execute(

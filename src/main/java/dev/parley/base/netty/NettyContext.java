@@ -21,7 +21,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A context of Vert.x, with what Netty code needs to run on its event loop. */
+/**
+ * Wraps a Vert.x context, and exposes the internals that Netty code needs to run on its event loop.
+ */
 public final class NettyContext {
 
   private final ContextInternal context;
@@ -49,7 +51,6 @@ public final class NettyContext {
     return new NettyContext(((HttpServerRequestInternal) request).context().unwrap());
   }
 
-  /** The context of Vert.x. */
   public Context context() {
     return context;
   }
@@ -115,7 +116,7 @@ public final class NettyContext {
     return promise.future();
   }
 
-  /** Makes channels that fit the event loop: NIO, or a native transport. */
+  /** Returns the channel factory that matches the event loop: NIO, or a native transport. */
   public Transport transport() {
     return context.owner().transport();
   }

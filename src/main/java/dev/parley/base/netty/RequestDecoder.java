@@ -14,7 +14,7 @@ import io.vertx.core.http.impl.http1.VertxHttpRequestDecoder;
  */
 public final class RequestDecoder extends VertxHttpRequestDecoder {
 
-  /** Trailers count too. */
+  /** The maximum number of headers in a request, including trailers. */
   private static final int MAX_HEADERS = 100;
 
   private int headers;
@@ -23,7 +23,7 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
     super(config);
   }
 
-  /** Call this when a connection is opened. */
+  /** Installs this decoder in a connection's pipeline. Call it when the connection opens. */
   public static void install(HttpConnection connection, Http1ServerConfig config) {
     Channels.of(connection)
         .pipeline()

@@ -64,7 +64,7 @@ public interface Secp256k1 {
   /** Like {@link #sign}, followed by the recovery id, 0 or 1. */
   default byte[] signRecoverable(byte[] hash, byte[] privateKey) {
     byte[] signature = Arrays.copyOf(sign(hash, privateKey), SIGNATURE_LENGTH + 1);
-    // There are only two ids, so it is enough to try one.
+    // There are only two recovery ids, so testing one is enough.
     boolean zero = Arrays.equals(publicPoint(privateKey), recover(hash, signature, 0));
     signature[SIGNATURE_LENGTH] = (byte) (zero ? 0 : 1);
     return signature;

@@ -14,17 +14,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The body of a request, in memory: the files of a bot never lie on a disk unencrypted. It belongs
- * to the event loop until it is complete.
+ * A request body, buffered in memory so that a bot's files never reach the disk unencrypted.
+ * Confined to the event loop until it is complete.
  */
 final class Body {
 
-  /** Of a body without files. */
+  /** The size limit of a request body without files. */
   static final int MAX_TEXT_BYTES = 1_000_000;
 
   static final int MAX_FILE_BYTES = 20_000_000;
 
-  /** Of all bodies that the gateway holds at one time. */
+  /** The total size limit of all request bodies that are buffered at one time. */
   static final int MAX_HELD_BYTES = 32_000_000;
 
   /** A file of a multipart form. */
@@ -41,8 +41,8 @@ final class Body {
   private int bytes;
 
   /**
-   * @param room of bytes
-   * @param caller as the budget names it
+   * @param room the shared budget of buffered bytes
+   * @param caller the caller's key in that budget
    */
   Body(HttpServerRequest request, Budget room, String caller) {
     this.caller = caller;
@@ -123,17 +123,17 @@ final class Body {
     complete.tryFail(refusal);
   }
 
-  /** The fields of a multipart form that are no files. */
+  /** Returns the non-file fields of a multipart form. */
   MultiMap fields() {
     return request.formAttributes();
   }
 
-  /** All of a body that is no multipart form. */
+  /** Returns a non-multipart body as text. */
   String text() {
     return Utf8.decode(content.getBytes(), 0, content.length(), "body");
   }
 
-  /** Gives its room to other requests. */
+  /** Returns this body's bytes to the shared memory budget. */
   void release() {
     room.release(caller, bytes);
     bytes = 0;

@@ -102,7 +102,7 @@ public final class BotCommand extends Command implements Callable<Void> {
         .orElseThrow(() -> new Malformed("must be HOST:PORT, such as 127.0.0.1:8081"));
   }
 
-  /** The parts that the subcommands need too. They work without a node. */
+  /** The gateway's stored state, which the subcommands also use. It needs no node. */
   record Stored(Document root, TelegramIds numbers, Secrets secrets, SecretsPrinter printer) {}
 
   Stored stored() {
@@ -114,7 +114,10 @@ public final class BotCommand extends Command implements Callable<Void> {
         root, numbers, secrets, new SecretsPrinter(out(), json.get(), root, numbers, secrets));
   }
 
-  /** It has no default, so that no person's key is marked as a bot by mistake. */
+  /**
+   * Returns the bot's key file. There is no default, so that a person's key is never marked as a
+   * bot by mistake.
+   */
   private Path keyPath() {
     if (key.get() == null) {
       throw wrongUsage("Missing required option: '--key=FILE'");
@@ -122,7 +125,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     return key.get();
   }
 
-  /** Returns null if the passphrase comes from the environment or a prompt. */
+  /** Returns the passphrase file, unless the passphrase comes from the environment or a prompt. */
   private @Nullable Path passphrasePath() {
     if (passphraseFile.get() != null
         || terminal().environment(Account.PASSPHRASE_VARIABLE).isPresent()) {
@@ -140,7 +143,7 @@ public final class BotCommand extends Command implements Callable<Void> {
   @SuppressWarnings("try")
   public @Nullable Void call() throws IOException, InterruptedException {
     if (name.get() != null) {
-      // A bad name must fail before the link is used up.
+      // Validates the name early, so that an invalid one does not waste the invite link.
       IdentityBlob.EMPTY.withName(name.get());
     }
     if (Files.notExists(keyPath())) {
@@ -168,14 +171,17 @@ public final class BotCommand extends Command implements Callable<Void> {
       SecretFile.create(
           beside, (Bytes.of(random).toHex() + '\n').getBytes(StandardCharsets.US_ASCII));
     }
-    // A random passphrase needs no slow derivation.
+    // A generated random passphrase needs no expensive key derivation.
     keyFile.create(
         SigningKey.random(),
         beside.equals(passphrasePath()) ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);
     OwnKeys.create(keyFile.storage().keys(), SharedRandom.INSTANCE);
   }
 
-  /** Two gateways would both send what is in the queue. The lock ends with the channel. */
+  /**
+   * Takes a file lock, since two gateways would both send the queued messages. Closing the channel
+   * releases it.
+   */
   private FileChannel lock() throws IOException {
     FileChannel file =
         FileChannel.open(besideKey(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -203,7 +209,7 @@ public final class BotCommand extends Command implements Callable<Void> {
     }
   }
 
-  /** Returns only by an exception. */
+  /** Runs the gateway until an exception ends it. */
   @SuppressWarnings("try")
   private void serve(BlockingClient client, Stored stored) throws InterruptedException {
     ChatClientImpl chat = client.chat();
@@ -211,11 +217,11 @@ public final class BotCommand extends Command implements Callable<Void> {
     Updates updates = new Updates(stored.root);
     Receiver receiver = new Receiver(chat, stored.root, stored.secrets, updates, clock);
     BlockingEvents events = client.events(receiver.cursor());
-    // From the first event on, nothing that people write is missed. It comes before the queue
-    // starts, since the stream takes the newest stored message for the time at which it stopped.
+    // Waits for the first event, after which no message is missed. This must precede sending, since
+    // the stream uses the newest stored message to estimate when it last stopped.
     receiver.handle(events.next());
     SendQueue queue = new SendQueue(chat, stored.root, stored.numbers);
-    // All that was accepted is on the disk, so there is nothing to wait for.
+    // Shutdown can halt at once, since all accepted jobs are already persisted.
     try (ShutdownHook exit = new ShutdownHook(() -> Runtime.getRuntime().halt(0))) {
       TelegramJson objects = new TelegramJson(chat, stored.numbers, stored.secrets, clock);
       TelegramApi telegram =

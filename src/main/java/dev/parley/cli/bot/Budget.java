@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Something of which all callers together may use only so much. One webhook gets a quarter, so that
- * it cannot silence the others. It belongs to the event loop.
+ * A resource limit shared by all callers. Each webhook may use a quarter of it, so that none can
+ * starve the others. Confined to the event loop.
  */
 final class Budget {
 
-  /** The caller who has the token. Other callers are named by the secret of their webhook. */
+  /** The key of callers with the API token. Other callers are keyed by their webhook secret. */
   static final String TOKEN = "";
 
   private final int total;

@@ -10,7 +10,8 @@ import dev.parley.client.store.StorageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that the gateway does not carry out. Its message is for the caller, and has no secret.
+ * The rejection of a gateway request. Its message is returned to the caller, and contains no
+ * secrets.
  */
 final class CallRefused extends RuntimeException {
 
@@ -27,7 +28,7 @@ final class CallRefused extends RuntimeException {
     return new CallRefused(400, reason);
   }
 
-  /** Returns null if the failure is a defect of the gateway. */
+  /** Maps a failure to a rejection, unless it is an internal error of the gateway. */
   static @Nullable CallRefused of(Throwable failure) {
     if (failure instanceof CallRefused refusal) {
       return refusal;

@@ -6,14 +6,10 @@ import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/**
- * A value of the gateway in the bot's encrypted storage. The methods block.
- *
- * @param store its place
- */
+/** One value of the gateway in the bot's encrypted storage. The methods block. */
 record Document(ChatStorageImpl storage, DeviceStore store) {
 
-  /** The document that all others of the gateway are children of. */
+  /** Returns the root of the gateway's documents. */
   static Document rootIn(ChatStorageImpl storage) {
     return new Document(storage, storage.document("bot"));
   }
@@ -22,12 +18,12 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
     return new Document(storage, store.child(name.toString()));
   }
 
-  /** Empty if nothing is stored. */
+  /** Reads the value as text; empty if it is unset. */
   String text() {
     return new String(store.read().view(), StandardCharsets.UTF_8);
   }
 
-  /** 0 if nothing is stored. */
+  /** Reads the value as an integer; 0 if it is unset. */
   int number() {
     String text = text();
     return text.isEmpty() ? 0 : Integer.parseInt(text);
@@ -51,7 +47,7 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
     store.update(old -> Bytes.EMPTY);
   }
 
-  /** Runs work on any documents that changes all or nothing. It must take no lock. */
+  /** Runs work on any documents in one transaction. The work must not take a lock. */
   void atomically(Runnable work) {
     storage.write(
         () -> {

@@ -26,18 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP server of the gateway. It reads a body only after the secret in the path is proved, and
- * leaves all that blocks to other threads. It logs no path.
+ * The HTTP server of the bot gateway. It authenticates the secret in the path before reading a
+ * body, and offloads blocking work to other threads. Paths contain secrets, and are never logged.
  */
 final class Gateway extends VerticleBase {
 
   static final String GUIDE =
       "The page /docs/build/gateway of your node says what the gateway has.";
 
-  /** Of those whose body is read. Each has a thread. */
+  /** The limit on concurrent authenticated requests, each of which occupies a thread. */
   static final int MAX_REQUESTS = 128;
 
-  /** Of those that have shown a secret, and of the others. A further one ends the oldest. */
+  /**
+   * The connection limit, applied separately to authenticated and unauthenticated ones. A new
+   * connection evicts the oldest.
+   */
   static final int MAX_CONNECTIONS = 256;
 
   private static final int MAX_FORM_FIELDS = 32;
@@ -45,7 +48,10 @@ final class Gateway extends VerticleBase {
   private static final int IDLE_SECONDS = TelegramApi.MAX_POLL_SECONDS + 40;
   private static final int RETRY_SECONDS = 5;
 
-  /** A caller reads a refusal only when it has sent its body. It gets this long for the rest. */
+  /**
+   * How long a rejected request's body is drained, since clients read the response only after
+   * sending all of it.
+   */
   private static final long LINGER_MS = 10_000;
 
   private static final String HOOKS = "/hooks/";
@@ -142,7 +148,10 @@ final class Gateway extends VerticleBase {
     };
   }
 
-  /** Browsers say where a request comes from, and "none" if the user has typed its address. */
+  /**
+   * Detects requests made by a web page (CSRF). Browsers report the site "none" if the user has
+   * typed the URL.
+   */
   private static boolean isFromWebPage(HttpServerRequest request) {
     String site = request.getHeader("Sec-Fetch-Site");
     return request.headers().contains(HttpHeaders.ORIGIN) || site != null && !site.equals("none");
@@ -156,7 +165,7 @@ final class Gateway extends VerticleBase {
         body -> {
           Object result = telegram.call(method, Parameters.of(query, body));
           if (method.equalsIgnoreCase("getUpdates")) {
-            // The token may have been replaced during the wait.
+            // Authenticates again, since the token may have been replaced during the long poll.
             check.run();
           }
           return result;
@@ -211,9 +220,9 @@ final class Gateway extends VerticleBase {
   }
 
   /**
-   * Reads the body of a request, and does its work.
+   * Reads a request's body, and runs its handler.
    *
-   * @param check throws if the secret is wrong. It runs before the body is read, and again after.
+   * @param check authenticates the request, both before and after the body is read
    */
   private <T> Future<T> serve(RoutingContext context, String caller, Runnable check, Work<T> work) {
     HttpConnection connection = context.request().connection();
@@ -259,7 +268,8 @@ final class Gateway extends VerticleBase {
       refusal = new CallRefused(500, "the log of the gateway says why");
     }
     response.setStatusCode(refusal.status).headers().clear();
-    // Programs compare these words with Telegram's, such as "Bad Request: chat not found".
+    // Matches Telegram's wording, such as "Bad Request: chat not found", which bot programs compare
+    // against.
     String description = response.getStatusMessage() + ": " + refusal.getMessage();
     JsonObject json =
         JsonObject.of("ok", false, "error_code", refusal.status, "description", description);

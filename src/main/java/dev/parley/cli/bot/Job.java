@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the gateway has accepted to send.
+ * An outgoing message or change that the gateway has accepted.
  *
- * @param text of a message or an edit, the emoji of a reaction, or the question of a poll
- * @param target the number of the message that it answers or changes; 0 for none
+ * @param text the text of a message or an edit, the emoji of a reaction, or the question of a poll
+ * @param target the number of the message that it replies to or changes; 0 for none
  */
 record Job(
     Kind kind,

@@ -25,7 +25,7 @@ final class Parameters {
 
   private static final int MAX_FIELDS = 256;
 
-  /** Parsed JSON takes many times the memory of its text. */
+  /** Limits the JSON tokens, since parsed JSON needs many times the memory of its text. */
   private static final int MAX_TOKENS = 20_000;
 
   private static final JsonFactory JSON =
@@ -70,7 +70,10 @@ final class Parameters {
     return fields;
   }
 
-  /** Go's libraries send {@code null} for a call without parameters. */
+  /**
+   * Parses a JSON body. Accepts {@code null}, which Go libraries send for a call without
+   * parameters.
+   */
   static JsonObject parseObject(String json) {
     Object parsed = parse(json, "the body");
     if (parsed != null && !(parsed instanceof JsonObject)) {
@@ -87,7 +90,7 @@ final class Parameters {
     }
   }
 
-  /** Empty if it is absent. */
+  /** Returns a parameter as text; empty if it is absent. */
   String text(String name) {
     Object value = values.getValue(name);
     if (value instanceof JsonObject || value instanceof JsonArray) {
@@ -104,7 +107,7 @@ final class Parameters {
   }
 
   long number(String name, long ifAbsent) {
-    // Python sends a timeout as "10.0".
+    // Drops a fraction, since Python libraries send a timeout as "10.0".
     String text = text(name).replaceFirst("\\.\\d{1,20}$", "");
     if (!text.isEmpty() && !text.matches("-?\\d{1,18}")) {
       throw CallRefused.badRequest(name + " must be an integer");
@@ -116,7 +119,7 @@ final class Parameters {
     return text(name).equalsIgnoreCase("true") || text(name).equals("1");
   }
 
-  /** Empty if it is absent. */
+  /** Returns a nested object parameter; empty if it is absent. */
   Parameters object(String name) {
     return objectOf(name, nested(name));
   }
@@ -128,7 +131,10 @@ final class Parameters {
     return new Parameters(value == null ? new JsonObject() : (JsonObject) value, Map.of());
   }
 
-  /** The strings of a list. Of an object in it, one field is taken. Empty if it is absent. */
+  /**
+   * Returns a list parameter as strings, using {@code field} of elements that are objects; empty if
+   * it is absent.
+   */
   List<String> strings(String name, String field) {
     Object value = nested(name);
     if (value != null && !(value instanceof JsonArray)) {

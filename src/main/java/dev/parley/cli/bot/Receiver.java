@@ -28,12 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the events of the bot's chats: it makes updates of what people write, and follows the bot's
- * groups. It blocks, and belongs to one thread.
+ * Consumes the bot's event stream: turns incoming messages into {@link Updates}, and tracks the
+ * bot's groups. Blocking, and confined to one thread.
  */
 final class Receiver {
 
-  /** Events that come again after a restart do no harm, so the cursor is saved only this often. */
+  /**
+   * How often the cursor is saved. Handling events is idempotent, so a replay after a restart is
+   * harmless.
+   */
   private static final Duration SAVE_EVERY = Duration.ofSeconds(10);
 
   private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
@@ -48,15 +51,15 @@ final class Receiver {
   private final Document saved;
   private final InstantSource clock;
 
-  /** That of the latest event. More events may come with the same cursor. */
+  /** The cursor of the latest event, which further events may share. */
   private @Nullable String cursor;
 
   private Instant savedAt = Instant.EPOCH;
   private boolean isInterrupted;
 
   /**
-   * The bot's groups whose titles may have changed. Resolving a group for each op would let a
-   * member stall the bot.
+   * The groups whose titles may have changed. They are checked in batches, since resolving a group
+   * for each op would let a member stall the bot.
    */
   private final Set<Hash> changed = new LinkedHashSet<>();
 
@@ -72,12 +75,15 @@ final class Receiver {
     this.cursor = saved.text().isEmpty() ? null : saved.text();
   }
 
-  /** Where the events go on; null at the first start. */
+  /** Returns the cursor from which the event stream resumes. */
   @Nullable String cursor() {
     return cursor;
   }
 
-  /** Returns whether the bot's groups may have changed. It waits while the disk is full. */
+  /**
+   * Handles an event, retrying while the disk is full. Returns whether the bot's groups may have
+   * changed.
+   */
   boolean handle(ChatEvent event) throws InterruptedException {
     while (true) {
       try {
@@ -121,7 +127,7 @@ final class Receiver {
     cursor = next;
   }
 
-  /** Bots do not hear bots, or two would answer each other without end. */
+  /** Queues a message as an update. Messages from bots are ignored, to prevent reply loops. */
   private void onMessage(ChatMessage message) {
     Content content = message.content();
     boolean isUpdate =
@@ -153,7 +159,7 @@ final class Receiver {
     return false;
   }
 
-  /** Returns whether it was time to check the changed groups. */
+  /** Checks the changed groups if that is due, and returns whether it was. */
   private boolean checkChanged() {
     if (changed.isEmpty()
         || Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_EVERY) < 0) {
@@ -173,7 +179,7 @@ final class Receiver {
       ReadResult<ConversationPage> answer =
           await(client.conversations(PAGE, after).otherwiseEmpty());
       if (answer == null) {
-        // The connection is lost, and the next one checks again.
+        // The connection is lost. The groups are checked again after reconnecting.
         return;
       }
       answer.page().conversations().stream()

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 final class Secrets {
 
-  /** Any member can add the bot to groups. Further ones get no webhook. */
+  /** Limits the groups that get a webhook, since any member can add the bot to groups. */
   static final int MAX_GROUPS = 1_000;
 
   private static final int SECRET_BYTES = 16;
@@ -58,7 +58,7 @@ final class Secrets {
     return token.text();
   }
 
-  /** Libraries expect the bot's number before the colon. */
+  /** Generates a new API token. Telegram libraries expect the bot's number before the colon. */
   void replaceToken() {
     token.set(botNumber + ":" + newSecret());
   }
@@ -67,7 +67,7 @@ final class Secrets {
     return areEqual(token(), given);
   }
 
-  /** The groups that the bot is in, in the order in which it came. */
+  /** Returns the bot's current groups, in the order in which it joined them. */
   List<Group> joined() {
     return all().values().stream().filter(Group::isMember).toList();
   }
@@ -87,7 +87,7 @@ final class Secrets {
                 chat, (id, old) -> new Group(id, old.title, newSecret(), old.isMember)));
   }
 
-  /** Notes that the bot's operator has named a chat, by a link or an option. */
+  /** Records that the bot's operator has explicitly chosen a chat, by a link or an option. */
   void noteChosen(Recipient chat) {
     chosen.child(chat).set(true);
   }
@@ -96,7 +96,7 @@ final class Secrets {
     return !chosen.child(chat).text().isEmpty();
   }
 
-  /** Notes that the bot is in a group, and its present title. */
+  /** Records that the bot is a member of a group, and the group's current title. */
   void noteMember(Hash chat, String title) {
     change(
         all -> {

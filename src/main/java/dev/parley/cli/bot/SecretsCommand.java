@@ -26,7 +26,6 @@ abstract class SecretsCommand extends Command implements Runnable {
 
   abstract void run(Secrets secrets, SecretsPrinter printer);
 
-  /** {@code parley bot show}. */
   static final class Show extends SecretsCommand {
 
     Show(BotCommand bot) {
@@ -40,7 +39,6 @@ abstract class SecretsCommand extends Command implements Runnable {
     }
   }
 
-  /** {@code parley bot new-token}. */
   static final class NewToken extends SecretsCommand {
 
     NewToken(BotCommand bot) {
@@ -54,7 +52,6 @@ abstract class SecretsCommand extends Command implements Runnable {
     }
   }
 
-  /** {@code parley bot new-hook}. */
   static final class NewHook extends SecretsCommand {
 
     private final Argument<String> group =

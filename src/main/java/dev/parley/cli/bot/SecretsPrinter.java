@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Prints where the gateway is, and its secrets. The methods block. */
+/** Prints the gateway's URL, API token and webhooks. The methods block. */
 final class SecretsPrinter {
 
   private final PrintWriter out;
@@ -17,7 +17,7 @@ final class SecretsPrinter {
   private final TelegramIds numbers;
   private final Secrets secrets;
 
-  /** Where the gateway listens, or did last. */
+  /** The URL at which the gateway is listening, or last was. */
   private final Document url;
 
   private final Set<Hash> printed = new HashSet<>();
@@ -48,7 +48,7 @@ final class SecretsPrinter {
     print(start, withToken ? line.put("token", secrets.token()) : line);
   }
 
-  /** Prints the webhooks of the groups that it has not printed yet. */
+  /** Prints the webhooks that have not been printed yet. */
   void printNewHooks() {
     secrets.joined().stream().filter(group -> printed.add(group.chat())).forEach(this::printHook);
   }
@@ -58,7 +58,8 @@ final class SecretsPrinter {
         JsonObject.of(
             "hook", url.text() + Gateway.pathOf(group), "chat_id", numbers.of(group.recipient()));
     if (!secrets.isChosen(group.recipient())) {
-      // Any member can add the bot to a group with the title of another.
+      // Flags a group that the operator did not choose, since any member can add the bot to one
+      // that spoofs another's title.
       line.put("added_by", "others");
     }
     print("", line.put("title", isJson ? group.title() : Printable.quoted(group.title())));

@@ -51,7 +51,7 @@ final class SendQueue implements Outbox.Listener {
   /** The chats whose delay has been logged. */
   private final Set<Recipient> delayedChats = ConcurrentHashMap.newKeySet();
 
-  /** Starts to send what an earlier program has left. */
+  /** Opens the queue, and resumes sending the entries left by an earlier run. */
   SendQueue(ChatClientImpl client, Document root, TelegramIds numbers) {
     this.numbers = numbers;
     this.outbox = new OutboxImpl(client, this, root.child("outbox").store(), this::resolve);
@@ -59,7 +59,10 @@ final class SendQueue implements Outbox.Listener {
     await(outbox.start());
   }
 
-  /** Version 1.0.0-rc.1 kept each job, its file and its journal under the job's number. */
+  /**
+   * Migrates the queue of 1.0.0-rc.1, which stored each job, its file and its journal under the
+   * job's number.
+   */
   private void migrate(Document queue) {
     for (String number : queue.json().fieldNames()) {
       Document stored = queue.child(number);
@@ -89,8 +92,8 @@ final class SendQueue implements Outbox.Listener {
   }
 
   /**
-   * Accepts a job, and returns its number when it is sent or has to wait. It throws if the queue is
-   * full, or if the node rejects the job at once.
+   * Queues a job, and returns its number once it is sent or delayed. Throws if the queue is full,
+   * or if the node rejects the job immediately.
    */
   int add(Job job, byte[] file) {
     if (!job.text().fits()) {
@@ -186,7 +189,10 @@ final class SendQueue implements Outbox.Listener {
     }
   }
 
-  /** The result is complete if the caller has its response already. */
+  /**
+   * Returns the future on which an entry's caller waits; a completed one if the caller already has
+   * its response.
+   */
   private CompletableFuture<Void> callerOf(Outbox.Entry entry) {
     return callers.getOrDefault(entry.id(), CompletableFuture.completedFuture(null));
   }

@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a bot into its network and its groups. Each step is done once, so the same command line
- * starts the bot again, also while its node is down. The methods block.
+ * Joins a bot to its network and groups. Completed steps are skipped, so the same command line
+ * restarts the bot, even while its node is down. The methods block.
  */
 final class Setup {
 
@@ -64,7 +64,7 @@ final class Setup {
     }
   }
 
-  /** Does a step unless its last run had this value. */
+  /** Runs a setup step, unless it has already completed with the same value. */
   private void once(String name, String value, Step step) throws InterruptedException, IOException {
     if (!done.child(name).text().equals(value)) {
       step.run();
@@ -76,7 +76,8 @@ final class Setup {
     try {
       await(client.join(link)).ifPresent(secrets::noteChosen);
     } catch (LinkRefusedException refused) {
-      // A start that was interrupted may have used the link up.
+      // Tolerates a used-up link if the bot is admitted, since an interrupted start may have
+      // redeemed it.
       boolean isAdmitted = await(client.network().isWaiting().map(true).otherwise(false));
       if (refused.reason() != LinkRefusedException.Reason.USED_UP || !isAdmitted) {
         throw refused;

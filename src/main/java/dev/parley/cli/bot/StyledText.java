@@ -20,12 +20,12 @@ final class StyledText {
     }
   }
 
-  /** What only arranges a text in lines, lists and quotes. */
+  /** Matches layout characters: whitespace, list bullets and quote markers. */
   private static final Pattern LAYOUT = Pattern.compile("[\\s>•-]");
 
   private static final Pattern LINK = Pattern.compile("(?i)(https?://|mailto:|tel:)\\S+");
 
-  /** Links to Telegram's users and emoji. Their words say enough. */
+  /** The scheme of links to Telegram's users and emoji, of which only the label is kept. */
   private static final String TELEGRAM_LINK = "tg://";
 
   private final StringBuilder plain = new StringBuilder();
@@ -36,7 +36,7 @@ final class StyledText {
     markdown.append(words);
   }
 
-  /** Markers stand at the edges of words, and in each line anew. */
+  /** Appends styled text. Markers must touch word boundaries, and are repeated on each line. */
   void add(StyledText part, Style style) {
     plain.append(part.plain);
     String[] lines = (style == Style.CODE ? part.plain : part.markdown).toString().split("\n", -1);
@@ -75,7 +75,7 @@ final class StyledText {
     }
   }
 
-  /** Parley has no links that hide their target, so it follows the words. */
+  /** Appends a label followed by its URL, since Parley has no links that hide their target. */
   void addLink(StyledText label, String url) {
     boolean isTelegram = url.startsWith(TELEGRAM_LINK);
     if (!isTelegram && !LINK.matcher(url).matches()) {
@@ -91,8 +91,8 @@ final class StyledText {
   }
 
   /**
-   * Parley's Markdown has no escapes, and no styles inside a word. If it would swallow a character
-   * of the text or show a marker, the text goes without its styles.
+   * Returns the Markdown, or the plain text if rendering would drop a character or show a marker.
+   * Parley's Markdown has no escapes, and no styles inside a word.
    */
   Text toText() {
     Text styled = Text.ofMarkdown(markdown.toString().strip());
@@ -105,7 +105,10 @@ final class StyledText {
     return LAYOUT.matcher(text).replaceAll("");
   }
 
-  /** Programs look for these first words, and then send the text again without its styles. */
+  /**
+   * Creates Telegram's parse error. Bot programs match its prefix, and then resend the text without
+   * styles.
+   */
   static CallRefused cannotParse(String reason) {
     return CallRefused.badRequest("can't parse entities: " + reason);
   }

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The methods of Telegram's Bot API that the gateway has. They block. */
+/** Implements the supported subset of Telegram's Bot API. The methods block. */
 final class TelegramApi {
 
-  /** Idle connections are closed after a longer time. */
+  /** The longest long poll, which must stay below the idle timeout of connections. */
   static final int MAX_POLL_SECONDS = 50;
 
   private static final int MAX_UPDATES_PER_POLL = 100;
@@ -56,7 +56,7 @@ final class TelegramApi {
     this.json = json;
   }
 
-  /** Returns the result of a method. */
+  /** Dispatches a Bot API call by its method name, and returns the result. */
   Object call(String method, Parameters given) throws InterruptedException {
     return switch (method.toLowerCase(Locale.ROOT)) {
       case "getme" ->
@@ -100,12 +100,12 @@ final class TelegramApi {
       if (next.isEmpty() || !batch.isEmpty()) {
         return new JsonArray(batch);
       }
-      // The program cannot confirm what it does not get.
+      // Acknowledges updates that were all filtered out, since the bot program never sees them.
       updates.confirmBefore(next.get(next.size() - 1).id() + 1);
     }
   }
 
-  /** The first updates of the wanted kinds, until the answer is large. */
+  /** Serializes the first updates of the requested kinds, up to the response size limit. */
   private List<JsonObject> describe(List<Updates.Update> next, List<String> kinds) {
     List<JsonObject> batch = new ArrayList<>();
     int chars = 0;
@@ -119,7 +119,7 @@ final class TelegramApi {
     return batch;
   }
 
-  /** Some libraries remove a webhook by setting an empty one. */
+  /** Handles the removal of a webhook, which some libraries do by setting an empty URL. */
   private boolean deleteWebhook(Parameters given) {
     if (!given.text("url").isEmpty()) {
       throw CallRefused.badRequest("updates come only by getUpdates");
@@ -185,7 +185,10 @@ final class TelegramApi {
     return json.sent(queue.add(job, content), job, described);
   }
 
-  /** The gateway fetches no URL: a program could be talked into showing a page of its network. */
+  /**
+   * Loads an earlier file by its id. URLs are refused, to prevent server-side request forgery
+   * (SSRF).
+   */
   private Body.File copyOf(String fileId) {
     if (fileId.contains("://")) {
       throw CallRefused.badRequest("upload the file, or give its file_id: Parley fetches no URL");
@@ -198,7 +201,7 @@ final class TelegramApi {
     return TelegramJson.file(id, download(id).file()).put("file_path", id);
   }
 
-  /** The file with an id. Its path is the same. */
+  /** Resolves a Telegram file id, which also serves as the file path. */
   FileDownload download(String id) {
     Matcher parts = FILE_ID.matcher(id);
     FileDownload download =
@@ -232,7 +235,7 @@ final class TelegramApi {
     return json.sent(queue.add(job), job, null);
   }
 
-  /** Each action shows as typing. It is not worth a wait, nor an error. */
+  /** Sends any chat action as a typing indicator, fire-and-forget. */
   private boolean sendChatAction(Parameters given) {
     client.typing(chatOf(given));
     return true;
@@ -282,7 +285,9 @@ final class TelegramApi {
         : Optional.empty();
   }
 
-  /** 0 if it is no reply. A message is sent also if the one that it answers is not known. */
+  /**
+   * Returns the number of the message replied to, or 0. An unknown target does not prevent sending.
+   */
   private int replyTo(Recipient chat, Parameters given) {
     long number =
         given

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the few tags that Telegram allows in a text, and refuses all others. */
+/** Parses Telegram's HTML parse mode, and rejects tags that Telegram does not allow. */
 final class TelegramHtml {
 
   private static final int MAX_DEPTH = 16;

@@ -13,25 +13,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers by which Telegram's programs know users, groups and messages. The methods block.
+ * Maps users, groups and messages to the numeric ids of Telegram's API. The methods block.
  *
- * <p>Programs give rights to the number of a user. So it is derived with the bot's private key:
- * nobody can search for an address with a certain number, and it stays if the storage is lost.
+ * <p>Bot programs authorize users by number, so it is derived with the bot's private key. Nobody
+ * can brute-force an address with a given number, and numbers survive a loss of the storage.
  */
 final class TelegramIds {
 
-  /** Older messages can no longer be answered, edited or deleted. */
+  /**
+   * How many message numbers are remembered. Older messages cannot be replied to, edited or
+   * deleted.
+   */
   static final int MAX_MESSAGES = 100_000;
 
   private static final byte[] LABEL = "parley bot chat number".getBytes(StandardCharsets.US_ASCII);
 
-  /** JavaScript's numbers are exact up to 53 bits. */
+  /** The width of chat numbers, which must fit into JavaScript's 53-bit safe integers. */
   private static final int CHAT_BITS = 48;
 
   /**
-   * What the number of a message stands for.
+   * The message to which a number refers.
    *
-   * @param id null while the message waits to be sent
+   * @param id unknown while the message is still queued
    */
   record Target(Recipient chat, @Nullable Hash id, boolean isOwn) {}
 
@@ -49,7 +52,7 @@ final class TelegramIds {
     this.byId = root.child("message number");
   }
 
-  /** It is negative for a group. A dialog has the number of the other user. */
+  /** Returns a chat's number: negative for a group, and the other user's number for a dialog. */
   long of(Recipient chat) {
     byte[] digest = Hmac.sha256(secret, chat.toString().getBytes(StandardCharsets.US_ASCII));
     long positive = 1 + (ByteBuffer.wrap(digest).getLong() >>> Long.SIZE - CHAT_BITS);
@@ -62,14 +65,14 @@ final class TelegramIds {
     return of(new Recipient.Peer(user));
   }
 
-  /** Empty unless the gateway has given out this number. */
+  /** Resolves a chat number; empty unless the gateway has issued it. */
   Optional<Recipient> chat(long number) {
     return Optional.of(chats.child(number).text())
         .filter(it -> !it.isEmpty())
         .map(Recipient::parse);
   }
 
-  /** Gives the message the next number, if it has none. */
+  /** Returns a message's number, assigning the next one if it has none. */
   int of(ChatMessage message) {
     return last.storage()
         .write(
@@ -81,7 +84,7 @@ final class TelegramIds {
             });
   }
 
-  /** Gives out a new number, and forgets the oldest. Call it in a transaction. */
+  /** Allocates a message number, and evicts the oldest. Call it in a transaction. */
   int next(Target target) {
     int number = last.number() + 1;
     last.set(number);

@@ -27,10 +27,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes users, chats and messages as Telegram does. The methods block. */
+/** Serializes users, chats and messages in Telegram's JSON format. The methods block. */
 final class TelegramJson {
 
-  /** Telegram drops older updates too. So a new program does not answer last week's questions. */
+  /**
+   * Updates expire after this time, as in Telegram, so that a new bot program does not answer stale
+   * messages.
+   */
   private static final Duration UPDATE_LIFETIME = Duration.ofDays(1);
 
   private static final int MAX_ENTITIES = 100;
@@ -53,7 +56,7 @@ final class TelegramJson {
     return user(client.address()).put("username", username());
   }
 
-  /** What people write behind a command that is for this bot alone: {@code /help@username}. */
+  /** Returns the username by which commands address this bot, as in {@code /help@username}. */
   private String username() {
     String letters = nameOf(client.address()).replace(' ', '_').replaceAll("\\W", "");
     return letters.isEmpty() ? "bot" : letters;
@@ -68,7 +71,7 @@ final class TelegramJson {
     return await(client.names(List.of(user))).getOrDefault(user, Names.shortened(user.toString()));
   }
 
-  /** It asks no node, so a dialog has no name. */
+  /** Builds a Chat object from local data only, so a dialog has no name. */
   private JsonObject chat(Recipient chat) {
     JsonObject json = JsonObject.of("id", numbers.of(chat));
     return chat instanceof Recipient.Group group
@@ -83,7 +86,7 @@ final class TelegramJson {
         : chat(chat);
   }
 
-  /** Libraries insist on fields that have no meaning here. */
+  /** Builds the full chat object, with placeholders for fields that Telegram libraries require. */
   JsonObject fullChat(Recipient chat) {
     JsonObject gifts = new JsonObject();
     Stream.of(
@@ -126,7 +129,7 @@ final class TelegramJson {
     return json.put("status", "administrator");
   }
 
-  /** A message of the bot, which may still wait to be sent. */
+  /** Builds the Message object for one of the bot's messages, which may still be queued. */
   JsonObject sent(int number, Job job, @Nullable Attachment file) {
     JsonObject json = head(number, clock.instant(), chat(job.chat()), me());
     return job.poll() != null
@@ -139,7 +142,9 @@ final class TelegramJson {
         "message_id", number, "date", time.getEpochSecond(), "chat", chat, "from", from);
   }
 
-  /** Empty if there is nothing to tell any longer, for example because the message was deleted. */
+  /**
+   * Builds an Update object; empty if it is obsolete, for example because its message was deleted.
+   */
   Optional<JsonObject> update(Updates.Update update) {
     JsonObject json = JsonObject.of("update_id", update.id());
     ChatMessage record = await(client.knownRecord(update.chat(), update.record())).orElse(null);
@@ -159,7 +164,7 @@ final class TelegramJson {
         .map(text -> json.put("message", withQuote(text, update.file())));
   }
 
-  /** Empty unless this device has it, and people see it. */
+  /** Finds a locally stored, user-visible text. */
   Optional<ChatMessage> text(Recipient chat, Hash id) {
     return await(client.knownRecord(chat, id)).filter(TelegramJson::isText);
   }
@@ -234,13 +239,13 @@ final class TelegramJson {
   }
 
   /**
-   * @param id the number of its message, a hyphen, and its index in that
+   * @param id the file id: the message's number, a hyphen, and the attachment's index
    */
   static JsonObject file(String id, Attachment file) {
     return JsonObject.of("file_id", id, "file_unique_id", id, "file_size", file.size());
   }
 
-  /** A poll has the number of its message as its id, and an option its index. */
+  /** Builds a Poll object. Its id is its message's number, and an option's id is its index. */
   private static JsonObject poll(int number, Poll poll) {
     JsonArray options = new JsonArray();
     for (String option : poll.options()) {

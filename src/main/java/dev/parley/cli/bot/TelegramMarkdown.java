@@ -12,7 +12,7 @@ final class TelegramMarkdown {
   private static final String FENCE = "```";
   private static final Pattern LANGUAGE = Pattern.compile("[\\w+#-]{1,20}+\n");
 
-  /** Markers that have a longer one's first character come after it. */
+  /** The style markers. A marker that is a prefix of a longer one comes after it. */
   private static final List<Map.Entry<String, StyledText.Style>> STYLES =
       List.of(
           Map.entry("*", StyledText.Style.BOLD),
@@ -21,12 +21,15 @@ final class TelegramMarkdown {
           Map.entry("~", StyledText.Style.STRIKE),
           Map.entry("||", StyledText.Style.NONE));
 
-  /** All that the first version gives a meaning, and so all that it can escape. */
+  /**
+   * The special characters of Telegram's legacy Markdown, which are the only ones that it can
+   * escape.
+   */
   private static final String FIRST_MARKERS = "*_`[";
 
   private final String source;
 
-  /** In the first version nothing is nested, and nothing is escaped between two markers. */
+  /** Whether this is MarkdownV2. Legacy Markdown has no nesting, and no escapes between markers. */
   private final boolean isSecondVersion;
 
   private int position;
@@ -41,10 +44,10 @@ final class TelegramMarkdown {
   }
 
   /**
-   * Reads up to a marker.
+   * Parses up to a closing marker.
    *
    * @param end empty for the whole text
-   * @param isLiteral whether other markers have no meaning in it
+   * @param isLiteral whether other markers are treated as plain text
    */
   private StyledText content(String end, int depth, boolean isLiteral) {
     if (depth > MAX_DEPTH) {
@@ -75,7 +78,7 @@ final class TelegramMarkdown {
     return isSecondVersion ? next < 127 : depth == 0 && FIRST_MARKERS.indexOf(next) >= 0;
   }
 
-  /** Returns false if no marker stands here. */
+  /** Parses the entity at the current position. Returns false if no marker starts there. */
   private boolean addEntity(StyledText text, int depth) {
     if (skip(FENCE)) {
       Matcher language = LANGUAGE.matcher(source).region(position, source.length());

@@ -6,16 +6,16 @@ import dev.parley.client.conversation.Markdown;
 import java.util.List;
 
 /**
- * The words of a message that the bot sends.
+ * The text of a message that the bot sends.
  *
- * @param markdown whether they are in Parley's Markdown
+ * @param markdown whether it is in Parley's Markdown
  */
 record Text(String words, boolean markdown) {
 
-  /** It leaves room for all that a message has beside its words. */
+  /** The size limit of a text, which leaves room for the message's other fields. */
   static final int MAX_BYTES = 40_000;
 
-  /** How many characters of a longer text stand in the message. */
+  /** How many characters of an oversized text are sent inline. */
   private static final int BEGINNING = 1_000;
 
   static Text plain(String words) {
@@ -30,7 +30,7 @@ record Text(String words, boolean markdown) {
     return Markup.of(markdown, List.of());
   }
 
-  /** As readers see it. */
+  /** Returns the text as displayed, without Markdown markers. */
   String shown() {
     return Markdown.plain(words, markup());
   }
@@ -43,7 +43,7 @@ record Text(String words, boolean markdown) {
     return bytes().length <= MAX_BYTES;
   }
 
-  /** The beginning of a text that does not fit. */
+  /** Returns the inline excerpt of an oversized text. */
   Text beginning() {
     return plain(words.substring(0, words.offsetByCodePoints(0, BEGINNING)) + '…');
   }

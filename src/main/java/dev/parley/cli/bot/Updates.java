@@ -9,14 +9,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * What people have written, until the bot's program confirms it. Thread-safe; the methods block.
+ * The persistent queue of incoming updates that the bot program has not acknowledged. Thread-safe;
+ * the methods block.
  *
- * <p>An update only names its message, which is read when the program asks. So the gateway has no
- * copy of what is deleted or has disappeared.
+ * <p>An update only references its message, which is loaded when the program polls. So the gateway
+ * keeps no copy of deleted or expired content.
  */
 final class Updates {
 
-  /** A new update replaces the oldest. A gateway that only sends never gets a confirmation. */
+  /**
+   * The capacity of the ring buffer. It overwrites the oldest update, since a send-only bot never
+   * acknowledges any.
+   */
   static final int MAX_UPDATES = 10_000;
 
   /**
@@ -30,7 +34,7 @@ final class Updates {
   private final Document confirmed;
   private final Document last;
 
-  /** Counts the calls of {@link #await}. Only the latest may wait. */
+  /** Counts the long polls, so that a new {@link #await} ends the previous one. */
   private long polls;
 
   Updates(Document root) {
@@ -40,7 +44,7 @@ final class Updates {
     this.last = root.child("last update");
   }
 
-  /** Does nothing if it has this message already, since events are repeated after a restart. */
+  /** Queues the updates for a message. Idempotent, since events are replayed after a restart. */
   synchronized void add(ChatMessage message) {
     slots.atomically(
         () -> {
@@ -76,8 +80,8 @@ final class Updates {
   }
 
   /**
-   * Drops the updates before an offset. A negative one counts from the end. One that the gateway
-   * has not reached is from another gateway, and confirms nothing.
+   * Acknowledges the updates before an offset; a negative offset counts from the end. An offset
+   * that was never issued must come from another gateway, and is ignored.
    */
   synchronized void confirmBefore(long offset) {
     long upTo = offset < 0 ? last.number() + offset : offset - 1;
@@ -91,9 +95,9 @@ final class Updates {
   }
 
   /**
-   * The next unconfirmed updates; empty if none comes before the deadline.
+   * Long-polls for unacknowledged updates; empty if none arrives in time.
    *
-   * @param deadline as {@link System#nanoTime} counts
+   * @param deadline a {@link System#nanoTime} value
    */
   synchronized List<Update> await(int limit, long deadline) throws InterruptedException {
     long poll = ++polls;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the body of a webhook: JSON as Slack and Mattermost take it, or plain text. */
+/** Parses the body of a webhook: Slack or Mattermost JSON, or plain text. */
 final class Webhook {
 
   private static final String FORM_FIELD = "payload=";
@@ -32,7 +32,10 @@ final class Webhook {
 
   private Webhook() {}
 
-  /** Curl calls whatever it sends a form, so the content decides, unless it is called JSON. */
+  /**
+   * Parses a body. Unless it is declared as JSON, its format is sniffed, since curl labels any body
+   * as a form by default.
+   */
   static Text textOf(String body, boolean isCalledJson) {
     Text text;
     if (body.startsWith(FORM_FIELD)) {
@@ -49,7 +52,7 @@ final class Webhook {
     return text;
   }
 
-  /** Scripts often do not encode the field. */
+  /** Extracts a form's payload field, which scripts often fail to URL-encode. */
   private static @Nullable String payloadOf(String form) {
     String raw = form.substring(FORM_FIELD.length());
     return raw.startsWith("{") ? raw : Parameters.parseForm(form).get("payload");
@@ -59,7 +62,7 @@ final class Webhook {
     Webhook message = new Webhook();
     message.addBlocks(payload);
     if (message.lines.isEmpty()) {
-      // Beside blocks, the text only stands in for them.
+      // If a Slack payload has blocks, its text is only a fallback for them.
       message.add(payload.getValue("text"));
     }
     objects(payload, "attachments").forEach(message::addAttachment);
@@ -93,7 +96,10 @@ final class Webhook {
     }
   }
 
-  /** Takes the words and the links of any kind of block. Buttons without a link do nothing here. */
+  /**
+   * Extracts the text and links of any Slack block element. Buttons without a link have no function
+   * here.
+   */
   private void addElement(JsonObject element) {
     Object type = element.getValue("type");
     if ("rich_text_section".equals(type)
@@ -128,7 +134,7 @@ final class Webhook {
     add(words.isEmpty() || words.contains("*") || words.contains("\n") ? words : '*' + words + '*');
   }
 
-  /** Slack has a text as a string, or as an object with one. */
+  /** Extracts a Slack text, which is either a string or a text object. */
   private static String wordsOf(@Nullable Object text) {
     if (text instanceof JsonObject object) {
       return wordsOf(object.getValue("text"));
@@ -142,7 +148,10 @@ final class Webhook {
         : List.of();
   }
 
-  /** Their styles are Parley's too. Only their links and Slack's entities differ. */
+  /**
+   * Converts the links and entities of Slack and Mattermost. Their style markers already match
+   * Parley's.
+   */
   private static String convert(String text) {
     String linked =
         MARKDOWN_LINK

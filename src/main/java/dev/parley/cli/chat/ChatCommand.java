@@ -82,7 +82,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BlockingClient link = BlockingClient.open(options(), storage())) {
-      // Scripts and bots are not listed: each run may have new files, and would add a device.
+      // Only the interactive chat registers as a device. A script may start with new files each
+      // time, and would flood the list.
       link.await(link.chat().devices().listThisDevice(DEVICE_NAME).otherwiseEmpty());
       autoJoin(link);
       BooleanSupplier sendsReceipts = () -> !keepUnread.get() && link.settings().readReceipts();
@@ -92,15 +93,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Prints a warning if the answer has only what this device had before. */
+  /** Prints a warning if a read has fallen back to local data. */
   void explain(ReadResult<?> answer) {
     ChatFormat.warning(answer).ifPresent(err()::println);
   }
 
-  /**
-   * Joins the listed groups that the user belongs in. If that fails, the next {@code inbox} does
-   * it.
-   */
+  /** Joins the listed groups that are due. After a failure, the next {@code inbox} tries again. */
   void autoJoin(BlockingClient link) {
     link.await(link.chat().network().autoJoin().otherwise(List.of()))
         .forEach(group -> err().println(ListedGroupText.joined(group)));
@@ -111,24 +109,22 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }
 
-  /**
-   * The same with an event loop, for events, and so that several pieces of a file are in flight.
-   */
+  /** Connects with an event loop, which event streams and concurrent file transfers need. */
   BlockingClient openWithEventLoop() {
     return BlockingClient.open(options(), storage()).reportingTo(err());
   }
 
-  /** The same with another default for the node. */
+  /** Connects as the key file's user, with another default node. */
   BlockingClient open(URI node) {
     return BlockingClient.blocking(options(() -> node, key()), storage());
   }
 
-  /** The same with a throwaway key, so it needs no key file. */
+  /** Connects with a throwaway key, so that no key file is needed. */
   BlockingClient openAnonymously(URI node) {
     return BlockingClient.blocking(options(() -> node, SigningKey.random()));
   }
 
-  /** What this device stores for the user. It needs no node. */
+  /** Returns the user's local storage, without connecting to a node. */
   ChatStorage storage() {
     return keyFile.account().storage();
   }
@@ -137,7 +133,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return keyFile;
   }
 
-  /** Changes what the user's devices agree on. Without a node, a later command sends it. */
+  /** Changes the shared settings. If no node is reachable, a later command syncs the change. */
   void share(Function<ChatClientImpl, Future<?>> change) {
     try (BlockingClient link = open()) {
       link.await(change.apply(link.chat()));
@@ -153,7 +149,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Asks for the passphrase once. */
+  /** Returns the signing key, asking for its passphrase at most once. */
   SigningKey key() {
     return keyFile.account().key();
   }

@@ -145,7 +145,10 @@ final class ChatFormat {
         : Printable.quoted(name) + " (" + Names.shortened(chat.toString()) + ')';
   }
 
-  /** What to know before writing in a chat: a block, and changed keys. */
+  /**
+   * Returns the warnings to show before the user writes in a chat: about a block, and about changed
+   * keys.
+   */
   List<String> warnings(Recipient chat) {
     return Stream.concat(blocked(chat).stream(), NewKeysCommand.notices(link, chat).stream())
         .toList();
@@ -186,7 +189,7 @@ final class ChatFormat {
         : Optional.empty();
   }
 
-  /** A warning if the answer has only what this device had before. */
+  /** Returns a warning if a read has fallen back to local data. */
   static Optional<String> warning(ReadResult<?> answer) {
     if (answer.failure() == null) {
       return Optional.empty();
@@ -235,7 +238,7 @@ final class ChatFormat {
                         marks(line, settings, now))));
     if (!requireNonNull(requests).isEmpty()) {
       lines.add("Message requests:");
-      // No names are shown: a stranger could use the name of a friend.
+      // Message requests show no names, since a stranger could impersonate a friend.
       requests.forEach(line -> lines.add(inbox(line, Map.of(), false, marks(line, settings, now))));
     }
     return lines;
@@ -266,7 +269,7 @@ final class ChatFormat {
             .filter(line -> !line.accepted())
             .map(Conversation::recipient)
             .toList();
-    // Without a node, they are all shown as message requests.
+    // If no node is reachable, all unaccepted chats are shown as message requests.
     Set<Recipient> known = link.await(link.chat().fromCoMembers(unanswered).otherwise(Set.of()));
     return conversations.stream()
         .collect(
@@ -279,7 +282,7 @@ final class ChatFormat {
     return chat.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", count);
   }
 
-  /** What the user has chosen for a chat. */
+  /** Returns labels for the user's settings of a chat, such as muted or pinned. */
   static List<String> marks(Conversation line, SharedSettings settings, Instant now) {
     List<String> marks = new ArrayList<>();
     if (settings.pinnedAt(line.recipient()).isPresent()) {
@@ -332,7 +335,7 @@ final class ChatFormat {
       text.append(" (").append(String.join(", ", marks)).append(')');
     }
     if (line.last() != null) {
-      // The name of a dialog's peer is the title.
+      // Omits the author's name in a dialog, where the title already shows it.
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
       String said = summary(line.last().content(), names);

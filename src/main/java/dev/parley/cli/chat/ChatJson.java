@@ -48,7 +48,7 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
     JsonObject json = RecordJson.message(ChatMessages.read(message).message());
-    // A text that was signed again has the id and the place of its first attempt.
+    // A repeat has the id and the HLC timestamp of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
     // A message that 1.0.0-rc.1 restored from an archive has zeros in the place of its signature.
     if (json.getString("sig").matches("0+")) {
@@ -57,7 +57,7 @@ final class ChatJson {
     return EncryptionFormat.put(putContent(json, message), ChatMessages.protection(message));
   }
 
-  /** Adds what a script would otherwise have to decode from the control. */
+  /** Adds the decoded content, so that scripts need not parse the control field. */
   private static JsonObject putContent(JsonObject json, ChatMessage message) {
     Content content = message.content();
     return switch (content.type()) {

@@ -25,7 +25,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     subcommand("reset", Reset::new);
   }
 
-  /** Shows the status. */
+  /** Shows the key status when no subcommand is given. */
   @Override
   public Integer call() {
     try (BlockingClient link = chat.open()) {

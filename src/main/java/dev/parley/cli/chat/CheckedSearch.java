@@ -16,9 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches the history, and reads what is new in the chats of the results, once for each chat. So
- * it does not find what was deleted or edited since the user last read there. Run one search at a
- * time.
+ * Searches the local history, and syncs each chat with a hit once, so that the results reflect
+ * recent edits and deletes. Run one search at a time.
  */
 final class CheckedSearch {
 
@@ -51,7 +50,10 @@ final class CheckedSearch {
             });
   }
 
-  /** A chat that the node refuses, such as a group that the user has left, stays as it is. */
+  /**
+   * Syncs a chat. If the node denies access, as for a group that the user has left, the local data
+   * is used.
+   */
   private Future<Void> check(Recipient chat) {
     return client
         .messages(chat, MessageFilter.latest(1))
@@ -64,7 +66,7 @@ final class CheckedSearch {
             });
   }
 
-  /** Why the node was no longer asked. */
+  /** Returns the failure after which the search stopped syncing, if any. */
   @Nullable Throwable outage() {
     return outage;
   }

@@ -25,7 +25,10 @@ final class DeleteCommand extends MessageCommand {
         .delete(recipient, ids.get().stream().map(id -> wholeId(link, recipient, id)).toList());
   }
 
-  /** The delete of own messages names only their ids, so no warning about plain text is due. */
+  /**
+   * Prints the receipt without a plaintext warning, since a delete of own messages reveals only
+   * their ids.
+   */
   @Override
   void print(Sent sent) {
     chat.print(sent.receipt());

@@ -22,7 +22,7 @@ final class EventJson {
 
   private EventJson() {}
 
-  /** Empty for an event that is not printed. */
+  /** Converts an event to JSON; empty if it is not meant to be printed. */
   static Optional<JsonObject> of(ChatEvent event, Address self) {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
     if (event instanceof ChatEvent.Received it) {

@@ -38,7 +38,7 @@ final class EventsCommand extends Command implements Callable<Void> {
         ChatEvent event = events.next();
         if (event instanceof ChatEvent.Failed failed) {
           if (failed.cause() instanceof UncheckedIOException) {
-            // Going on with a broken disk would make a script miss all events.
+            // Exits on a storage failure, since continuing would make a script miss all events.
             link.await(Future.failedFuture(failed.cause()));
           }
           err().println(describe(failed));

@@ -376,7 +376,10 @@ final class GroupCommand extends Command {
     chat.print(link.await(link.client().groups().send(undo)));
   }
 
-  /** Makes a change that may end the links of an admin. */
+  /**
+   * Sends a group change that may end an admin's links, asking first if it would confirm very many
+   * joins.
+   */
   private void change(
       BlockingClient link, boolean yes, Function<GroupClientImpl, Future<Receipt>> change) {
     LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);

@@ -69,7 +69,7 @@ final class InboxCommand extends Command implements Runnable {
       if (!answer.isLocal()) {
         Set<Address> peers = lines.stream().map(Conversation::peer).collect(Collectors.toSet());
         NewKeysCommand.notices(link, peers).forEach(err()::println);
-        // The list may have shown new contacts.
+        // Syncs the shared settings, since listing the inbox may have discovered new contacts.
         link.syncIfDue();
       }
     }

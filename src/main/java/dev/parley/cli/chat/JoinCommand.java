@@ -83,7 +83,7 @@ final class JoinCommand extends Command implements Runnable {
 
   private void follow(JoinLink link) {
     if (name.get() != null) {
-      // A bad name must fail before the link is used up.
+      // Validates the name early, so that an invalid one does not waste the invite link.
       IdentityBlob.EMPTY.withName(name.get());
     }
     try (BlockingClient node =
@@ -112,7 +112,10 @@ final class JoinCommand extends Command implements Runnable {
     }
   }
 
-  /** A user who repeats the command has used the link up, and must not go and ask for another. */
+  /**
+   * Joins by a link. If it is used up but the user is already a member, the error says so, since no
+   * new link is needed.
+   */
   private LinkPreview join(BlockingClient node, JoinLink link) {
     try {
       return node.await(node.chat().links().join(link));
@@ -132,7 +135,10 @@ final class JoinCommand extends Command implements Runnable {
     return URI.create(node.client().urls().get(0).toString().replaceFirst("/$", ""));
   }
 
-  /** The link is used already, so a key file that cannot be written does not fail the command. */
+  /**
+   * Saves the node in the key file. A write failure does not fail the command, since the link is
+   * already redeemed.
+   */
   private boolean remember(BlockingClient node) {
     Account account = chat.keyFile().account();
     URI url = url(node);
@@ -170,7 +176,10 @@ final class JoinCommand extends Command implements Runnable {
     }
   }
 
-  /** Until then nobody can encrypt for the user. A network may have purged the old identity. */
+  /**
+   * Publishes the user's identity, without which nobody can encrypt for the user. The network may
+   * have purged an earlier one.
+   */
   private void publishIdentity(BlockingClient node, LinkPreview joined, boolean isWaiting) {
     OwnKeys keys = node.encrypted().keys();
     KeyStatus status = node.await(joined.network() == null ? keys.check() : keys.restore());

@@ -96,7 +96,7 @@ final class LineChat implements Outbox.Listener {
   /** Runs until the user quits, and returns the exit code. */
   int run() throws InterruptedException {
     try (BlockingEvents events = new BlockingEvents(client.events())) {
-      // Nothing that is written after the first event is missed.
+      // Waits for the first event, after which the stream misses no message.
       ChatEvent first = events.next();
       notice("You are " + client.address() + ". Type /open NAME to chat, or /help.");
       handle(first);
@@ -113,7 +113,10 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /** Waits for transfers, and reports what is left. A script fails if any of its lines has. */
+  /**
+   * Waits for pending transfers, and reports unsent messages. A script exits with an error if any
+   * of its lines has failed.
+   */
   private int finish(int exitCode) {
     Future<?> transfers = Future.join(outbox.flush(), downloads);
     await(
@@ -190,7 +193,10 @@ final class LineChat implements Outbox.Listener {
     markRead(requireNonNull(page).readPosition());
   }
 
-  /** After a mistyped command or name, the next line must not go to the previous chat. */
+  /**
+   * Closes the open chat, so that after a mistyped command or name the next line is not sent to the
+   * wrong chat.
+   */
   private synchronized void closeChat() {
     if (openChat != null) {
       notice("Closed the chat.");
@@ -287,7 +293,8 @@ final class LineChat implements Outbox.Listener {
       showConnection(it.event());
       format.groupChange(it.event(), openChat).ifPresent(this::notice);
     }
-    // Further adds may follow, and each gets the line of its own event.
+    // New readers are not summarized after an add, since further adds may follow and each prints
+    // its own line.
     if (!ChatFormat.isAdd(event)) {
       format.newReaders(openChat).forEach(this::notice);
     }
@@ -326,7 +333,7 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /** A receipt that fails is not repeated, since the next one supersedes it. */
+  /** Sends a read receipt. A failed one is not retried, since the next supersedes it. */
   private void markRead(long position) {
     if (position > 0 && sendsReceipts.getAsBoolean()) {
       await(client.markRead(requireNonNull(openChat), position).otherwiseEmpty());

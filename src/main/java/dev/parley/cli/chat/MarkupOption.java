@@ -21,7 +21,9 @@ import java.util.function.Consumer;
 /** Finds the formatting and the mentions in a text, unless the user passes {@code --literal}. */
 final class MarkupOption {
 
-  /** In a larger channel, only so many members are found by name. All are found by address. */
+  /**
+   * How many members of a large channel can be mentioned by name. All can be mentioned by address.
+   */
   private static final int NAMED_MEMBERS = 500;
 
   private final Command command;

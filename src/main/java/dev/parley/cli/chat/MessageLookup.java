@@ -38,7 +38,7 @@ record MessageLookup(ChatClient client, Recipient with) {
     return find("file", id, message -> !message.files().isEmpty());
   }
 
-  /** The whole id of a message. One that is whole already costs no request. */
+  /** Expands a prefix to a full message id. A full id needs no request. */
   Hash wholeId(String id) {
     if (!id.matches("[0-9a-f]{4,64}")) {
       throw new Failure(

@@ -71,7 +71,7 @@ final class NewKeysCommand extends Command implements Runnable {
     return "parley chat newkeys --accept " + change.old();
   }
 
-  /** The lines that tell of new keys in one chat. */
+  /** Returns the notices about key changes in one chat. */
   static List<String> notices(BlockingClient link, Recipient with) {
     return link.await(
         NewKeyCommands.notices(
@@ -83,7 +83,7 @@ final class NewKeysCommand extends Command implements Runnable {
                     : "parley chat group replace " + one.old() + " " + with));
   }
 
-  /** The same for the peers of some dialogs. */
+  /** Returns the notices about key changes of some dialog peers. */
   static List<String> notices(BlockingClient link, Set<Address> peers) {
     return link.await(
         link.chat()

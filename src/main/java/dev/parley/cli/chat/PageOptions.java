@@ -31,7 +31,6 @@ final class PageOptions {
     return limit.get();
   }
 
-  /** The cursor. */
   @Nullable String after() {
     return after.get();
   }

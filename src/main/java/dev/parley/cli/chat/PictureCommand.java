@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code parley chat picture} and {@code parley chat group picture}. */
 final class PictureCommand extends Command implements Callable<Integer> {
 
-  /** A larger file is not even read. A smaller one may fit once its metadata is removed. */
+  /**
+   * The size limit of the input file. It exceeds that of a picture, since stripping metadata may
+   * shrink the file enough.
+   */
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   private static final String HINT = "; the web client can crop and shrink any photo";

@@ -77,7 +77,7 @@ final class PollCommand extends MessageCommand {
             ? Poll.of(question.get(), options.get()).withSeveral(several.get())
             : Poll.ofEvent(
                 question.get(), at.get(), Objects.requireNonNullElse(length.get(), Duration.ZERO));
-    // The dialog's timer may be known only to the other devices.
+    // Syncs the shared settings first, since only another device may know the dialog's timer.
     link.syncIfDue();
     return link.chat().send(recipient, Outgoing.of(poll).withConcern(WriteConcern.COMMITTED));
   }

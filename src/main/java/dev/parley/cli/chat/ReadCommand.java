@@ -70,7 +70,7 @@ final class ReadCommand extends Command implements Runnable {
       if (chat.json()) {
         ChatJson.page(page, pins).forEach(line -> out().println(Printable.json(line)));
       } else {
-        // Only the user's last message has a status, so earlier pages show none.
+        // Only the user's last message shows a read receipt, so earlier pages have none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;
         group
             .filter(any -> paging.after() == null)
@@ -101,7 +101,10 @@ final class ReadCommand extends Command implements Runnable {
                 new ReadResultImpl<>(new ChatPageImpl(all, List.of(), null, null, 0, true), null));
   }
 
-  /** No other member can help a device that lacks the user's own secret. */
+  /**
+   * Explains undecryptable messages if the device is missing the user's own secret, which no other
+   * member can supply.
+   */
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
     if (page.all().stream()
             .anyMatch(one -> ChatMessages.protection(one) instanceof Protection.Unreadable)

@@ -71,7 +71,7 @@ final class SendCommand extends Command implements Callable<Void> {
     String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
     List<FileUpload> uploads = uploads();
     try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openWithEventLoop()) {
-      // The dialog's timer may be known only to the other devices.
+      // Syncs the shared settings first, since only another device may know the dialog's timer.
       link.syncIfDue();
       Recipient recipient = link.resolve().chat(to.get());
       Hash replyTo =

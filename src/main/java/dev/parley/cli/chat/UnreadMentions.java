@@ -29,7 +29,10 @@ final class UnreadMentions {
         .collect(Collectors.toSet());
   }
 
-  /** A group that can't be read hides no other line. */
+  /**
+   * Whether a group has an unread mention. Failures are ignored, so that one unreadable group does
+   * not break the inbox.
+   */
   private static boolean hasMention(BlockingClient link, Conversation line) {
     MessageFilter unread = MessageFilter.latest(Math.min(line.unread(), MESSAGES));
     return link.await(

@@ -161,7 +161,10 @@ public final class DemosCommand extends Command {
     }
   }
 
-  /** Throws if a line can't be written, so that the message doesn't count as read. */
+  /**
+   * Creates an output that throws if a line cannot be written, so that the message is not marked as
+   * read.
+   */
   static DemosOutput output(PrintWriter out, boolean json) {
     return new DemosOutput(
         line -> {

@@ -27,7 +27,7 @@ final class DemosInbox {
 
   private static final long MAX_BYTES = 64L * 1024 * 1024;
 
-  /** The disk space of a small file. */
+  /** The minimum disk space that a file is assumed to occupy. */
   private static final long BLOCK = 4_096;
 
   /** A stored message. */
@@ -54,7 +54,7 @@ final class DemosInbox {
   DemosInbox(Path all, URI server, String account) {
     String host = server.getHost().equals("localhost") ? "127.0.0.1" : server.getHost();
     String name = host.toLowerCase(Locale.ROOT) + "\n" + server.getPort() + "\n" + account;
-    // A hash, since an account's name may be too long for a file name.
+    // The folder is named by a hash, since an account's name may be too long for a file name.
     this.folder = all.resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + "");
   }
 
@@ -71,13 +71,12 @@ final class DemosInbox {
   private long size() throws IOException {
     long size = 0;
     for (Path file : files()) {
-      // 0 if another process has shown the message meanwhile.
+      // The length is 0 if another process has shown and deleted the message meanwhile.
       size += Math.max(BLOCK, file.toFile().length());
     }
     return size;
   }
 
-  /** The oldest message. */
   synchronized Optional<Kept> oldest() {
     try {
       if (listed.isEmpty()) {
@@ -88,7 +87,7 @@ final class DemosInbox {
         try {
           return Optional.of(new Kept(file, new JsonObject(Files.readString(file))));
         } catch (NoSuchFileException e) {
-          // Another process has shown it meanwhile.
+          // Another process has shown and deleted the message meanwhile.
         }
       }
       return Optional.empty();

@@ -102,7 +102,7 @@ final class DemosKeysCommand extends Command {
       KnownKeysFile keys = new KnownKeysFile(vertx, seed.peersPath(), server.toString());
       return Await.await(question.apply(keys));
     } finally {
-      // Not composed with the answer, whose event loop is closed by then.
+      // Closes Vert.x separately, since a chained future would complete on the closed event loop.
       Await.await(vertx.close());
     }
   }

@@ -32,9 +32,9 @@ final class DemosMail {
   }
 
   /**
-   * Takes a message; the future succeeds when the server may delete it.
+   * Handles an incoming message. The future succeeds when the server may delete it.
    *
-   * @param retained whether the server still stores it
+   * @param retained whether the server still stores the message
    */
   Future<Void> arrived(JsonObject message, boolean retained) {
     return retained

@@ -98,7 +98,8 @@ final class DemosOutput {
     Promise<Void> done = Promise.promise();
     Queued message = new Queued(line, done);
     if (!lines.offer(message)) {
-      // The queue is full of notices. The next message comes only after this one was printed.
+      // Drops a notice to make room. The queue holds no other message, since messages are queued
+      // one at a time.
       lines.poll();
       lines.add(message);
     }

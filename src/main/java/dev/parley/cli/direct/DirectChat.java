@@ -29,7 +29,7 @@ final class DirectChat {
   private static final int EVENTS_AHEAD = 64;
   private static final long GOODBYE_SECONDS = 3;
 
-  /** An event for the thread. */
+  /** An input to the chat's single event-handling thread. */
   private sealed interface Event {
     record Entered(Input input) implements Event {}
 
@@ -109,7 +109,7 @@ final class DirectChat {
       try {
         left.leave(commands.farewell()).await(GOODBYE_SECONDS, TimeUnit.SECONDS);
       } catch (Exception e) {
-        // The process ends in any case.
+        // A failed goodbye is ignored, since the process is exiting.
       }
     }
     screen.close();

@@ -9,7 +9,7 @@ record Nickname(String name) {
 
   static final int MAX_BYTES = 64;
 
-  /** The trimmed name; none if it is empty, too long, or not printable. */
+  /** Parses a nickname; empty if it is blank, too long or not printable. */
   static Optional<Nickname> of(String typed) {
     String name = typed.strip();
     boolean fits = !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;

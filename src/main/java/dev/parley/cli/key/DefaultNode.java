@@ -13,7 +13,7 @@ public final class DefaultNode {
 
   private DefaultNode() {}
 
-  /** The node that the environment names. It counts more than the one in the key file. */
+  /** Returns the node set in the environment, which overrides the one in the key file. */
   public static Optional<URI> inEnvironment(Command command) {
     Optional<String> named = command.terminal().environment(VARIABLE).filter(url -> !url.isEmpty());
     try {

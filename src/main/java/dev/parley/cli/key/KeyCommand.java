@@ -106,7 +106,8 @@ public final class KeyCommand extends Command {
       Mnemonic words = text.matches("[^\\s,]*") ? null : Mnemonic.parse(text);
       SigningKey key = words == null ? readHex(text) : words.key(index.get());
       keyFile.create(key, cost(light.get()));
-      // A wallet's further accounts must not share a secret, and its 24 words fit no other client.
+      // Only account 0 of a 12-word mnemonic derives the encryption secret: accounts must not share
+      // one, and other clients do not support 24 words.
       if (words != null && index.get() == 0 && words.words().split(" ").length == 12) {
         OwnKeys.recover(keyFile.storage().keys(), words);
       }
@@ -171,7 +172,7 @@ public final class KeyCommand extends Command {
     try {
       return SigningKey.of(HexFormat.of().parseHex(hex));
     } catch (IllegalArgumentException e) {
-      // No cause: its message would contain the secret.
+      // Drops the cause, since its message would leak the secret.
       throw new Failure("a key has 64 hex digits, but this has other characters");
     }
   }

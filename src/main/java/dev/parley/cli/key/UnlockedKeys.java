@@ -123,7 +123,7 @@ final class UnlockedKeys {
         out.write(ByteBuffer.wrap(content));
       }
     } catch (IOException | InvalidCipherTextException e) {
-      // The next command asks for the passphrase.
+      // Caching is best-effort: the next command asks for the passphrase again.
     }
   }
 
@@ -139,14 +139,17 @@ final class UnlockedKeys {
     }
   }
 
-  /** Starts the process that deletes an entry. Call it first, or a key could stay forever. */
+  /**
+   * Starts the process that deletes an entry. Call this before writing the entry, or a key could
+   * stay forever.
+   */
   private static void deleteAfter(Path entry, Duration time) throws IOException {
     ProcessBuilder deleting =
         new ProcessBuilder(
             "/bin/sh", "-c", DELETE_LATER, entry.toString(), Long.toString(time.toSeconds()));
     deleting.directory(new File("/")).redirectInput(new File("/dev/null"));
     deleting.redirectOutput(Redirect.DISCARD).redirectError(Redirect.DISCARD);
-    // The environment may contain the passphrase.
+    // Clears the child's environment, which may contain the passphrase.
     deleting.environment().clear();
     deleting.environment().put("PATH", "/usr/bin:/bin");
     deleting.start();

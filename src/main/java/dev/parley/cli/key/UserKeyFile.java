@@ -38,7 +38,7 @@ public final class UserKeyFile {
   private final Supplier<@Nullable Path> passphraseFile;
   private final Supplier<@Nullable String> keep;
 
-  /** Opened on first use. */
+  /** The account, which is opened lazily. */
   private @Nullable Account account;
 
   public UserKeyFile(Command command) {
@@ -161,7 +161,7 @@ public final class UserKeyFile {
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
   public void create(SigningKey key, Wallet.Cost cost) {
     if (ChatStorageImpl.filesBeside(path()).stream().anyMatch(Files::exists)) {
-      // Fails early if they belong to another key.
+      // Fails early if leftover storage files belong to another key.
       ChatStorageImpl left = ChatStorageImpl.beside(path(), key, keys -> keys);
       left.keys().read();
       left.release();

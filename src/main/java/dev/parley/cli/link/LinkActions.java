@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  */
 public record LinkActions(Command command, ParleyClientImpl client, boolean json, boolean yes) {
 
-  /** Prints the link alone, so that a script can take it; the rest goes to standard error. */
+  /**
+   * Prints only the link to standard output, for scripts. The explanation goes to standard error.
+   */
   public void print(NewLink made) {
     command.out().println(json ? LinkFormat.json(made).encode() : made.link().url());
     command.out().flush();
@@ -63,7 +65,7 @@ public record LinkActions(Command command, ParleyClientImpl client, boolean json
     return Await.await(NetworkClient.of(client).names(users));
   }
 
-  /** The address of a link, from that address or from the whole link. */
+  /** Parses a link's address, given either that address or the whole link. */
   public static Address address(String text) {
     return text.contains("#") ? JoinLink.parse(text).key().address() : Address.parse(text);
   }
@@ -99,7 +101,7 @@ public record LinkActions(Command command, ParleyClientImpl client, boolean json
     command.out().flush();
   }
 
-  /** Makes a change. If it would keep very many joins, the user is asked first. */
+  /** Sends a change, asking the user first if it would confirm very many joins. */
   public <T> T confirmingJoins(Function<ParleyClientImpl, Future<T>> change) {
     try {
       return Await.await(change.apply(client));

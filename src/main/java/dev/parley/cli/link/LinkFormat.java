@@ -25,7 +25,7 @@ public final class LinkFormat {
 
   private LinkFormat() {}
 
-  /** What the maker should know about a new link. */
+  /** Describes the limits of a new link to its creator. */
   public static String limits(NewLink made) {
     if (made.needsApproval()) {
       return "Anyone with this link can ask to join, and an admin must approve. It does not expire.";
@@ -51,9 +51,9 @@ public final class LinkFormat {
   }
 
   /**
-   * The lines of a listed link.
+   * Formats an entry of the link list.
    *
-   * @param secret null if the user cannot compute it
+   * @param secret the full link, if the user can derive it
    */
   public static List<String> lines(
       Link link, @Nullable JoinLink secret, Map<Address, String> names) {
@@ -93,7 +93,7 @@ public final class LinkFormat {
   }
 
   /**
-   * @param secret null if the user cannot compute it
+   * @param secret the full link, if the user can derive it
    */
   public static JsonObject json(Link link, @Nullable JoinLink secret) {
     return new JsonObject()
@@ -141,7 +141,7 @@ public final class LinkFormat {
     return name(to.kind(), to.title());
   }
 
-  /** Such as: the announcement group "News". */
+  /** Formats a chat's kind and title, such as: the announcement group "News". */
   public static String name(ChatKind kind, String title) {
     return "the "
         + (kind == ChatKind.CHANNEL ? "announcement group" : kind)

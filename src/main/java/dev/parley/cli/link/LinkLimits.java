@@ -16,7 +16,7 @@ public final class LinkLimits {
   private final Argument<@Nullable Duration> lifetime;
 
   /**
-   * @param exception what the help adds to the default lifetime
+   * @param exception a remark that the help appends to the default lifetime
    */
   public LinkLimits(Command command, LinkOptions defaults, String exception) {
     String defaultLifetime = defaults.lifetime().toDays() + "d" + exception;
@@ -41,7 +41,7 @@ public final class LinkLimits {
     return uses.get() != null || lifetime.get() != null;
   }
 
-  /** The defaults, with what the user has changed. */
+  /** Returns the defaults, overridden by the options that the user has given. */
   public LinkOptions over(LinkOptions defaults) {
     try {
       return new LinkOptions(

@@ -109,7 +109,7 @@ final class LoadConnection {
     try {
       channel.close();
     } catch (IOException e) {
-      // The connection is unusable anyway.
+      // A failed close is ignored, since the connection is being discarded.
     }
     for (int i = 0; i < inFlight; i++) {
       recorder.unanswered(due[(first + i) % due.length]);

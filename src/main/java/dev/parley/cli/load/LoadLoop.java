@@ -14,11 +14,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread that writes prepared requests over many connections and reads the answers.
+ * The load generator's single I/O thread, which writes pre-signed requests over many connections
+ * and reads the responses.
  *
- * <p>With a rate, request n is due at n / rate, regardless of earlier requests, and its latency
- * counts from then. This avoids coordinated omission: a stall counts for every request that had to
- * wait.
+ * <p>With a rate, request n is due at n / rate, regardless of earlier requests, and its latency is
+ * measured from then. This avoids coordinated omission: a stall is charged to every request that
+ * had to wait.
  */
 final class LoadLoop implements AutoCloseable {
 
@@ -99,7 +100,7 @@ final class LoadLoop implements AutoCloseable {
       await(send(end - 1), now);
       now = System.nanoTime();
     }
-    // Without this, a stalled node would look fast.
+    // Counts the unsent backlog as unanswered, or a stalled node would look fast.
     for (; hasBacklog(); sent++) {
       recorder.unanswered(due(sent));
     }
@@ -132,7 +133,7 @@ final class LoadLoop implements AutoCloseable {
     return start + (long) (index * nanosPerRequest);
   }
 
-  /** Waits for answers, not longer than until the next request is due. */
+  /** Waits for responses, at most until the next request is due. */
   private void await(boolean starved, long now) throws IOException {
     if (idle.isEmpty()) {
       selector.select(this::ready, 100);

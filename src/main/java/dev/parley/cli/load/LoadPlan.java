@@ -3,16 +3,16 @@ package dev.parley.cli.load;
 import dev.parley.client.WriteConcern;
 
 /**
- * What a load run does.
+ * The parameters of a load test.
  *
- * @param concern what sends wait for
- * @param connections kept alive at once
+ * @param concern the write concern of sends
+ * @param connections the number of concurrent keep-alive connections
  * @param users the number of users
- * @param chats how many dialogs of theirs are filled and read
- * @param size of a message in bytes
+ * @param chats how many of their dialogs are filled and read
+ * @param size the size of a message in bytes
  * @param binary whether messages are random bytes in {@code control}, not random characters
- * @param plain whether to ask for uncompressed answers, unlike a browser
- * @param prefill how many messages to send before the clock starts
+ * @param plain whether to request uncompressed responses, unlike a browser
+ * @param prefill how many messages to send before measuring
  * @param seed determines the users, so that a later run finds the messages of an earlier one
  */
 public record LoadPlan(
@@ -27,19 +27,19 @@ public record LoadPlan(
     int prefill,
     long seed) {
 
-  /** What the requests are. */
+  /** The workload of a load test. */
   public enum Mode {
-    /** Sends between random users. */
+    /** Sends messages between random users. */
     WRITES,
-    /** The latest 50 messages of random chats. */
+    /** Reads the latest 50 messages of random chats. */
     READS,
     /** 80 % sends, 20 % reads. */
     MIXED,
-    /** Inboxes of 500 conversations. */
+    /** Reads inboxes of 500 conversations. */
     INBOX
   }
 
-  /** Messages that one read asks for. */
+  /** The page size of a read, in messages. */
   public static final int PAGE = 50;
 
   static final int INBOX_LINES = 500;

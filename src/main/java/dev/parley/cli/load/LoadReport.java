@@ -8,19 +8,19 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * What a run measured.
+ * The results of a load test.
  *
- * @param seconds that the measured window took
- * @param throughput successful answers a second, in each interval
- * @param statuses how many requests got which HTTP status
- * @param unanswered requests that got no answer, or were due and never sent
- * @param meanBodyBytes of an answer
- * @param latency of successful answers, from the moment each request was due
- * @param nodeMicros CPU time of the node per request, where its process can be seen
- * @param ownMicros CPU time of the load generator per request
- * @param residentKib memory of the node at the end
- * @param peakKib peak memory of the node
- * @param failures the refused and unanswered requests, by cause
+ * @param seconds the length of the measurement window
+ * @param throughput successful responses per second, in each interval
+ * @param statuses the number of responses by HTTP status
+ * @param unanswered requests that got no response, or were due and never sent
+ * @param meanBodyBytes the mean size of a response body
+ * @param latency the latency of successful requests, from the moment each was due
+ * @param nodeMicros the node's CPU time per request, if its process is visible
+ * @param ownMicros the load generator's CPU time per request
+ * @param residentKib the node's resident memory at the end
+ * @param peakKib the node's peak memory
+ * @param failures the rejected and unanswered requests, by cause
  */
 public record LoadReport(
     double seconds,
@@ -45,7 +45,7 @@ public record LoadReport(
           "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY",
           "0");
 
-  /** What to do about status 429. */
+  /** The advice that is printed after responses with status 429. */
   public static final String RATE_LIMITED =
       "The node's rate limits were hit: raise http.limits.address_rate, ip_rate and ip_mb_per_day, or"
           + " start it with "
@@ -92,9 +92,9 @@ public record LoadReport(
   }
 
   /**
-   * Prints what the processes used.
+   * Prints the CPU and memory usage of the processes.
    *
-   * @param unit what CPU time is divided by: a request or a message
+   * @param unit the unit of work for CPU time: a request or a message
    */
   public void printUsage(PrintWriter out, String unit) {
     out.println("node CPU     " + micros(nodeMicros) + " a " + unit);

@@ -65,7 +65,10 @@ public final class LoadRun {
   }
 
   /**
-   * @param rate requests a second at fixed times; 0 sends as fast as answers arrive
+   * Runs one measurement.
+   *
+   * @param rate requests per second (open loop), or 0 to send as fast as responses arrive (closed
+   *     loop)
    */
   public LoadReport measure(int rate, int seconds) throws IOException {
     progress.printf("measuring for %d s…%n", seconds);

@@ -22,7 +22,7 @@ public final class ProcessUsage {
   Optional<Long> cpuMicros() {
     try {
       String stat = Files.readString(directory.resolve("stat"));
-      // The name before it may hold spaces and parentheses.
+      // Skips the process name, which may contain spaces and parentheses.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       long ticks = Long.parseLong(fields[UTIME]) + Long.parseLong(fields[STIME]);
       return Optional.of(ticks * MICROS_PER_TICK);

@@ -11,7 +11,9 @@ import java.util.Base64;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Whole signed HTTP requests as bytes, so that the run itself has only to write them. */
+/**
+ * Builds complete signed HTTP requests in advance, so that the load loop only has to write bytes.
+ */
 final class RequestBytes {
 
   private static final byte[] NO_BODY = new byte[0];
@@ -34,7 +36,7 @@ final class RequestBytes {
     this.plain = plan.plain();
   }
 
-  /** A message of random content. */
+  /** Builds a request that sends a message with random content. */
   byte[] send(RequestSigner from, Address to, WriteConcern concern, SplittableRandom random) {
     String text = binary ? "" : randomText(random);
     Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
@@ -52,7 +54,7 @@ final class RequestBytes {
     return request("POST", path + concern.query(), signed, body);
   }
 
-  /** The latest 50 messages with {@code peer}. */
+  /** Builds a request for the latest 50 messages with {@code peer}. */
   byte[] latest(RequestSigner user, Address peer) {
     return get(user, "/dialogs/" + peer + "/messages?limit=50");
   }

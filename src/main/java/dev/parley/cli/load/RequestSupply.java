@@ -71,7 +71,6 @@ final class RequestSupply implements AutoCloseable {
     return claimed.getAndAdd(BATCH_SIZE);
   }
 
-  /** Returns the next request. */
   byte @Nullable [] next() {
     if (failure != null) {
       throw failure;

@@ -15,14 +15,14 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads just enough of HTTP/1.1 answers: the status, the error code and where each ends. Bodies are
- * counted, decompressed if necessary, and dropped.
+ * A minimal parser of HTTP/1.1 responses, which extracts the status, the error code and the length.
+ * Bodies are counted, decompressed if necessary, and discarded.
  */
 final class ResponseParser {
 
   /** Receives each parsed response. */
   interface Sink {
-    /** The error code is empty unless the body is an error of the API. */
+    /** Receives one response. The error code is empty unless the body is an API error. */
     void answered(int status, String errorCode, long bodyBytes);
   }
 
@@ -54,7 +54,7 @@ final class ResponseParser {
   /** The body so far, null unless it is compressed or an error. */
   private @Nullable ByteBuffer body;
 
-  /** Consumes all of {@code in} and reports each answer that ends in it. */
+  /** Consumes all of {@code in}, and reports each response that it completes. */
   void feed(ByteBuffer in, Sink sink) {
     while (in.hasRemaining()) {
       if (bodyLeft < 0 && !readHead(in)) {

@@ -68,11 +68,12 @@ public final class SpawnedNode implements AutoCloseable {
             .directory(directory.toFile())
             .redirectError(directory.resolve("stderr").toFile());
     Map<String, String> environment = builder.environment();
-    // With the settings of a real node, the load would reach its peers and its backups.
+    // Drops inherited settings: with those of a real node, the load would reach its peers and
+    // backups.
     environment.keySet().removeIf(name -> name.startsWith("PARLEY_"));
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     environment.merge("JAVA_OPTS", jvmFlags, (inherited, own) -> inherited + " " + own);
-    // Another node may run on this machine.
+    // Uses an ephemeral port, since another node may be running on this machine.
     environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
     if (tls) {
       environment.putAll(certificate.nodeSettings());
@@ -143,7 +144,7 @@ public final class SpawnedNode implements AutoCloseable {
               try (out) {
                 out.lines().forEach(line -> {});
               } catch (IOException | UncheckedIOException e) {
-                // It ends when the process does.
+                // The pipe closes when the child process exits.
               }
             },
             "bench-node-output");
@@ -197,7 +198,7 @@ public final class SpawnedNode implements AutoCloseable {
     try (Stream<Path> files = Files.walk(directory)) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
     } catch (IOException e) {
-      // The system clears its temporary directory.
+      // Leftover files are left to the system's cleanup of its temporary directory.
     }
   }
 }

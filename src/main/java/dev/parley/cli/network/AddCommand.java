@@ -45,7 +45,7 @@ final class AddCommand extends Command implements Runnable {
     if (target.address().equals(session.network().root())) {
       throw new Failure("this is the root key, whose role can't be changed");
     }
-    // Any stranger can wait under the name of a member.
+    // Refuses to promote an unapproved user, who may be a stranger using a member's name.
     if (admin.get() && session.network().waiting().contains(target.address())) {
       throw new Failure(target.address() + " is no member yet, and waits for approval");
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Removes people from the closed groups in which the user is an admin. One failure stops no other.
+ * Removes people from the closed groups that the user administers. A failure in one group does not
+ * stop the others.
  */
 final class GroupRemoval {
 
@@ -26,7 +27,9 @@ final class GroupRemoval {
     this.groups = new OwnGroups(session.link().client());
   }
 
-  /** Returns false if something failed. It has printed what. */
+  /**
+   * Removes the people from each group. Prints any failures, and returns false if there were some.
+   */
   boolean remove(Set<Address> people) {
     for (Conversation group :
         attempt(groups.closed(), "Cannot list your groups").orElse(List.of())) {

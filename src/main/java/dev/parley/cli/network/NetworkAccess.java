@@ -73,13 +73,14 @@ final class NetworkAccess {
       return BlockingClient.blocking(options(root(), Optional::empty));
     }
     Account user = new UserKeyFile(command, this::userKey, passphraseFile).account();
-    // The device keeps the user's removals from groups, so that no node can hide them later.
+    // Uses the user's storage, which records removals from groups so that no node can hide them
+    // later.
     return BlockingClient.blocking(options(user.key(), user::node), user.storage());
   }
 
   /**
-   * Returns null if the root key signs. An option that leads to it counts more than the
-   * environment.
+   * Returns the user's key file, unless the root key signs. An option that selects the root key
+   * overrides the environment.
    */
   private @Nullable Path userKey() {
     return key.get() != null || data.named() != null || rootKey.get() != null
@@ -87,7 +88,10 @@ final class NetworkAccess {
         : UserKeyFile.inEnvironment(command.terminal()).orElse(null);
   }
 
-  /** Whether the node has the key that signs, and so can act for it later. */
+  /**
+   * Whether the command signs with the root key that the node holds, so that the node can act for
+   * it later.
+   */
   boolean usesKeyOfNode() {
     return userKey() == null && rootKey.get() == null;
   }

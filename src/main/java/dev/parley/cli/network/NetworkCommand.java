@@ -35,7 +35,7 @@ public final class NetworkCommand extends Command {
       command.out().println(json ? Printable.json(object) : text);
     }
 
-    /** Waits for a step whose failure does not end the command: it prints why, and is empty. */
+    /** Waits for an optional step. On failure, prints a warning and returns empty. */
     <T> Optional<T> orWarn(Future<T> step, String problem) {
       return link.await(
           step.map(Optional::ofNullable)

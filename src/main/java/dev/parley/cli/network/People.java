@@ -28,7 +28,7 @@ final class People {
 
   private final Session session;
 
-  /** Loaded when the first name is looked up. */
+  /** All people and nodes, loaded lazily at the first lookup by name. */
   private @Nullable List<Person> all;
 
   People(Session session) {
@@ -78,7 +78,10 @@ final class People {
     return LinkFormat.user(person.address(), person.name()) + "  " + person.standing();
   }
 
-  /** With former members: else the name of a removed person could select a namesake. */
+  /**
+   * Returns all candidates, including former members, so that a removed person's name does not
+   * silently select a namesake.
+   */
   private List<Person> all() {
     if (all == null) {
       all = new ArrayList<>();

@@ -23,7 +23,7 @@ import java.util.Set;
 /** {@code parley network remove}: removes a person or a node, or revokes a link. */
 final class RemoveCommand extends Command implements Runnable {
 
-  /** How many of the people whom somebody has let in are named. */
+  /** The maximum number of invitees that are listed by name. */
   private static final int SHOWN = 50;
 
   private final NetworkCommand parent;
@@ -143,7 +143,10 @@ final class RemoveCommand extends Command implements Runnable {
     return invitees;
   }
 
-  /** The same for a link, and for a person, node or link that is gone already. */
+  /**
+   * Revokes a link, or handles a target that is already removed. Returns the people removed with
+   * it.
+   */
   private List<Address> revoke(Session session, Address target) {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
     List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();

@@ -25,7 +25,10 @@ record Target(Address address, boolean isNode) {
     return new Target(node, true);
   }
 
-  /** What looks like an address is never a name, so nobody can pose as another by a name. */
+  /**
+   * Whether a text is to be looked up as a name. One that looks like an address never is, which
+   * prevents impersonation.
+   */
   static boolean isName(String text) {
     return !isAddressOrLink(text) && nodeAddress(text) == null;
   }
@@ -38,7 +41,7 @@ record Target(Address address, boolean isNode) {
     return text.startsWith("0x") || text.contains("#join=");
   }
 
-  /** Returns null if the text is no peer id of a node. */
+  /** Returns a node's address, if the text is its peer id. */
   private static @Nullable Address nodeAddress(String text) {
     try {
       return Signatures.addressOf(NodeId.parse(text));

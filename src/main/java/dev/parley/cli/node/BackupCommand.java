@@ -83,7 +83,8 @@ public final class BackupCommand extends Command implements Callable<Integer> {
       printCopy(job.noteCopy());
       return 0;
     }
-    // If the directory of the settings is missing, its disk may not be mounted.
+    // Creates the target only if --to names it. A missing configured directory may mean that its
+    // disk is not mounted.
     if (to.get() != null) {
       job.createTarget();
     }

@@ -15,7 +15,7 @@ final class BlockedThreads {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockedThreads.class);
 
-  /** Shorter delays are only visible in the metrics. */
+  /** The shortest blocking that is logged. Shorter ones appear only in the metrics. */
   private static final long MIN_DELAY = TimeUnit.SECONDS.toNanos(1);
 
   private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);

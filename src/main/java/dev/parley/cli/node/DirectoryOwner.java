@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets root run a command as the user who owns a data directory. The node could not write the files
- * that root creates there, and giving them away afterwards would not survive a kill. And that user
- * could redirect root's writes with links.
+ * Drops privileges: lets root run a command as the owner of a data directory. The node could not
+ * write files that root creates there, and a later chown would not survive a kill. The owner could
+ * also redirect root's writes with symlinks.
  */
 final class DirectoryOwner {
 
@@ -37,7 +37,10 @@ final class DirectoryOwner {
     this.group = group;
   }
 
-  /** The owner, if this is a process of root on Linux, and the directory is another user's. */
+  /**
+   * Returns the data directory's owner, if this process runs as root on Linux and the owner is
+   * another user.
+   */
   static Optional<DirectoryOwner> ifRoot(DataSettings settings) throws IOException {
     Path data = settings.data();
     if (!Files.isDirectory(data) || !Files.exists(THIS_PROCESS)) {
@@ -49,7 +52,7 @@ final class DirectoryOwner {
         : Optional.empty();
   }
 
-  /** Whether the owner has this path, or a directory above it. */
+  /** Whether the owner owns this path or one of its ancestors. */
   boolean controls(Path path) throws IOException {
     for (Path part = path.toAbsolutePath(); part != null; part = part.getParent()) {
       if (Files.exists(part) && id(part, "uid") == user) {
@@ -72,18 +75,19 @@ final class DirectoryOwner {
   int run(Command command, Redirect input, String... omitted)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("setpriv", "--reuid=" + user, "--regid=" + group));
-    // With these, the command ends when this process does, and gets no rights back.
+    // These flags kill the child when this process exits, and keep it from regaining privileges.
     words.addAll(List.of("--clear-groups", "--pdeathsig=KILL", "--no-new-privs"));
     words.addAll(java());
     words.add(command.spec().name());
     words.add(DATA + "=" + settings.data().toAbsolutePath());
     words.addAll(options(command, List.of(omitted)));
     ProcessBuilder process = new ProcessBuilder(words).inheritIO().redirectInput(input);
-    // The owner can read this environment, but perhaps not the file of settings.
+    // Rebuilds the child's environment, since the owner can read it but perhaps not the settings
+    // file.
     process.environment().keySet().removeIf(name -> !name.matches("PATH|LANG|LC_.*|TZ|TERM"));
     process.environment().putAll(settings.variables());
     try {
-      // The owner may have no access to the working directory.
+      // Starts in the root directory, since the owner may have no access to the working directory.
       return process.directory(new File("/")).start().waitFor();
     } catch (IOException e) {
       String owner = Files.getOwner(settings.data()).getName();
@@ -94,7 +98,9 @@ final class DirectoryOwner {
     }
   }
 
-  /** This program with its options for Java, but without the launcher's cache, which is root's. */
+  /**
+   * Returns this program's Java command line, without the launcher's cache, which belongs to root.
+   */
   private static List<String> java() {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -83,7 +83,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     if (after.get() != null && !CURSOR.matcher(after.get()).matches()) {
       throw wrongUsage("--after needs a cursor that --follow has written");
     }
-    // Fails now, and not after hours of old records.
+    // Checks the operator key now, rather than failing after a long export of old records.
     operator.require();
     FeedWriter feed = new FeedWriter(this::print);
     String cursor = after.get();
@@ -141,7 +141,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
     long nowMs = System.currentTimeMillis();
     records.forEach(
         record -> {
-          // A node that was off has not deleted it yet.
+          // Skips expired messages, which a stopped node has not deleted yet.
           if (!(record instanceof Message message && message.directive().hasPassed(nowMs))) {
             writer.accept(record);
           }
@@ -156,7 +156,7 @@ public final class ExportCommand extends Command implements Callable<Integer> {
   }
 
   private void writeFile(RecordSnapshot records, StoreOptions options, Path file) {
-    // Renaming the new file would replace a device, a pipe or a link itself.
+    // Checks for a device, a pipe or a symlink, which the atomic rename would replace.
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
         && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Failure(file + " is not a regular file: name one, or redirect the output");

@@ -11,7 +11,7 @@ import dev.parley.node.config.UrlFile;
 import dev.parley.node.export.FeedWriter;
 import java.io.PrintWriter;
 
-/** Asks the node of a data directory for its new records, for ever. It outlasts restarts. */
+/** Polls the node of a data directory for new records indefinitely, across restarts of the node. */
 final class Follower {
 
   private static final long POLL_MS = 200;
@@ -37,7 +37,7 @@ final class Follower {
   void follow(String after) throws InterruptedException {
     cursor = after;
     while (true) {
-      // After a restart, the node may have another port.
+      // Reads the URL file again, since a restarted node may use another port.
       if (UrlFile.read(operator.directory()).isPresent()) {
         readWhileReachable();
       }

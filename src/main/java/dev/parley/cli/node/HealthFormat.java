@@ -46,7 +46,10 @@ final class HealthFormat {
     return seen.getJsonArray(name).stream().map(JsonObject.class::cast).toList();
   }
 
-  /** The operator's browser is seldom on the server, so links use the public URL if that works. */
+  /**
+   * Returns the base URL of documentation links. Prefers a working public URL, since the operator's
+   * browser is rarely on the server.
+   */
   private static URI documentation(JsonObject seen, URI asked) {
     String url = seen.getJsonObject("node").getString("url");
     boolean lacksCertificate =
@@ -69,7 +72,10 @@ final class HealthFormat {
     }
   }
 
-  /** A missing or expiring certificate is among the problems. */
+  /**
+   * Prints the certificate's issuer and expiry. A missing or expiring one is reported separately,
+   * as a problem.
+   */
   private void certificate(@Nullable JsonObject certificate) {
     if (certificate != null) {
       String day = DAY.format(Instant.ofEpochMilli(certificate.getLong("expires")));
@@ -88,7 +94,7 @@ final class HealthFormat {
     link(docs, problem);
   }
 
-  /** Begins with a sign for the level. */
+  /** Prints a list item, prefixed with a symbol for its severity. */
   private void item(String level, String text) {
     String sign =
         switch (level) {

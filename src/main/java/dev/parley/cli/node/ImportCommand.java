@@ -64,7 +64,8 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     if (from.get() == null && terminal().isAttended()) {
       throw wrongUsage("name a file with --from, or redirect the input");
     }
-    // With a wrong retention, messages would be dropped that the node keeps.
+    // Requires valid settings, since a wrong retention would drop messages that the node should
+    // keep.
     DataSettings settings = operator.dataDirectory().validSettings();
     Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(settings);
     try (InputStream in = from.get() == null ? System.in : Files.newInputStream(from.get())) {
@@ -96,14 +97,17 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
     NodeFiles.requireDirectory(data);
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
-      // This stores the time. After a kill, the node would take the time of the newest message for
-      // it, and warn that its clock has jumped.
+      // Persists the current time. Otherwise, after a kill, the node would infer it from the newest
+      // message and warn of a clock jump.
       store.expire(0);
       return run(file, records -> store(store, options, records));
     }
   }
 
-  /** Before the first record, so that no kill leaves private records in an unprotected node. */
+  /**
+   * Marks the data directory as part of a private network. This precedes the first record, so that
+   * a kill cannot leave private records in a node without access control.
+   */
   private void adopt(DataSettings settings, Hash network) {
     Path data = settings.data();
     NodeFiles.requireDirectory(data);
@@ -149,7 +153,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
         .run(file, read -> progress.show(() -> read + " records read"));
   }
 
-  /** Prints the summary, and then fails unless all was well. */
+  /** Prints the summary, and then fails if the import had errors. */
   private void report(ImportSummary summary) {
     summary
         .refusals()

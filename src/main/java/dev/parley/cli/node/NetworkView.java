@@ -19,7 +19,10 @@ final class NetworkView {
   private static final int WIDTH = 79;
   private static final String INDENT = "      ";
 
-  /** The kinds whose columns fit. Any kind that differs also gets a line of its own. */
+  /**
+   * The sync domains that fit as table columns. Any domain that is out of sync also gets its own
+   * line.
+   */
   private static final List<String> DOMAINS =
       Stream.of(Domain.values()).limit(4).map(Domain::kind).toList();
 
@@ -36,7 +39,7 @@ final class NetworkView {
     this.peers = objects(network.getJsonArray("peers"));
   }
 
-  /** Formats an answer of {@code GET /node}. */
+  /** Formats a response to {@code GET /node}. */
   static List<String> of(JsonObject node) {
     try {
       NetworkView view = new NetworkView(node);
@@ -95,7 +98,7 @@ final class NetworkView {
         + ", %d in the mesh, %d in sync at the last comparison".formatted(meshed, equal);
   }
 
-  /** Whether the answer includes the ids of the peers. */
+  /** Whether the response includes the peer ids. */
   private boolean isNamed() {
     return peers.stream().allMatch(peer -> peer.containsKey("peer_id"));
   }

@@ -155,7 +155,10 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     inviteOperator(settings, node);
   }
 
-  /** Not a field: the help creates this command too, and should not start the logging library. */
+  /**
+   * Looks up the logger lazily, since printing the help also creates this command and should not
+   * initialize logging.
+   */
   private static Logger log() {
     return LoggerFactory.getLogger(NodeCommand.class);
   }
@@ -190,7 +193,10 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** The browser keeps the key for one origin, so it must be the one that people use. */
+  /**
+   * Returns the web client's URL. It must be the public origin, since a browser stores the user's
+   * key per origin.
+   */
   private static String page(NodeOptions options, Parley node) {
     if (options.membership().url() != null) {
       return options.membership().url().toString().replaceFirst("/$", "");

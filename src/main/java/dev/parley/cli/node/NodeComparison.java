@@ -48,7 +48,7 @@ final class NodeComparison {
     this.against = against;
   }
 
-  /** Runs the comparison; true if both have the same records. */
+  /** Runs the comparison, and returns whether the two nodes are in sync. */
   boolean run(ComparisonFormat format) {
     try (BlockingClient link = BlockingClient.anonymous(node)) {
       ParleyClientImpl second =
@@ -82,7 +82,7 @@ final class NodeComparison {
                 found -> link.vertx().executeBlocking(() -> print(format, found))));
   }
 
-  /** Not on the event loop, since the reader of the output may be slow. */
+  /** Prints differences. It must not run on the event loop, since the output may block. */
   private static @Nullable Void print(ComparisonFormat format, List<Difference> found) {
     found.forEach(format::print);
     return null;

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class OperatorComparison {
 
-  /** Longer than a node waits for its comparison. */
+  /** The request timeout, which exceeds the node's own timeout for a comparison. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final URI node;
@@ -33,7 +33,7 @@ final class OperatorComparison {
     this.against = against;
   }
 
-  /** Runs the comparison; true if both have the same records. */
+  /** Runs the comparison, and returns whether the two nodes are in sync. */
   boolean run(SigningKey operator, boolean json, Consumer<String> out) {
     JsonObject found = ask(operator, peerId());
     List<String> lines = json ? List.of(found.encode()) : ResponseReader.read(found, this::lines);

@@ -31,7 +31,9 @@ final class OperatorKeyFile {
     this(command, true);
   }
 
-  /** For a command that needs the data directory itself, and so has no use for a user's key. */
+  /**
+   * Creates the options for a command that works on the data directory, and so accepts no user key.
+   */
   static OperatorKeyFile ofDataDirectory(Command command) {
     return new OperatorKeyFile(command, false);
   }
@@ -58,7 +60,7 @@ final class OperatorKeyFile {
                 "A file whose first line is the passphrase of --key.");
   }
 
-  /** The data directory. */
+  /** Returns the data directory given by {@code --data}. */
   @Nullable Path data() {
     return data.named();
   }

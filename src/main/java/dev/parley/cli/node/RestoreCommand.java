@@ -128,7 +128,10 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
     return name == null || name.equals(backup.name()) || name.matches("0*" + backup.number());
   }
 
-  /** A new server may have backed up its own empty network before the old backups were copied. */
+  /**
+   * Refuses to choose among backups of different nodes. A new server may have backed up its own
+   * empty network before the old backups were copied.
+   */
   private void requireOneNode(List<Backup> backups) {
     Map<String, String> newest = new LinkedHashMap<>();
     for (Backup backup : backups) {

@@ -22,10 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The node that has a data directory open, which reads, stores and compacts for a command. */
+/**
+ * A client of the running node that has a data directory open. Commands read, store and compact
+ * through it.
+ */
 final class RunningNode implements AutoCloseable {
 
-  /** Half of the default limit of a body. A larger record goes alone. */
+  /** The batch size of a request: half of the default body limit. A larger record is sent alone. */
   private static final int BODY_BYTES = 128 * 1024;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -46,7 +49,7 @@ final class RunningNode implements AutoCloseable {
     link = BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), TIMEOUT));
   }
 
-  /** Applies records in order, as those of another node. */
+  /** Stores records in order, as if they came from a peer. */
   List<Outcome> store(List<SignedRecord> records) {
     JsonArray results = new JsonArray();
     JsonArray entries = new JsonArray();

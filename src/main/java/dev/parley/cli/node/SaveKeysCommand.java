@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** {@code parley save-keys}: prints what a new server needs to take the place of this node. */
+/**
+ * {@code parley save-keys}: prints the keys that a replacement server needs for disaster recovery.
+ */
 public final class SaveKeysCommand extends Command implements Callable<Integer> {
 
   private final DataDirectory data = new DataDirectory(this);
@@ -42,7 +44,7 @@ public final class SaveKeysCommand extends Command implements Callable<Integer> 
     if (keys.root() == null) {
       return 0;
     }
-    // Whoever only looks at the words must not lose the copy in the backups.
+    // Asks for confirmation first, since backups omit the root key once it is marked as saved.
     if (terminal().isAttended()) {
       confirm("Have you printed or copied these words?");
     }

@@ -82,7 +82,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
         try {
           show(link.await(link.client().signedStatus()));
         } catch (UnreachableException e) {
-          // The node may be restarting.
+          // Keeps watching after a failure, since the node may be restarting.
           err().println(Printable.of(String.valueOf(e.getMessage())));
         }
         TimeUnit.SECONDS.sleep(watch.get());
@@ -100,7 +100,10 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Operators see who the peers are, others only how many there are and what they hold. */
+  /**
+   * Connects with the operator key if it is available, since only operators see the identities of
+   * peers.
+   */
   private BlockingClient client() {
     SigningKey key = operator.find().orElseGet(SigningKey::random);
     return BlockingClient.blocking(ClientOptions.of(node.get(), key));

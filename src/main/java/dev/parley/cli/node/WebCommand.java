@@ -22,10 +22,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code parley web}: the web client of this program, for a node that somebody else runs. */
+/**
+ * {@code parley web}: serves this program's own copy of the web client, for a node that somebody
+ * else runs.
+ */
 public final class WebCommand extends Command implements Callable<Integer> {
 
-  /** Below the range of ephemeral ports. */
+  /** The start of the default port range, which lies below the ephemeral ports. */
   private static final int FIRST_PORT = 20_000;
 
   private static final int PORTS = 10_000;
@@ -55,7 +58,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
       throw new Failure("this program was built without the web client");
     }
     try {
-      // Never closed: it runs until the process is stopped.
+      // The client is never closed, since it serves until the process is stopped.
       BlockingClient link = BlockingClient.anonymous(node.get());
       int chosen = port.get() == null ? usualPort(node.get()) : port.get();
       announce(serve(link, new WebClientVerticle(node.get(), chosen), chosen), link);
@@ -96,7 +99,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
     try {
       link.await(link.client().node());
     } catch (UnreachableException e) {
-      // The page works offline, and sends when the node is reachable again.
+      // Only warns, since the web client works offline and sends once the node is reachable.
       err().println(Printable.of(String.valueOf(e.getMessage())));
     }
     err().println("You receive messages while this runs. Ctrl-C ends it.");
@@ -119,7 +122,7 @@ public final class WebCommand extends Command implements Callable<Integer> {
           .redirectError(Redirect.DISCARD)
           .start();
     } catch (IOException e) {
-      // There is no such program.
+      // No browser launcher is installed, so the user has to open the printed URL.
     }
   }
 

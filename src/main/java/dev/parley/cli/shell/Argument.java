@@ -45,7 +45,6 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return this;
   }
 
-  /** Makes an option required. */
   public Argument<T> required() {
     option().required(true);
     return this;
@@ -67,7 +66,6 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return this;
   }
 
-  /** Makes a positional parameter optional. */
   public Argument<T> optional() {
     requireNonNull(parameter).required(false).arity(parameter.arity().min(0));
     return this;
@@ -78,7 +76,10 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return spec;
   }
 
-  /** The value. If it is not given and has no default: false, an empty list, or null. */
+  /**
+   * Returns the parsed value. An absent argument without a default is false, an empty list, or
+   * null.
+   */
   @Override
   @SuppressWarnings("NullAway") // T is nullable if the argument may be absent.
   public T get() {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A client for commands, which wait for each answer. */
+/** A synchronous facade of the client for CLI commands, which wait for each response. */
 public final class BlockingClient implements AutoCloseable {
 
   /** The Vert.x instance, unless the client runs without an event loop. */
@@ -64,14 +64,16 @@ public final class BlockingClient implements AutoCloseable {
     return new BlockingClient(null, ParleyClientImpl.blocking(options), storage);
   }
 
-  /** The same for a command that does not chat, and so stores nothing and stays at its node. */
+  /**
+   * Opens a blocking client without local storage or node discovery, for commands that do not chat.
+   */
   public static BlockingClient blocking(ClientOptions options) {
     return blocking(options, null);
   }
 
   /**
-   * Prints a line at the end if the client had to go on at a node that it had learned, or has asked
-   * for keys.
+   * Enables a notice on close if the client has failed over to a discovered node, or has requested
+   * keys.
    */
   public BlockingClient reportingTo(PrintWriter err) {
     this.err = err;
@@ -91,7 +93,6 @@ public final class BlockingClient implements AutoCloseable {
     return Access.PRIVATE.toString().equals(await(client.status()).getValue("access"));
   }
 
-  /** The same client for chatting. */
   public ChatClientImpl chat() {
     return requireNonNull(chat);
   }
@@ -101,7 +102,6 @@ public final class BlockingClient implements AutoCloseable {
     return new NameResolver(chat());
   }
 
-  /** The same client with encryption. */
   public EncryptedClient encrypted() {
     return encrypted;
   }
@@ -125,17 +125,17 @@ public final class BlockingClient implements AutoCloseable {
     return names;
   }
 
-  /** What the user's devices agree on, as far as this one knows. */
+  /** Returns the local copy of the settings shared between the user's devices. */
   public SharedSettings settings() {
     return await(chat().devices().settings());
   }
 
-  /** Exchanges that with the other devices, if a node answers. */
+  /** Syncs the shared settings with the user's other devices, ignoring failures. */
   public void sync() {
     await(chat().devices().sync().otherwiseEmpty());
   }
 
-  /** The same if something is unsent, or the last check was hours ago. */
+  /** Syncs the shared settings if there are unsent changes, or the last check was hours ago. */
   public void syncIfDue() {
     await(chat().devices().syncIfDue());
   }
@@ -170,7 +170,7 @@ public final class BlockingClient implements AutoCloseable {
       err.flush();
     }
     await(chat == null ? client.close() : chat.close());
-    // Not chained to the line above: that future completes on an event loop that is closed here.
+    // Closes Vert.x separately, since a chained future would complete on the closed event loop.
     if (vertx != null) {
       await(vertx.close());
     }

@@ -14,18 +14,18 @@ public final class DataDirectory {
   private final Argument<@Nullable Path> option;
   private @Nullable DataSettings settings;
 
-  /** Declares the option. */
+  /** Declares the {@code --data} option on a command. */
   public DataDirectory(Command command) {
     this(command, command.option("--data", "DIR", Path.class, HELP));
   }
 
-  /** For a command that declares the option itself. */
+  /** Uses a {@code --data} option that the command has declared itself. */
   public DataDirectory(Command command, Argument<@Nullable Path> option) {
     this.command = command;
     this.option = option;
   }
 
-  /** The value of the option. */
+  /** Returns the directory given by {@code --data}. */
   public @Nullable Path named() {
     return option.get();
   }
@@ -34,7 +34,7 @@ public final class DataDirectory {
     return named() == null ? settings().data() : named();
   }
 
-  /** The node's settings. If they have a mistake, the first call prints a warning. */
+  /** Returns the node's settings. If they are invalid, the first call prints a warning. */
   public DataSettings settings() {
     if (settings == null) {
       settings = DataSettings.load(command.terminal().environment(), named());
@@ -47,7 +47,9 @@ public final class DataDirectory {
     return settings;
   }
 
-  /** Fails for a mistake in the settings. Call it before the other methods. */
+  /**
+   * Returns the node's settings, and fails if they are invalid. Call this before the other methods.
+   */
   public DataSettings validSettings() {
     settings = DataSettings.load(command.terminal().environment(), named());
     if (settings.mistake() != null) {

@@ -80,7 +80,6 @@ public interface LineConsole extends AutoCloseable {
         .orElseGet(() -> new Plain(command.terminal(), command.out()));
   }
 
-  /** Whether it is an interactive terminal. */
   boolean isInteractive();
 
   @Override

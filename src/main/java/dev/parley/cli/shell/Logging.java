@@ -21,7 +21,7 @@ public final class Logging {
 
   private static final String TEXT = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n";
 
-  /** With the name of the class, for developers. */
+  /** The log pattern for developers, which includes the class name. */
   private static final String DETAILED = TEXT.replace("%msg", "%logger{0} %msg");
 
   private static final String CONSOLE = "console";
@@ -29,8 +29,8 @@ public final class Logging {
   private Logging() {}
 
   /**
-   * Sets up logging for a command. It isn't a file on the class path, which would also configure
-   * programs that embed a node, and takes a fifth of a node's start to read.
+   * Configures logging programmatically. A file on the class path would also affect programs that
+   * embed a node, and would slow down startup.
    */
   public static void configure(String level, boolean json) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -76,7 +76,8 @@ public final class Logging {
         new AppenderBase<>() {
           @Override
           protected void append(ILoggingEvent event) {
-            // At lower levels, libraries log optional classes that they can't load.
+            // Only the error level is watched, since libraries log missing optional classes at
+            // lower levels.
             if (event.getLevel() == Level.ERROR
                 && event.getThrowableProxy() instanceof ThrowableProxy logged
                 && logged.getThrowable() instanceof Error error) {
@@ -95,12 +96,13 @@ public final class Logging {
   /** Raises the log level of noisy libraries. */
   private static void silenceLibraries(LoggerContext context, Level level) {
     if (level.isGreaterOrEqual(Level.INFO)) {
-      // It warns of lost data whenever a member dies, but it only has the routes of the event bus.
+      // Infinispan warns of data loss whenever a cluster member dies, but it stores only event bus
+      // routes.
       context.getLogger("org.infinispan").setLevel(Level.ERROR);
       context.getLogger("org.infinispan.CLUSTER").setLevel(Level.OFF);
       context.getLogger("org.jboss").setLevel(Level.WARN);
       context.getLogger("org.jgroups").setLevel(Level.WARN);
-      // BlockedThreads logs the same in plain words.
+      // BlockedThreads replaces Vert.x's own blocked-thread warnings.
       context.getLogger("io.vertx.core.internal.threadchecker").setLevel(Level.OFF);
       context.getLogger("io.vertx.core.impl.BlockedThreadChecker").setLevel(Level.OFF);
     }

@@ -56,8 +56,8 @@ public final class NativeLibraries {
   }
 
   /**
-   * Tells the driver where SQLite is in the launcher's cache. Without one, it loads the library
-   * now.
+   * Points the SQLite driver to the library in the launcher's cache, or loads the library now if
+   * there is no cache.
    */
   public static void prepareSqlite() {
     if (System.getProperty(SQLITE_PATH) != null || System.getProperty(SQLITE_TEMPORARY) != null) {
@@ -75,7 +75,7 @@ public final class NativeLibraries {
     }
   }
 
-  /** If it fails, the database says so when it is opened. */
+  /** Loads the SQLite library. A failure is reported later, when the database is opened. */
   private static boolean loadSqlite(Path parent) {
     try (NativeDirectory directory = NativeDirectory.in(parent)) {
       System.setProperty(SQLITE_TEMPORARY, directory.path().toString());

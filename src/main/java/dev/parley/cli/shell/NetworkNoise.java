@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps strangers from filling the log. Netty and Vert.x log some mistakes of clients as errors,
- * such as a wrong start of HTTP/2. So each of their classes gets a few lines, then one a minute.
+ * Rate-limits library log output, against log flooding. Netty and Vert.x log some client mistakes
+ * as errors, such as a bad HTTP/2 preface. Each of their loggers gets a short burst, then one line
+ * a minute.
  */
 final class NetworkNoise extends Filter<ILoggingEvent> {
 
@@ -41,7 +42,8 @@ final class NetworkNoise extends Filter<ILoggingEvent> {
   }
 
   /**
-   * Vert.x 5.2 throws if an HTTP/2 connection breaks while it refuses a stream. No harm is done.
+   * Recognizes the harmless exception that Vert.x 5.2 throws if an HTTP/2 connection breaks while
+   * it refuses a stream.
    */
   private static boolean isRefusedStream(@Nullable IThrowableProxy thrown) {
     if (thrown == null

@@ -5,7 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Prints a line about long work every few seconds. Short work prints none. For one thread. */
+/**
+ * Throttles progress output to a line every few seconds, so short tasks print none. Not
+ * thread-safe.
+ */
 public final class Progress {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);

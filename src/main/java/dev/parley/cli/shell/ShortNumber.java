@@ -10,7 +10,7 @@ public final class ShortNumber {
 
   private ShortNumber() {}
 
-  /** At most four characters up to a billion: 999, 1.2k, 345k, 1.2M. */
+  /** Formats a count below a billion in at most four characters: 999, 1.2k, 345k, 1.2M. */
   public static String number(long value) {
     if (value < 1_000) {
       return Long.toString(value);
@@ -26,7 +26,7 @@ public final class ShortNumber {
         Locale.ROOT, scaled < 9.95 ? "%.1f%c" : "%.0f%c", scaled, units.charAt(unit));
   }
 
-  /** From milliseconds to days; a dash for none. */
+  /** Formats a duration in a unit from milliseconds to days, or a dash if it is absent. */
   public static String time(@Nullable Long millis) {
     if (millis == null) {
       return NONE;
@@ -41,12 +41,11 @@ public final class ShortNumber {
     return hours < 48 ? hours + "h" : number(hours / 24) + "d";
   }
 
-  /** Formats an age. */
   public static String age(long millis) {
     return millis < 1_000 ? "<1s" : time(millis);
   }
 
-  /** A measured time; a dash for none. */
+  /** Formats a time measured in microseconds, or a dash for 0. */
   public static String micros(long micros) {
     if (micros == 0) {
       return NONE;

@@ -15,7 +15,7 @@ public final class ShutdownHook implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // It is running.
+      // The JVM is already shutting down, so the hook cannot be removed.
     }
   }
 }

@@ -19,7 +19,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
  */
 public final class WarningsOnly implements SLF4JServiceProvider {
 
-  /** Call it before anything logs. */
+  /** Installs this provider. Call it before the first logger is created. */
   public static void install() {
     System.setProperty("slf4j.provider", WarningsOnly.class.getName());
     System.setProperty("slf4j.internal.verbosity", "WARN");

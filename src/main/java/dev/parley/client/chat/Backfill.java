@@ -35,9 +35,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run that catches up with many chats, the newest messages of all chats first. The next run
- * skips what this one has fetched, since it is equal at the node and on the device. The methods
- * block.
+ * One run that downloads the history of many chats, newest messages first across all chats. A later
+ * run skips the ranges that are already in sync with the node. The methods block.
  */
 final class Backfill {
 
@@ -47,17 +46,17 @@ final class Backfill {
   private final int pageSize;
   private final BooleanSupplier isWanted;
 
-  /** The passes that are not done, the one that has come least far first. */
+  /** The unfinished catch-up passes, ordered so that the one with the least progress runs next. */
   private final Queue<CatchUp> left =
       new PriorityQueue<>(Comparator.comparing(CatchUp::reached).reversed());
 
   private int done;
 
-  /** Why the first chat failed. The others are still fetched. */
+  /** The first failure of a chat. The backfill continues with the other chats. */
   private @Nullable RuntimeException failure;
 
   /**
-   * @param isWanted the run ends after the present step when this is false
+   * @param isWanted returns false to cancel the backfill after the current step
    */
   Backfill(ChatReader reader, int pageSize, BooleanSupplier isWanted) {
     this.reader = reader;
@@ -86,7 +85,7 @@ final class Backfill {
     if (!isListWhole || done < accepted.size()) {
       return coverage.progress();
     }
-    // The client may be at another node by now.
+    // Reads the status again, since the client may have failed over to another node.
     long retentionMs = ReadReceipt.retentionOf(requireCaughtUpNode()).toMillis();
     return coverage.addCovered(
         List.of(
@@ -95,7 +94,7 @@ final class Backfill {
                 Instant.ofEpochMilli(listedMs))));
   }
 
-  /** Fetches what was written from a time on, in all chats. */
+  /** Fetches the messages of all chats that were written since a time. */
   void fetchSince(long sinceMs) {
     Listing listing = sync.listing();
     listing.fetchBoth(Conversations.MAX_CHATS, Conversations.MAX_CHATS);
@@ -111,7 +110,7 @@ final class Backfill {
     run(chats, sinceMs, () -> {});
   }
 
-  /** A node that is catching up would pass off a part of a chat as all of it. */
+  /** Fails if the node is still syncing, since its partial history would look complete. */
   private JsonObject requireCaughtUpNode() {
     if (await(plain.isCatchingUp())) {
       throw new RefusedException(
@@ -120,7 +119,10 @@ final class Backfill {
     return await(plain.status());
   }
 
-  /** The chats of fellow members count as accepted, and those of blocked users as requests. */
+  /**
+   * Selects the accepted chats. This includes chats with co-members, and excludes those of blocked
+   * users.
+   */
   private List<Recipient> acceptedAmong(Collection<Conversation> rows) {
     StoreView view = reader.view();
     Set<Recipient> requests =
@@ -130,7 +132,7 @@ final class Backfill {
             .collect(Collectors.toSet());
     requests.removeAll(new CoMemberChats(reader.client).among(requests));
     return rows.stream()
-        // The user's own dialog may have only the messages between devices.
+        // The user's own dialog may contain nothing but device-to-device messages.
         .filter(
             row ->
                 !plain.address().equals(row.peer())
@@ -195,7 +197,7 @@ final class Backfill {
     failure = failure == null ? cause : failure;
   }
 
-  /** Whether a failure is not the fault of one chat. */
+  /** Whether a failure affects all chats rather than a single one. */
   static boolean isGeneral(@Nullable Throwable cause) {
     return Retries.isTemporary(cause)
         || cause instanceof UncheckedIOException

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What blocking hides: the dialog with a blocked user, the name of that user, what that user writes
- * in groups, and the groups to which that user has added this one, until they are accepted. The
- * messages of a chat that the user has deleted are hidden too.
+ * The filter for blocked users. It hides their dialogs, names and group messages, and the groups to
+ * which they have added the user, until the user accepts those. It also hides the messages of chats
+ * that the user has deleted.
  */
 record Blocking(Address self, Set<Address> users, SharedSettings settings) {
 
@@ -40,8 +40,8 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
   }
 
   /**
-   * A change of members stays visible, since it decides who can read, and so does a new timer or
-   * history setting. A new title, description or pin is only text.
+   * Whether to hide a blocked user's op. Titles, descriptions and pins are hidden. Changes of
+   * membership, timer or history stay visible, since they affect who can read messages.
    */
   boolean hides(MemberOp op) {
     boolean isTitle =
@@ -58,7 +58,7 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
     return shown;
   }
 
-  /** Whether a blocked user has added this one to a group. */
+  /** Whether a blocked user has added the local user to a group. */
   boolean isInvitation(Recipient group, @Nullable GroupState state) {
     return state != null
         && state.membership(self).isMember()
@@ -66,7 +66,10 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
         && !settings.isAccepted(group, state.membership(self).since());
   }
 
-  /** Who has made a link can also sign with it, and so add somebody who has never opened it. */
+  /**
+   * Whether the user's inviter is blocked. That includes the creator of an invite link, who can
+   * sign with its key and so add somebody who never opened it.
+   */
   private boolean hidesInviter(GroupState state) {
     Address inviter = requireNonNull(state.membership(self).inviter());
     return hides(inviter)

@@ -68,7 +68,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link ChatClient}, and adds the methods that only Parley itself uses. */
+/**
+ * The top layer of the client. Implements {@link ChatClient}, and adds internal methods.
+ *
+ * <p>This facade delegates sending to {@link ChatWriter}, reading to {@link ChatReader} and live
+ * events to {@link ChatFeed}. Those combine the device's store with the {@link EncryptedClient}
+ * below. They block, so calls run as {@link Procedures}, never on an event loop. Thread-safe.
+ */
 public final class ChatClientImpl implements ChatClient {
 
   /** How long {@link #close} waits for the exchange of keys. */
@@ -85,7 +91,7 @@ public final class ChatClientImpl implements ChatClient {
   private final KnownNodes nodes;
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
-  /** The streams that the program still has. */
+  /** The event streams that the application still references. */
   private final Set<ChatStream<?>> streams =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -109,7 +115,10 @@ public final class ChatClientImpl implements ChatClient {
     procedures.start(reader::eraseExpired);
   }
 
-  /** Grants and shared settings have to be handed back too, and are in no list of messages. */
+  /**
+   * Stores signed copies of key grants and shared settings for re-upload, since the message history
+   * does not include them.
+   */
   private void keepSigned(Message message) {
     if (message.directive().isAddressed() || address().equals(message.peer())) {
       ChatReader.tryToFetch(() -> storage.signed().put(message));
@@ -139,7 +148,10 @@ public final class ChatClientImpl implements ChatClient {
     return client.plain().address();
   }
 
-  /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
+  /**
+   * Returns the encryption layer, which manages the user's keys and name. It does not filter
+   * blocked users.
+   */
   public EncryptedClient encrypted() {
     return client;
   }
@@ -154,19 +166,21 @@ public final class ChatClientImpl implements ChatClient {
     return client.plain().groups();
   }
 
-  /** Joins by links, and makes and revokes them. */
+  /** Returns the client that creates, redeems and revokes invite links. */
   public LinkClient links() {
     return LinkClient.of(client.plain())
         .reportingJoins(
             (chat, link) -> ChatReader.tryToFetch(() -> reader.sync.joined(chat, link)));
   }
 
-  /** The private network that the node is in, with its people. */
+  /** Returns the client for the node's private network and its members. */
   public NetworkClient network() {
     return NetworkClient.of(client.plain());
   }
 
-  /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  /**
+   * Returns the client for settings synced between the user's devices, such as nicknames and mutes.
+   */
   public DevicesClient devices() {
     return devices;
   }
@@ -321,7 +335,9 @@ public final class ChatClientImpl implements ChatClient {
     }
   }
 
-  /** Events are the clock of a running client, so they also start its regular work. */
+  /**
+   * Starts the periodic tasks that are due. They are driven by incoming events instead of a timer.
+   */
   void runPeriodicTasks(LiveEvent event) {
     if (!(event instanceof LiveEvent.Interrupted)) {
       housekeeping.runIfDue();
@@ -330,12 +346,12 @@ public final class ChatClientImpl implements ChatClient {
     }
   }
 
-  /** Ends dead links and the power of departed admins, for a program that follows no events. */
+  /** Terminates expired links and departed admins, for applications that have no event stream. */
   public Future<Void> runHousekeepingIfDue() {
     return housekeeping.runIfDue();
   }
 
-  /** Erases in the background what is due. One run at a time is enough. */
+  /** Erases expired and deleted messages in the background, unless such a run is in progress. */
   private void eraseDue() {
     if (isErasing.compareAndSet(false, true)) {
       procedures.start(reader::eraseDue).onComplete(done -> isErasing.set(false));
@@ -399,7 +415,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(() -> reader.find(chat, id));
   }
 
-  /** A message or a change as this device has it, also one that is hidden. It asks no node. */
+  /** Looks up a message or a change in the local store only, even if it is hidden. */
   public Future<Optional<ChatMessage>> knownRecord(Recipient chat, Hash id) {
     return procedures.call(() -> reader.view().find(chat, id));
   }
@@ -429,10 +445,9 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   /**
-   * Those of the given requests that are not from strangers: dialogs with a fellow member, and
-   * groups and channels to which one has added the user, or that are listed. Fellow members are the
-   * members of the groups, but not channels, that the user has accepted, and the people of the
-   * user's private network. Show these chats with the accepted ones.
+   * Selects the message requests that should be shown as accepted chats: dialogs with a co-member,
+   * groups and channels to which a co-member has added the user, and listed groups. Co-members are
+   * the members of the user's accepted groups (not channels) and private network.
    */
   public Future<Set<Recipient>> fromCoMembers(Collection<Recipient> requests) {
     return procedures.call(() -> new CoMemberChats(client).among(requests));
@@ -451,14 +466,17 @@ public final class ChatClientImpl implements ChatClient {
   public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
     return procedures.call(
         () -> {
-          // The ops that the device hands back may make further messages visible.
+          // Re-uploads first, since the restored ops may make more messages visible.
           reader.sync.reupload();
           await(devices.sync().otherwiseEmpty());
           return new Backfill(reader, ChatReader.MAX_PAGE, () -> true).fetchAll(progress);
         });
   }
 
-  /** How far {@link #fetchAll} has come: what a search has not seen yet. It asks no node. */
+  /**
+   * Returns the stored progress of {@link #fetchAll}, which shows the history that a search cannot
+   * cover yet.
+   */
   public Future<FetchProgress> fetched() {
     return procedures.call(() -> storage.coverage().progress());
   }
@@ -613,8 +631,8 @@ public final class ChatClientImpl implements ChatClient {
   }
 
   /**
-   * What a change has done to its group; empty if it has no effect, or if the user is not a member.
-   * A new reader whom it names counts as reported.
+   * Describes the effect of an op on its group; empty if it has none, or if the user is not a
+   * member. If the op adds a new reader, that reader is marked as reported.
    */
   public Future<Optional<GroupUpdate>> update(GroupChangeImpl change) {
     MemberOp op = change.op();
@@ -644,7 +662,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.run(
         () -> {
           List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
-          // The block may be that of an earlier key.
+          // The user may have been blocked under an earlier signing key.
           keys.removeIf(one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
           keys.add(user);
           await(devices.setBlocked(keys, false));

@@ -46,8 +46,12 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the events of one stream, and turns them into {@link ChatEvent}s. It takes one event after
- * the other, and blocks.
+ * The last stage of the receive path: turns the verified events of one stream into {@link
+ * ChatEvent}s.
+ *
+ * <p>It filters blocked users, has messages decrypted and stored, and deduplicates repeats. An
+ * undecryptable message is emitted again when its key arrives. Not thread-safe: events are applied
+ * one at a time, and the methods block.
  */
 final class ChatFeed {
 
@@ -55,7 +59,7 @@ final class ChatFeed {
   private static final int MAX_CHATS = 1_024;
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
 
-  /** Among how many of a chat's latest messages it looks for the one that a reply quotes. */
+  /** How many of a chat's latest messages are fetched to find the one that a reply quotes. */
   private static final int SEARCHED_FOR_QUOTE = 100;
 
   private final ChatReader reader;
@@ -64,27 +68,36 @@ final class ChatFeed {
   private final Address self;
   private final MissedMessages missed;
 
-  /** The messages that it has told, so that it tells no other attempt of the same text. */
+  /** The ids of the emitted messages, to deduplicate repeats of the same text. */
   private final Map<Hash, Boolean> emitted = new BoundedMap<>(MAX_EMITTED);
 
-  /** Those whose key is missing, by chat. The store has them, however many they are. */
+  /**
+   * The ids of the emitted messages that wait for a key, by chat. The messages themselves are in
+   * the store.
+   */
   private final Map<Recipient, Map<Hash, Boolean>> waiting = new BoundedMap<>(MAX_CHATS);
 
-  /** The chats that were searched for a quote. Once each, since a reply can name any id. */
+  /**
+   * The chats already searched for a quoted message. Each is searched only once, since a reply can
+   * reference any id.
+   */
   private final Map<Recipient, Boolean> searched = new BoundedMap<>(MAX_CHATS);
 
-  /** The chats whose last event was given up. Their next one gets only a second attempt. */
+  /**
+   * The chats whose last event was skipped after repeated failures. Their next event is retried
+   * only once.
+   */
   private final Map<Recipient, Boolean> givenUp = new BoundedMap<>(MAX_CHATS);
 
   /** Whether the user has accepted a group to which a blocked user has added them. */
   private final Map<Recipient, Boolean> accepted = new BoundedMap<>(MAX_CHATS);
 
-  /** How often the current event has failed although the node answered another request. */
+  /** How often the current event has failed while the node was serving other requests. */
   private int failures;
 
   private long lastEventMs;
 
-  /** The highest number in {@link EncryptedClient#keyArrivals} that was told. */
+  /** The high-water mark of the {@link EncryptedClient#keyArrivals} that were processed. */
   private long lastKeyArrival;
 
   /**
@@ -102,8 +115,8 @@ final class ChatFeed {
   }
 
   /**
-   * Throws if the client is closed or its storage fails, or if the same event must be applied again
-   * later.
+   * Stores an event, and returns the chat events to emit. Throws if the client is closed, if its
+   * storage fails, or if the event must be retried later.
    */
   List<ChatEvent> apply(LiveEvent event) {
     List<ChatEvent> events;
@@ -126,14 +139,15 @@ final class ChatFeed {
   }
 
   /**
-   * An outage is waited out, however long it is. But a sender may find an event that always times
-   * out or exceeds the rate limit, so failures count while the node answers other requests.
+   * Whether to retry a failed event. During an outage, retries are unlimited. While the node serves
+   * other requests they are limited, so that a poison message that always times out or exceeds the
+   * rate limit cannot stall the stream.
    */
   private boolean mustRetry(@Nullable Recipient chat, RuntimeException failure) {
     if (!mustPropagate(failure)) {
       return false;
     }
-    // The client may have repeated the request already.
+    // The HTTP layer may already have exhausted its own retries.
     int allowed =
         Retries.wasGivenUp(failure) ? 1 : givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
     if (!await(client.plain().isServed()) || ++failures < allowed) {
@@ -145,7 +159,7 @@ final class ChatFeed {
     return false;
   }
 
-  /** Whether a failure says nothing about the event, so that the cursor must stay before it. */
+  /** Whether a failure is not caused by the event, so that the cursor must not advance past it. */
   private static boolean mustPropagate(@Nullable Throwable failure) {
     return Retries.isTemporary(failure) || failure instanceof ClosedException;
   }
@@ -159,7 +173,10 @@ final class ChatFeed {
     return event instanceof GroupChangeImpl it ? new Recipient.Group(it.op().chat()) : null;
   }
 
-  /** Hidden events must not let the cursor that the program has saved expire. */
+  /**
+   * Emits a periodic checkpoint while all events are hidden, so that the application's saved cursor
+   * does not expire.
+   */
   private List<ChatEvent> orCheckpoint(List<ChatEvent> events, @Nullable String cursor) {
     long nowMs = reader.nowMs();
     if (events.isEmpty() && nowMs - lastEventMs < CHECKPOINT_MS) {
@@ -179,7 +196,8 @@ final class ChatFeed {
     boolean isHidden = isHidden(event, reader.blocking());
     store(event, isHidden);
     List<ChatEvent> events = new ArrayList<>();
-    // All requests come before the first message counts as told, since a failure repeats the event.
+    // Makes all requests before marking any message as emitted, since a failure retries the whole
+    // event.
     List<Recipient> opened = decryptWaiting();
     List<StoredMessage> found = missed.take();
     opened.forEach(chat -> emitDecrypted(chat, event.cursor(), events));
@@ -216,7 +234,7 @@ final class ChatFeed {
     }
   }
 
-  /** A reply may answer a message from before this device was here. */
+  /** Fetches the message that a reply quotes, which may predate this device's history. */
   private void fetchQuote(Recipient chat, Hash id) {
     History history = reader.storage.history();
     FullMessage reply = history.find(chat.chat(self), id);
@@ -258,7 +276,7 @@ final class ChatFeed {
       return state != null
           && !state.requireGroup().mayWrite(state.membership(typing.author()).role());
     } catch (ApiException | UnreachableException | UntrustedResponseException e) {
-      // A signal is not worth a retry.
+      // Drops the typing indicator, which is not worth a retry.
       return true;
     }
   }
@@ -269,7 +287,7 @@ final class ChatFeed {
 
   private boolean isHiddenGroup(Recipient chat, Address author, Blocking blocking) {
     if (author.equals(self)) {
-      // Whatever the user does in a group accepts it.
+      // Any action of the user in a group implicitly accepts the group.
       accepted.replace(chat, true);
       return false;
     }
@@ -279,7 +297,9 @@ final class ChatFeed {
         && !accepted.computeIfAbsent(chat, any -> await(client.isListedAsAccepted(chat)));
   }
 
-  /** Decrypts what the keys open that have arrived since the last event. Returns their chats. */
+  /**
+   * Decrypts the messages whose keys have arrived since the last event, and returns their chats.
+   */
   private List<Recipient> decryptWaiting() {
     Map<Recipient, Long> arrivals = client.keyArrivals();
     List<Recipient> chats =
@@ -305,7 +325,7 @@ final class ChatFeed {
         continue;
       }
       ids.remove(id);
-      // It may turn out to be another attempt of a text that was told.
+      // Once decrypted, the message may turn out to be a repeat of one that was already emitted.
       if (message != null && (message.id().equals(id) || emitted.put(message.id(), true) == null)) {
         eventOf(message.withoutGap(), cursor, DecryptedImpl::new).ifPresent(events::add);
       }
@@ -342,7 +362,7 @@ final class ChatFeed {
   }
 
   /**
-   * @param ifShown makes the event for a message that people see
+   * @param ifShown creates the event for a user-visible message
    */
   private Optional<ChatEvent> eventOf(
       ChatMessage message,

@@ -14,7 +14,7 @@ public final class ChatMessages {
 
   private ChatMessages() {}
 
-  /** Converts a time that somebody else has chosen into one that can be formatted. */
+  /** Clamps an untrusted timestamp to a range that can be formatted. */
   public static Instant time(long unixMs) {
     return Instant.ofEpochMilli(Math.max(0, Math.min(unixMs, LAST_MS)));
   }

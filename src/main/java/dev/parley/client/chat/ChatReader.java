@@ -37,14 +37,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads messages: it catches up with the node as far as it has to, and then shows the store.
- * Thread-safe; the methods block.
+ * The client's read path. Each read first syncs the needed range of a chat from the node into the
+ * local store, and then returns a {@link StoreView} of it, so reads also work offline. Thread-safe;
+ * the methods block.
  */
 final class ChatReader {
 
   static final int MAX_PAGE = 500;
 
-  /** The most requests for the messages of one chat in one call. */
+  /** The maximum number of requests that one call makes for the messages of a chat. */
   private static final int MAX_STEPS = 44;
 
   final EncryptedClient client;
@@ -67,17 +68,17 @@ final class ChatReader {
     return client.plain().nowMs();
   }
 
-  /** The store as it is now. */
+  /** Returns a view of the store's current state. */
   StoreView view() {
     return view(blocking());
   }
 
-  /** The store as it is now, under shared settings that the caller has read already. */
+  /** Returns a view of the store, using shared settings that the caller has already read. */
   StoreView view(Blocking blocking) {
     return new StoreView(storage, blocking, client::knownGroupState, nowMs());
   }
 
-  /** Reads the shared settings. If they have changed, it applies them. */
+  /** Returns the current blocking filter, after applying any change of the shared settings. */
   synchronized Blocking blocking() {
     SharedSettings settings = storage.shared().read();
     Set<Address> users = withNewKeys(settings.blocked());
@@ -88,7 +89,7 @@ final class ChatReader {
     return lastRead;
   }
 
-  /** Nobody escapes a block by a new key. */
+  /** Adds the successor keys of blocked users, so that a key change does not evade a block. */
   private Set<Address> withNewKeys(Set<Address> blocked) {
     Set<Address> all = new TreeSet<>(blocked);
     if (!blocked.isEmpty()) {
@@ -103,14 +104,14 @@ final class ChatReader {
           .deletedSince(before)
           .forEach(chat -> storage.history().eraseDeleted(chat, self, settings));
     } catch (StorageException e) {
-      // The messages are hidden, and the next start tries again.
+      // The deleted messages stay hidden, and erasing them is retried at the next start.
     }
   }
 
   /**
-   * Runs requests whose answers go into the store, which can be read without them too.
+   * Runs best-effort requests that update the store, which stays readable if they fail.
    *
-   * @return why they have failed; null if they have not
+   * @return the failure, if any
    */
   static @Nullable RuntimeException tryToFetch(Runnable requests) {
     try {
@@ -126,8 +127,8 @@ final class ChatReader {
   }
 
   /**
-   * Publishes the user's first key, and reads the roster, which knows the new keys of blocked
-   * users.
+   * Publishes the user's first encryption key, and reads the roster to learn the successor keys of
+   * blocked users.
    */
   void prepare() {
     await(client.keys().status());
@@ -179,7 +180,7 @@ final class ChatReader {
     boolean isWhole =
         pass.covers(range.oldestFirst() || rows.end() == null ? range.from() : rows.end());
     if (!isWhole && !range.oldestFirst() && pass.reached().isBefore(range.before())) {
-      // The node has more than one call fetches. The page ends where the device's gap begins.
+      // One call could not fetch the whole range, so the page ends at the gap in the local history.
       StoreView.Rows upToGap =
           view().rows(chat, new History.Range(pass.reached(), range.before(), false), limit);
       rows =
@@ -204,12 +205,12 @@ final class ChatReader {
   }
 
   /**
-   * Catches up with a chat, from its newest message back to a position. It also closes the gap to
-   * what the device had before, since that may hold the delete of a stored message.
+   * Syncs a chat from its newest message back to a position. Also closes the gap to the stored
+   * history, since the gap may contain the delete of a stored message.
    *
-   * @param beginsWithPage whether the first request fetches a page, and does not compare
-   * @param limit how many messages are probably needed
-   * @param needed tells that position, by what the store has so far
+   * @param beginsWithPage whether the first request fetches a page instead of comparing digests
+   * @param limit an estimate of the number of messages needed
+   * @param needed computes the target position from the messages stored so far
    */
   CatchUp catchUp(Recipient chat, boolean beginsWithPage, int limit, Supplier<Position> needed) {
     prepare();
@@ -226,7 +227,8 @@ final class ChatReader {
     }
     Position target = Position.START;
     for (int steps = 0, size = limit; steps < MAX_STEPS && !pass.isDone(); steps++) {
-      // That reads the whole page, so a long pass does it less and less often.
+      // Recomputing the target reads the whole page, so it is done at exponentially growing
+      // intervals.
       if (Integer.bitCount(steps) <= 1 || pass.covers(target)) {
         target = needed.get().orEarlier(gap);
       }
@@ -258,8 +260,8 @@ final class ChatReader {
   }
 
   /**
-   * The message that sets the timer of a dialog, as far as this device knows. Nodes drop it after a
-   * while.
+   * Returns the latest locally known message that sets a dialog's disappearing-message timer. It
+   * may have expired on the nodes.
    */
   Optional<Posted> knownTimer(Recipient.Peer dialog) {
     List<Posted> all = new ArrayList<>(storage.history().timers(dialog.chat(self)));
@@ -268,8 +270,8 @@ final class ChatReader {
   }
 
   /**
-   * Erases what has disappeared. Neither a full disk nor an unreachable node may keep the user from
-   * reading.
+   * Erases messages whose timer has run out. Best-effort: a full disk or an unreachable node must
+   * not prevent reading.
    */
   void eraseExpired() {
     tryToFetch(this::confirmTimeIfDue);
@@ -281,8 +283,8 @@ final class ChatReader {
   }
 
   /**
-   * Erases what has disappeared, and what admins have deleted for good. What fails is tried again
-   * next time.
+   * Erases expired messages, and those whose deletion by an admin has become final. Failures are
+   * retried on the next run.
    */
   void eraseDue() {
 
@@ -307,7 +309,7 @@ final class ChatReader {
 
   private void eraseHidden(Hash group) {
     RuntimeException failure = tryToFetch(() -> await(client.groupState(group)));
-    // A user who has left the group gets no more ops, so the last known ones decide.
+    // A former member receives no more ops, so the last known group state decides.
     if (failure == null || ApiException.hasCode(failure, "not_member")) {
       storage
           .history()

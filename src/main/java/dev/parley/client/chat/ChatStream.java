@@ -9,7 +9,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Connects a stream of events to its {@link ChatFeed}, which runs as a procedure. */
+/** Adapts a {@link ChatFeed} to an event stream, and runs it off the event loop since it blocks. */
 final class ChatStream<T> implements EventMapper<T> {
 
   private final ChatClientImpl chat;
@@ -19,7 +19,7 @@ final class ChatStream<T> implements EventMapper<T> {
   private volatile Runnable wake = () -> {};
 
   /**
-   * @param select makes what the program gets, from an event and what the feed has made of it
+   * @param select computes the stream's items from a raw event and the chat events derived from it
    */
   ChatStream(
       ChatClientImpl chat,

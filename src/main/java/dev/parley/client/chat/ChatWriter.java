@@ -57,14 +57,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends texts and changes, and stores them when a node has confirmed them. Thread-safe; the methods
- * block.
+ * The start of the client's send path, for texts and for changes such as edits and reactions.
+ *
+ * <p>It checks that the user may send the content, uploads attachments, and passes a draft to
+ * {@link EncryptedClient}. The message is stored locally once a node has acknowledged it. A text
+ * that must be signed again for a retry references its first attempt, so that readers deduplicate
+ * it. Thread-safe; the methods block.
  */
 final class ChatWriter {
 
   private static final int MAX_CHATS = 1_024;
 
-  /** How often one call signs a text whose answer was lost. */
+  /** How often one call may sign a text again after the node's response was lost. */
   private static final int MAX_ATTEMPTS = 8;
 
   private final EncryptedClient client;
@@ -78,16 +82,19 @@ final class ChatWriter {
   private final Map<Recipient, Long> timerChecked =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
-  /** Remembers what a node may have stored of a message, so that readers show it only once. */
+  /**
+   * Tracks the signed attempts of a message that a node may have stored, so that readers can
+   * deduplicate retries.
+   */
   static class Attempts {
 
-    /** The first signed attempt, which later ones must name. */
+    /** The first signed attempt, which retries must reference. */
     volatile Repeats.@Nullable Attempt first;
 
     /**
-     * Is called before each signed form is sent. If it throws, nothing is sent.
+     * Called before each signed attempt is sent. Throwing aborts the send.
      *
-     * @param content with the ids and keys of its files
+     * @param content the content, including the ids and keys of its files
      */
     void signed(Content content, Repeats.Attempt firstAttempt) {
       first = firstAttempt;
@@ -104,10 +111,10 @@ final class ChatWriter {
   }
 
   /**
-   * Sends a text, unless an earlier attempt has arrived.
+   * Sends a text, unless an earlier attempt has reached a node.
    *
-   * @param text as it was written, or as the earlier attempts have signed it
-   * @param how its files, its write concern, and whether to encrypt it
+   * @param text the original text, or the one that earlier attempts have signed
+   * @param how the attachments, the write concern, and whether to encrypt
    */
   void resume(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     if (attempts.first == null) {
@@ -118,8 +125,8 @@ final class ChatWriter {
   }
 
   /**
-   * Whether the device or the node has an earlier attempt. The device needs a copy to hand it back,
-   * so this fails if the node is away before that is fetched.
+   * Whether the device or the node has stored an earlier attempt. Fails if the node becomes
+   * unreachable before the device has fetched the copy that it needs for re-upload.
    */
   private boolean hasArrived(Recipient to, Repeats.Attempt attempt) {
     Hash id = attempt.id(self);
@@ -136,7 +143,7 @@ final class ChatWriter {
     return history.has(to.chat(self), id) || await(client.plain().isStored(id));
   }
 
-  /** Sends a text, after its files. */
+  /** Uploads the attachments of a text, and then sends the text. */
   Sent send(Recipient to, Outgoing message, Attempts attempts) {
     return sendWithFiles(to, message.content(), message, attempts);
   }
@@ -149,7 +156,7 @@ final class ChatWriter {
               message.files(),
               text,
               message.isEncrypted(),
-              // The upload may go on on an event loop.
+              // The upload may complete on an event loop, where sending must not block.
               uploaded ->
                   client
                       .plain()
@@ -162,16 +169,16 @@ final class ChatWriter {
   }
 
   /**
-   * Sends a text whose files are at the node.
+   * Sends a text whose attachments are already uploaded.
    *
-   * @param how its write concern, and whether to encrypt it
+   * @param how the write concern, and whether to encrypt
    */
   Sent send(Recipient to, Content.Text text, Outgoing how, Attempts attempts) {
     for (int left = MAX_ATTEMPTS; ; left--) {
       try {
         Sent sent = attempt(to, text, how, attempts);
         if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
-          // The user's own dialog is listed from the first note on.
+          // The note-to-self dialog appears in the chat list once it has a message.
           accept(to);
         }
         return sent;
@@ -210,7 +217,10 @@ final class ChatWriter {
                     to, compose.apply(known), how.concern(), note.andThen(onSigned)));
   }
 
-  /** Nodes accept any message from a channel's readers, but no client would show their texts. */
+  /**
+   * Refuses a text from a read-only member of a channel. Nodes would accept it, but no client would
+   * show it.
+   */
   private void requireMayWrite(Recipient to) {
     if (to instanceof Recipient.Group group
         && isReadOnly(client.knownGroupState(group.chat()))
@@ -234,7 +244,7 @@ final class ChatWriter {
   }
 
   /**
-   * @param first null unless the text is a repeat
+   * @param first the first attempt, if the text is a repeat
    */
   private Draft draft(Recipient to, Content.Text text, Repeats.@Nullable Attempt first) {
     Content.Previous previous =
@@ -249,11 +259,11 @@ final class ChatWriter {
     return PaddedContent.excess(repeat) > 0 ? Repeats.naming(first, text.toDraft()) : repeat;
   }
 
-  /** Makes a request that sends a message, and stores the form that was signed last. */
+  /** Runs a send request, and stores the last signed attempt locally. */
   private Sent post(Recipient to, Function<Consumer<Message>, Future<Sent>> request) {
     AtomicReference<Message> signed = new AtomicReference<>();
     Sent sent = reader.sync.inGroup(to, () -> await(request.apply(signed::set)));
-    // The message is sent, whatever happens here. The device finds it again when it compares.
+    // Storing is best-effort: the message is already sent, and the next sync would fetch it.
     ChatReader.tryToFetch(
         () -> reader.sync.sent(to, requireNonNull(signed.get()).withHlc(sent.receipt().hlc())));
     return sent;
@@ -312,7 +322,7 @@ final class ChatWriter {
     if (change instanceof Content.Edit && change.text().isEmpty() && target.files().isEmpty()) {
       throw new Malformed("text", "must not be empty without a file");
     }
-    // Nodes keep it for as long as its target, and those who may read that can read it.
+    // A change is retained as long as its target, and is readable by the same users.
     Draft draft =
         Drafts.withDirective(
             change.toDraft(),
@@ -324,7 +334,7 @@ final class ChatWriter {
     return target(chat, id, Actions::react, "you cannot vote on this message").vote(options);
   }
 
-  /** An earlier attempt may have deleted it already. */
+  /** Finds the target of a delete, tolerating that an earlier attempt has already deleted it. */
   private ChatMessage deletable(Recipient chat, Hash id, Attempts attempts) {
     return target(
         chat,
@@ -333,7 +343,7 @@ final class ChatWriter {
         "you cannot delete this message");
   }
 
-  /** The message, if other clients would accept what the user wants to do with it. */
+  /** Finds the target of a change, and refuses an action that other clients would ignore. */
   ChatMessage target(Recipient chat, Hash id, Predicate<Actions> isAllowed, String refusal) {
     ChatMessage message =
         reader
@@ -351,20 +361,20 @@ final class ChatWriter {
   }
 
   /**
-   * The user's own texts are erased by the nodes. Those of others are deleted by clients, on an
-   * admin's word.
+   * Deletes messages. Nodes erase the user's own texts, whereas an admin's delete of other users'
+   * texts is enforced by clients.
    */
   private @Nullable Sent delete(
       Recipient chat, List<ChatMessage> targets, Consumer<Message> check) {
     List<ChatMessage> own = targets.stream().filter(ChatMessage::own).toList();
-    // The delete erases the ids of the files.
+    // Withdraws the files first, since the delete erases their ids.
     await(files.withdraw(chat, own.stream().flatMap(text -> text.files().stream()).toList()));
     List<FullMessage> texts =
         own.stream()
             .map(text -> history.find(chat.chat(self), text.id()))
             .filter(Objects::nonNull)
             .toList();
-    // The texts go last, so that a delete that was interrupted can be repeated.
+    // The texts are erased last, so that an interrupted delete can be retried.
     List<Hash> erased =
         Stream.concat(
                 texts.stream().flatMap(text -> history.editsOf(chat.chat(self), text).stream()),
@@ -413,21 +423,24 @@ final class ChatWriter {
     }
     long replacedTs = findTimer(dialog).map(Posted::ts).orElse(0L);
     long nowMs = reader.nowMs();
-    // Only the timers of contacts go to the user's other devices.
+    // Marks the dialog as accepted, since only the timers of contacts are synced to other devices.
     reader.storage.shared().addAccepted(List.of(new DeviceMap.Accepted(dialog, 0, nowMs)), nowMs);
     Sent sent = post(chat, timer.toDraft(), replacedTs, false, check);
     await(devices.syncIfDue());
     return sent;
   }
 
-  /** The timer of a chat. It asks the node. */
+  /** Fetches the disappearing-message timer of a chat from the node. */
   Duration timer(Recipient chat) {
     return chat instanceof Recipient.Peer dialog
         ? durationOf(findTimer(dialog))
         : await(client.groupTimer(chat.chat(self)));
   }
 
-  /** The same, but after one search in a dialog, the events of a connection bring each new one. */
+  /**
+   * Like {@link #timer}, but searches a dialog only once per connection, since the event stream
+   * delivers later changes.
+   */
   private Duration currentTimer(Recipient chat) {
     long connection = client.connection();
     if (chat instanceof Recipient.Peer dialog
@@ -440,7 +453,7 @@ final class ChatWriter {
     return timer;
   }
 
-  /** Catches up with a dialog, back to its newest timer or to what the device had before. */
+  /** Syncs a dialog back to its newest timer message, or to the already stored history. */
   private Optional<Posted> findTimer(Recipient.Peer dialog) {
     StoredChat known = reader.storage.chats().get(dialog);
     Position searched = known.hasBeginning ? new Position(known.completeTo, 0) : Position.START;

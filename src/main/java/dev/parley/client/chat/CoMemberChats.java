@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells chats of fellow members from those of strangers; see {@link ChatClientImpl#fromCoMembers}.
- * The methods block.
+ * Distinguishes the chats of co-members from those of strangers; see {@link
+ * ChatClientImpl#fromCoMembers}. The methods block.
  */
 record CoMemberChats(EncryptedClient client) {
 
@@ -54,7 +54,7 @@ record CoMemberChats(EncryptedClient client) {
     if (!strangers.isEmpty()) {
       strangers.removeAll(
           await(NetworkClient.of(client.plain()).peopleAmong(Set.copyOf(strangers))));
-      // What a colleague began does not turn into a request when that colleague changes keys.
+      // A chat that a co-member started stays accepted after that co-member changes keys.
       KeyChanges changes = await(client.keyChanges());
       strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
     }
@@ -66,7 +66,8 @@ record CoMemberChats(EncryptedClient client) {
   }
 
   /**
-   * Whether a node of the network has let the user into a listed group. Anybody can sign the term.
+   * Whether a node of the network has added the user to a listed group. The op's claim to be listed
+   * is not enough, since anybody can sign it.
    */
   private boolean isListedBy(Address starter, Recipient chat) {
     return chat instanceof Recipient.Group group
@@ -92,7 +93,9 @@ record CoMemberChats(EncryptedClient client) {
         : ownGroup(((Recipient.Group) chat).chat()).map(this::inviterIn);
   }
 
-  /** Of a user who came by a link, it is the maker of that link. */
+  /**
+   * Returns who added the user to a group. For a join by invite link, that is the link's creator.
+   */
   private @Nullable Address inviterIn(GroupState state) {
     Address signer = state.membership(self()).inviter();
     return state.limited().values().stream()
@@ -102,7 +105,7 @@ record CoMemberChats(EncryptedClient client) {
         .orElse(signer);
   }
 
-  /** Empty if the user is not a member, or if its ops can't be read. */
+  /** Returns the state of a group; empty if the user is not a member or its ops cannot be read. */
   private Optional<GroupState> ownGroup(Hash chat) {
     return Optional.ofNullable(await(client.groupState(chat).otherwiseEmpty()))
         .filter(state -> state.membership(self()).isMember());

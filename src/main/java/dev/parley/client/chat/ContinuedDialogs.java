@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The dialogs that go on after one of their two users has got a new key. To a node the dialog with
- * the new key is another one. This class joins the two into one row and one list of messages.
+ * Continues dialogs across a change of a user's signing key. To a node, the dialog with the new key
+ * is a different chat. This class merges both into one conversation with one list of messages.
  */
 final class ContinuedDialogs {
 
@@ -27,7 +27,7 @@ final class ContinuedDialogs {
     this.map = map;
   }
 
-  /** Accepts each step from an old key to its new one. It blocks. */
+  /** Accepts every key change in the chain from an old key to its successor. Blocks. */
   void add(NewKey change, KeyChanges changes) {
     for (Address old = change.old(); !old.equals(change.key()); ) {
       Address next = changes.nextKey(old).orElseThrow();
@@ -41,7 +41,7 @@ final class ContinuedDialogs {
     return keysOf(change.key(), accepted()).contains(change.old());
   }
 
-  /** The accepted new keys by the old ones, as far as the roster agrees. It blocks. */
+  /** Maps old keys to the successors that the user has accepted and the roster confirms. Blocks. */
   Map<Address, Address> accepted() {
     Map<Address, Address> all = map.read().newKeys();
     all.entrySet()
@@ -81,8 +81,8 @@ final class ContinuedDialogs {
   }
 
   /**
-   * Joins the pages of a chat's parts. Read positions belong to the first, which is the present
-   * dialog.
+   * Merges the pages of a continued dialog. Read positions come from the first part, the dialog
+   * with the current key.
    *
    * @param hasMoreParts whether the page was full before all parts were read
    */

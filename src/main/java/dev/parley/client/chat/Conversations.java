@@ -31,21 +31,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the user's conversations: it takes the node's list into the store, and shows the store. The
+ * Lists the user's conversations from the local store, after merging the node's list into it. The
  * methods block.
  */
 final class Conversations {
 
   static final int MAX_CHATS = 10_000;
 
-  /** Strangers can make any number of requests, so the first page looks only at the latest ones. */
+  /**
+   * Limits the message requests fetched for the first page, since strangers can create any number.
+   */
   private static final int LATEST_REQUESTS = 500;
 
   private final ChatReader reader;
   private final ChatStorageImpl storage;
   private final Address self;
 
-  /** A chat with its place in the list. */
+  /** A chat with its sort key in the conversation list. */
   private record Positioned(StoredChat chat, Position position) {}
 
   Conversations(ChatReader reader) {
@@ -103,7 +105,9 @@ final class Conversations {
     }
   }
 
-  /** The stored chats, and the contacts whose messages the node has deleted. The latest first. */
+  /**
+   * Returns the stored chats, plus contacts whose messages the node has deleted, most recent first.
+   */
   private List<Positioned> sorted(InboxFilter only) {
     StoreView view = reader.view();
     SharedSettings settings = view.blocking.settings();
@@ -127,13 +131,16 @@ final class Conversations {
             chat ->
                 new Positioned(
                     chat, Position.of(sortHlcOf(chat, contacts), chat.recipient.chat(self))))
-        // A dialog that was only opened is no conversation yet.
+        // Omits dialogs that were opened but have no messages.
         .filter(one -> one.position.hlc() > 0 || one.chat.kind != ChatKind.DM)
         .sorted(Comparator.comparing(Positioned::position).reversed())
         .toList();
   }
 
-  /** A change moves no chat up, once the device knows that it is one. */
+  /**
+   * Returns the HLC timestamp by which a chat is sorted. Messages known to be edits, reactions or
+   * other changes do not move it up.
+   */
   private static long sortHlcOf(StoredChat chat, Map<Address, Instant> contacts) {
     long hlc =
         chat.activity > 0 && chat.previewedHlc == chat.listedHlc
@@ -146,14 +153,20 @@ final class Conversations {
         : hlc;
   }
 
-  /** A group without messages has the place of the user's join. */
+  /**
+   * Returns the activity time of a conversation. A group without messages uses the time of the
+   * user's join.
+   */
   private long timeOf(Conversation row) {
     GroupState group =
         row.lastHlc() == 0 && row.peer() == null ? reader.client.knownGroupState(row.chat()) : null;
     return group == null ? row.lastHlc() : group.membership(self).since();
   }
 
-  /** Returns a failure that concerns all chats. A chat that can't be read hides no other. */
+  /**
+   * Fetches the data for one row of the list. Returns only failures that affect all chats, so that
+   * one unreadable chat does not hide the others.
+   */
   private @Nullable RuntimeException fetchRow(Listing listing, Recipient chat, Blocking blocking) {
     RuntimeException failure =
         ChatReader.tryToFetch(
@@ -175,17 +188,20 @@ final class Conversations {
     return Backfill.isGeneral(failure) ? failure : null;
   }
 
-  /** Empty if blocking hides the chat, or the user has deleted it or is no longer in it. */
+  /**
+   * Builds the list row of a chat; empty if it is blocked or deleted, or the user is no longer a
+   * member.
+   */
   private Optional<Conversation> row(Positioned positioned, StoreView view) {
     SharedSettings settings = view.blocking.settings();
     Recipient with = positioned.chat.recipient;
     StoredChat chat = storage.chats().get(with);
     Conversation row = view.row(chat);
-    // The user's own dialog also has the messages between devices.
+    // The user's own dialog may contain nothing but device-to-device messages.
     boolean hasNoNotes =
         self.equals(row.peer()) && row.last() == null && !settings.isAccepted(with, 0);
     GroupState group = view.facts(with).group();
-    // A node that was restored may still list a group whose ops on this device have the removal.
+    // A restored node may still list a group although the local ops show that the user was removed.
     if (chat.isRemoved
         || group != null && !group.membership(self).isMember()
         || hasNoNotes
@@ -203,7 +219,10 @@ final class Conversations {
             : row);
   }
 
-  /** Tells the user's other devices which chats are accepted, since nodes forget that. */
+  /**
+   * Syncs the accepted chats to the user's other devices, since nodes do not keep that state
+   * permanently.
+   */
   private void noteAccepted(List<Conversation> rows) {
     StoreView view = reader.view();
     List<DeviceMap.Accepted> accepted = new ArrayList<>();

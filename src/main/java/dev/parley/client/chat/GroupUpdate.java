@@ -20,20 +20,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to the people, the title, the picture, the description, the pins or a setting of a group
- * that has taken effect. Making and revoking links are none.
+ * An effective change to a group's members, title, picture, description, pins or settings. Creating
+ * and revoking invite links is not reported.
  *
- * @param op the signed op that made it
- * @param actor the author of the op; for a join, the maker of the link, or in a listed group the
- *     newcomer
+ * @param op the signed op that made the change
+ * @param actor the op's author; for a join, the link's creator, or in a listed group the new member
  */
 public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
-  /** What the op did. */
   public enum Action {
     CREATED,
     ADDED,
-    /** The op's target came by a link, or has joined a listed group. */
+    /** The op's target has joined by an invite link, or has joined a listed group. */
     JOINED,
     MADE_ADMIN,
     MADE_MEMBER,
@@ -54,12 +52,13 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
   }
 
   /**
-   * Empty if the op does not count, for example because its author was not an admin.
+   * Derives the update from an op; empty if the op has no effect, for example because it is
+   * unauthorized.
    *
-   * @param state without the node of a listed group
+   * @param state the group's state, without the node of a listed group
    * @param ops all ops of the group
-   * @param isNewReader whether the device has found that the op's target was no reader before,
-   *     which overrides the timestamps
+   * @param isNewReader whether the device has observed that the op's target was not a reader
+   *     before, which overrides the timestamps
    */
   static Optional<GroupUpdate> of(
       MemberOp op, GroupState state, List<MemberOp> ops, boolean isNewReader) {
@@ -74,7 +73,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     if (isByNode && op.type() == OpType.REMOVE) {
       return Optional.of(new GroupUpdate(Action.REMOVED_BY_NODE, op, op.target()));
     } else if (isJoin || isByNode) {
-      // The node's upkeep is no news, but all members must see whom it lets in.
+      // The node's maintenance ops are not reported, but all members must see whom it admits.
       boolean admits =
           target.grants().stream()
               .anyMatch(
@@ -99,7 +98,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
   }
 
-  /** Returns null for a configure that only names other ops. */
+  /** Classifies a configure op. One that only references other ops has no action. */
   private static @Nullable Action configured(MemberOp op) {
     if (GroupInfo.descriptionIn(op).isPresent()) {
       return Action.DESCRIBED;
@@ -107,7 +106,10 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return GroupInfo.pinsIn(op).isPresent() ? Action.PINS_CHANGED : null;
   }
 
-  /** An op that sets the timer, the history or the picture repeats the title. */
+  /**
+   * Classifies a title op, which may repeat the old title just to set the timer, history or
+   * picture.
+   */
   private static Action retitled(MemberOp op, GroupState state, List<MemberOp> ops) {
     if (op.terms().has(Term.TIMER)) {
       return Action.TIMER_SET;
@@ -140,7 +142,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
   }
 
   /**
-   * A sentence in English. A title in it is not escaped.
+   * Describes the update in an English sentence. Titles are not escaped.
    *
    * @param name returns "You" or "you" for the user
    */

@@ -40,7 +40,9 @@ final class Homoglyphs {
           "yуγүʏ",
           "zᴢ");
 
-  /** The mark of a bot. At the end of a name, {@link #of} has dropped its closing bracket. */
+  /**
+   * Matches the "(bot)" label. At the end of a name, {@link #of} has stripped the closing bracket.
+   */
   private static final Pattern BOT = Pattern.compile("\\p{Ps}bot(\\p{Pe}|$)");
 
   /** Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern. */
@@ -62,7 +64,7 @@ final class Homoglyphs {
   static String of(String name) {
     return Normalizer.normalize(name, Form.NFKD)
         .replaceAll(INVISIBLE, "")
-        // A dot after a name is easy to miss.
+        // Strips trailing punctuation, which is easy to overlook.
         .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1")
         // The Greek capital looks like a Y, but its small letter like a u.
         .replace('Υ', 'Y')

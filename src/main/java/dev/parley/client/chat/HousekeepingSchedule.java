@@ -47,7 +47,7 @@ final class HousekeepingSchedule {
     createdMs = reader.nowMs();
   }
 
-  /** The future never fails: the next round tries again. */
+  /** Runs housekeeping if it is due. The future never fails, since the next round retries. */
   Future<Void> runIfDue() {
     long nowMs = reader.nowMs();
     if (!isDue(lastRoundMs, nowMs)) {
@@ -78,11 +78,15 @@ final class HousekeepingSchedule {
         run(chat);
       }
     }
-    // A round that could not reach the node has thrown, and is due again for the next program.
+    // Recorded only on success, so that the next process repeats a round that could not reach the
+    // node.
     stored.update(old -> encode(nowMs));
   }
 
-  /** The roster and the accepted groups. The node can add to this list, but hide no known group. */
+  /**
+   * Returns the chats that need housekeeping: the roster and the accepted groups. The node cannot
+   * hide a locally known group from this list.
+   */
   private Set<Hash> chats() {
     Set<Hash> chats = new LinkedHashSet<>();
     await(client.keyChanges().otherwiseEmpty());

@@ -54,17 +54,17 @@ public final class KeyChangeClient {
                 .toList());
   }
 
-  /** Those of the {@link #list} that the user has not accepted. */
+  /** Returns the key changes from {@link #list} that the user has not accepted yet. */
   public Future<List<NewKey>> unaccepted() {
     return procedures.call(
         () -> await(list()).stream().filter(one -> !chat.reader().dialogs.contains(one)).toList());
   }
 
   /**
-   * Lets the dialog with an old key go on with the new one: it is listed as one conversation, with
-   * the messages of both. Ask the user first, and say who has confirmed it.
+   * Accepts a key change, so that the dialogs with the old and the new key appear as one
+   * conversation. Ask the user first, and show who has confirmed the change.
    *
-   * @return fails with {@link RefusedException} if the roster says something else by now
+   * @return fails with {@link RefusedException} if the change no longer matches the roster
    */
   public Future<Void> accept(NewKey change) {
     return procedures.run(
@@ -78,7 +78,7 @@ public final class KeyChangeClient {
         });
   }
 
-  /** Gives a dialog that goes on the timer of the old one, unless it has one. */
+  /** Copies the old dialog's timer to the continued dialog, unless that has its own. */
   private void keepTimer(Recipient dialog, Duration timer) {
     if (!timer.isZero() && await(chat.timer(dialog)).isZero()) {
       await(chat.setTimer(dialog, timer));
@@ -112,7 +112,7 @@ public final class KeyChangeClient {
       if (Retries.isTemporary(e)) {
         throw e;
       }
-      // Anybody can add the user to a group that cannot be read.
+      // Skips an unreadable group, since anybody can add the user to one.
       return false;
     }
   }
@@ -133,9 +133,9 @@ public final class KeyChangeClient {
   }
 
   /**
-   * Puts a new key in the place of the old one, in a group of which the user is an admin. Never do
-   * that without asking the user: an admin of the network can announce any key as somebody's new
-   * one, and could then read the group.
+   * Replaces a member's old key with the new one, in a group where the user is an admin. Always ask
+   * the user first: a network admin can announce any key as somebody's successor, and could then
+   * read the group.
    *
    * @return fails with {@link RefusedException} if there is nothing that the user could change
    */
@@ -156,7 +156,8 @@ public final class KeyChangeClient {
   }
 
   /**
-   * The ops that put a new key in; none if the user can do nothing, or the group's node does it.
+   * Plans the ops that replace a key in a group; none if the user is not authorized, or if the
+   * group's node does it.
    */
   private List<Change> plan(GroupState state, NewKey change, KeyChanges changes) {
     Grant power = state.membership(chat.address()).seniorGrant();
@@ -169,7 +170,7 @@ public final class KeyChangeClient {
         .filter(key -> changes.isOut(key) && mayRemove(power, state.membership(key)))
         .forEach(key -> steps.add(Change.remove(key, Role.MEMBER)));
     Role role = changes.roleToInherit(change.old(), old);
-    // A new key that has been in the group was removed or has left: that is not undone here.
+    // Never re-adds a new key that has left the group or was removed from it.
     if (role != null && state.membership(change.key()).grants().isEmpty()) {
       if (!GroupClientImpl.isFull(state)) {
         steps.add(0, Change.add(change.key(), role));
@@ -177,7 +178,7 @@ public final class KeyChangeClient {
         steps.add(Change.add(change.key(), role));
       }
     }
-    // An admin who has left can sign ops that count, until a senior one signs any op.
+    // An admin who has left can still sign authorized ops, until a more senior admin signs any op.
     boolean terminatesAuthority =
         old.grants().stream()
             .anyMatch(

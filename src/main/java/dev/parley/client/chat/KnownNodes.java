@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Learns the other nodes of the network and stores them, so that the client can go on there, also
- * if its own node is gone when it starts. One key may be used in several networks, so the store has
- * a list for each node that the client was started with. It also has the tokens of the latest
- * writes, so that the next command of a terminal reads them at any node.
+ * Discovers and persists the network's other nodes, so that the client can fail over even if its
+ * own node is down at startup. A key may be used in several networks, so there is one list for each
+ * configured node. The tokens of the latest writes are persisted too, which gives the next CLI
+ * command read-your-writes consistency at any node.
  */
 final class KnownNodes {
 
-  /** For how many different first nodes a list is kept. */
+  /** The maximum number of configured nodes for which a failover list is stored. */
   private static final int MAX_LISTS = 16;
 
   private static final long REFRESH_MS = Duration.ofHours(1).toMillis();
@@ -41,10 +41,10 @@ final class KnownNodes {
   private final String home;
   private final AtomicLong queriedMs = new AtomicLong();
 
-  /** The calls of {@link #refresh} that no request has served yet. */
+  /** The number of pending {@link #refresh} calls, which are coalesced into one request. */
   private final AtomicInteger wanted = new AtomicInteger();
 
-  /** The tokens that the store has already. */
+  /** The write tokens that were last persisted. */
   private volatile String savedTokens = "";
 
   private KnownNodes(ParleyClientImpl client, DeviceStore store) {
@@ -55,8 +55,8 @@ final class KnownNodes {
   }
 
   /**
-   * Gives the client the stored nodes. They are refreshed hourly while the client is in use, and
-   * when its event stream tells of a change.
+   * Loads the stored failover nodes into a client. They are refreshed hourly while it is in use,
+   * and when its event stream reports a change.
    */
   static KnownNodes keep(ParleyClientImpl client, DeviceStore store) {
     KnownNodes known = new KnownNodes(client, store);
@@ -108,7 +108,10 @@ final class KnownNodes {
     }
   }
 
-  /** One request runs at a time, so that an old answer never replaces a newer one. */
+  /**
+   * Refreshes the node list. Requests are serialized, so that a stale response never overwrites a
+   * newer one.
+   */
   private void refresh() {
     if (wanted.getAndIncrement() == 0) {
       ask();
@@ -123,7 +126,8 @@ final class KnownNodes {
         .fallbacks()
         .onSuccess(nodes::learn)
         .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
-        // A newcomer is refused until the join, and would know no other node for an hour.
+        // Retries early: a new user is refused until the join, and would otherwise have no failover
+        // node for an hour.
         .onFailure(failure -> queriedMs.compareAndSet(now, now - REFRESH_MS + RETRY_MS))
         .onFailure(KnownNodes::log)
         .onComplete(

@@ -33,17 +33,18 @@ final class MissedMessages {
   private final boolean isResumed;
   private final long createdMs;
 
-  /** The stream tells nothing that was written before this time. 0 until its first event. */
+  /** Messages written before this time are not emitted. It is 0 until the stream's first event. */
   private long sinceMs;
 
   /** The {@link History#lastArrival} when the stream last had all events. */
   private long arrival;
 
-  /** The same when the stream began. */
+  /** The {@link History#lastArrival} when the stream began. */
   private long firstArrival;
 
   /**
-   * Whether the events are those after the stream's cursor, which the program may not have handled.
+   * Whether the stream is replaying events after its initial cursor, which the application may not
+   * have handled.
    */
   private boolean isReplaying;
 
@@ -54,7 +55,7 @@ final class MissedMessages {
   private int started;
   private int taken;
 
-  /** Where the next {@link #take} goes on; null if there is nothing to take. */
+  /** The position at which the next {@link #take} resumes, while messages remain. */
   private @Nullable Position next;
 
   /** Whether a run in the background has stored messages since the last {@link #take}. */
@@ -74,7 +75,8 @@ final class MissedMessages {
 
   void note(LiveEvent event) {
     if (sinceMs == 0) {
-      // A cursor has no time, but the program has stopped after the newest stored message.
+      // A cursor carries no time, so the newest stored message serves as a lower bound for when the
+      // application stopped.
       long newest = history.newestHlc();
       long stoppedMs = newest == 0 ? firstListenedMs() : Hlc.physicalMs(newest);
       sinceMs = isResumed ? Math.min(reader.nowMs(), stoppedMs) : reader.nowMs();
@@ -93,14 +95,20 @@ final class MissedMessages {
     }
   }
 
-  /** When this device has first listened to events. It notes that while it has no message. */
+  /**
+   * Returns the persisted time of this device's first event stream, which is used while no message
+   * is stored.
+   */
   private long firstListenedMs() {
     Bytes now = Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(reader.nowMs()).array());
     Bytes first = reader.storage.document("listened").update(old -> old.isEmpty() ? now : old);
     return ByteBuffer.wrap(first.view()).getLong();
   }
 
-  /** Whether an earlier program has got a message, which now only comes back to a restored node. */
+  /**
+   * Whether an earlier run has already received a message that is now merely re-uploaded to a
+   * restored node.
+   */
   boolean isOld(Message message) {
     return !isReplaying
         && message.ts() < createdMs
@@ -128,14 +136,18 @@ final class MissedMessages {
             });
   }
 
-  /** The ops that the device hands back may make further messages visible. */
+  /**
+   * Fetches missed messages after a re-upload, since the restored ops may make more of them
+   * visible.
+   */
   private void fetch(int resync, long fromMs) {
     ChatReader.tryToFetch(reader.sync::reupload);
     new Backfill(reader, ChatReader.MAX_PAGE, () -> resync == resyncs.get()).fetchSince(fromMs);
   }
 
   /**
-   * The next of the messages that were stored while events were missing. Some may have been told.
+   * Returns the next batch of messages stored during a gap in the stream. Some may already have
+   * been emitted.
    */
   List<StoredMessage> take() {
     if (next == null && hasFetched.getAndSet(false)) {

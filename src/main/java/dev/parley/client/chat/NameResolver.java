@@ -139,7 +139,8 @@ public final class NameResolver {
     Set<Address> users = new HashSet<>(Set.of(client.address()));
     chats.stream().flatMap(this::writersIn).forEach(users::add);
     users.addAll(await(client.network().people().recover(ifUnserved(List.of()))));
-    // An old key stays a candidate until the user accepts the new one, so no name moves silently.
+    // An old key stays a candidate until the user accepts its successor, so that a name never
+    // silently resolves to another key.
     users.removeAll(client.reader().dialogs.accepted().keySet());
     return users;
   }
@@ -156,7 +157,8 @@ public final class NameResolver {
   }
 
   /**
-   * Bypasses the cache of names while a node answers, since a missing name could hide a conflict.
+   * Looks up the names of users. Bypasses the cache while a node is reachable, since a missing name
+   * could hide an ambiguity.
    */
   private Stream<Candidate> namesOf(Collection<Address> users) {
     Map<Address, String> cached = await(client.encrypted().names(users));
@@ -171,12 +173,18 @@ public final class NameResolver {
                     .map(label -> new Candidate(new Recipient.Peer(named.getKey()), label)));
   }
 
-  /** A bot is also found as it is displayed, so that nobody else can take that label. */
+  /**
+   * Returns the labels that match a user. A bot also matches with its "(bot)" suffix, so that
+   * nobody can impersonate it by that name.
+   */
   private static Stream<String> labels(String name, boolean isBot) {
     return isBot ? Stream.of(name, name + Names.BOT) : Stream.of(name);
   }
 
-  /** What is stored stays readable without a node, and after a removal from the network. */
+  /**
+   * Recovers with a fallback, so that local data stays readable offline and after removal from the
+   * network.
+   */
   private static <T> Function<Throwable, Future<T>> ifUnserved(T fallback) {
     return failure ->
         Retries.isTemporary(failure) || ApiException.hasCode(failure, "not_invited")

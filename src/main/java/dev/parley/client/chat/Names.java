@@ -6,7 +6,7 @@ public final class Names {
   /** The title of the user's own dialog. */
   public static final String NOTES = "Note to self";
 
-  /** Follows the name of a bot. */
+  /** The suffix displayed after the name of a bot. */
   public static final String BOT = " (bot)";
 
   private Names() {}
@@ -16,7 +16,7 @@ public final class Names {
     return Homoglyphs.imitatesBotMark(name);
   }
 
-  /** The beginning and the end of an address or a chat id. */
+  /** Abbreviates an address or a chat id to its first and last digits. */
   public static String shortened(String id) {
     return id.substring(0, 8) + '…' + id.substring(id.length() - 4);
   }

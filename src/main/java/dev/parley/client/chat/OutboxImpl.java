@@ -159,7 +159,7 @@ public final class OutboxImpl implements Outbox {
       delays.clear();
       dispatch();
     }
-    // Another program may have left entries in the meantime.
+    // Another process may have queued entries in the meantime.
     return start();
   }
 
@@ -194,7 +194,10 @@ public final class OutboxImpl implements Outbox {
     advance(chat, hadEntry).ifPresent(Promise::complete);
   }
 
-  /** Starts the next attempts. Returns the promise of {@link #flush} if there are none. */
+  /**
+   * Schedules the next send attempts. Returns the promise of {@link #flush} once the outbox is
+   * idle.
+   */
   private synchronized Optional<Promise<Void>> advance(
       Recipient chat, AsyncResult<Boolean> hadEntry) {
     sending.remove(chat);

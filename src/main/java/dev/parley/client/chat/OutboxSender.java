@@ -25,7 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the attempts of an {@link Outbox}, and classifies their failures. The methods block. */
+/**
+ * Sends the entries of an {@link Outbox} through {@link ChatWriter}, and classifies failures as
+ * transient or permanent. Each signed attempt is journaled first, so that a retry after a crash is
+ * idempotent. The methods block.
+ */
 final class OutboxSender {
 
   private final ChatClientImpl client;
@@ -72,8 +76,8 @@ final class OutboxSender {
   }
 
   /**
-   * Gives a text the timer under which it was written. It then disappears even if somebody else
-   * turns the timer off before it is sent.
+   * Sets the chat's current timer on a queued text, so that it disappears even if somebody turns
+   * the timer off before it is sent.
    */
   Content withKnownTimer(Recipient chat, Content content) {
     if (!(content instanceof Content.Text text) || !text.timer().isZero()) {
@@ -120,7 +124,7 @@ final class OutboxSender {
     return true;
   }
 
-  /** Returns the id of a text, and null for a change. */
+  /** Sends an entry. Only a text returns its message id; a change does not. */
   private @Nullable Hash send(Item item) {
     Outbox.Entry entry = item.entry();
     Journal journal = new Journal(item);
@@ -131,7 +135,8 @@ final class OutboxSender {
       return null;
     }
     List<FileUpload> files = isSigned ? List.of() : store.openFiles(item);
-    // The outbox retries, and frees the thread for other chats in the meantime.
+    // Disables the upload's own retries: the outbox retries, and frees the thread for other chats
+    // meanwhile.
     files.forEach(file -> file.retryFor(Duration.ZERO));
     Outgoing options =
         Outgoing.of(text.text())

@@ -53,7 +53,7 @@ final class OutboxStore {
   private static final int MAX_ENTRIES = 2_000;
   private static final int MAX_BYTES = 100_000_000;
 
-  /** Replaces the path of a file whose content is in the storage. */
+  /** The placeholder path of an attachment whose content was copied into the storage. */
   private static final String NO_PATH = "";
 
   /** Vert.x's default codec initializes all of Jackson, which is slow. */
@@ -68,7 +68,7 @@ final class OutboxStore {
       return new OutboxImpl.EntryImpl(id(), chat, Content.of(draft));
     }
 
-    /** Returns null until the entry is signed. */
+    /** Returns the entry's first attempt, once it has been signed. */
     Repeats.@Nullable Attempt attempt() {
       return json.containsKey("digest")
           ? new Repeats.Attempt(RecordJson.hash(json, "digest"), json.getLong("ts"))
@@ -112,7 +112,9 @@ final class OutboxStore {
     this.index = root.child("queues");
   }
 
-  /** Version 1.0.0-rc.1 kept all entries in the root document, by their ids. */
+  /**
+   * Migrates the format of 1.0.0-rc.1, which kept all entries in the root document, keyed by id.
+   */
   void migrate() {
     storage.write(
         () -> {

@@ -26,7 +26,7 @@ import java.util.Optional;
 /** Reads and changes the pinned messages of a group. The methods block. */
 record Pins(ChatReader reader, Hash group) {
 
-  /** The stamp of a message may be somewhat before its signed time. */
+  /** How far a message's HLC timestamp may precede its signed time. */
   private static final long SKEW_MS = 60_000;
 
   /** The id that this device shows for a pinned message, which may be that of another attempt. */
@@ -38,7 +38,10 @@ record Pins(ChatReader reader, Hash group) {
     return Optional.ofNullable(reader.storage.history().findUnchanged(group, pin.id()));
   }
 
-  /** A message that an admin has deleted is only hidden at first, and erased days later. */
+  /**
+   * Whether a pinned message is gone. That includes one deleted by an admin, which stays hidden for
+   * days before it is erased.
+   */
   private boolean isGone(Pin pin) {
     FullMessage message = reader.storage.history().find(group, pin.id());
     ChatFacts facts = reader.view().facts(new Recipient.Group(group));
@@ -72,7 +75,10 @@ record Pins(ChatReader reader, Hash group) {
     return GroupInfo.of(state, reader.client.knownGroupOps(group)).pins();
   }
 
-  /** From where on the device needs the chat: later messages may edit or delete a pinned one. */
+  /**
+   * Returns the position from which the chat must be synced, since any later message may edit or
+   * delete a pinned one.
+   */
   private Position oldest() {
     return known().stream()
         .map(pin -> Position.atTime(Math.max(0, pin.ts() - SKEW_MS)))
@@ -95,7 +101,10 @@ record Pins(ChatReader reader, Hash group) {
     return change(idOf(new Pin(id, 0)), List.of());
   }
 
-  /** It also drops the pins of deleted messages: nobody sees them, so nobody would unpin them. */
+  /**
+   * Updates the pins. Also drops the pins of deleted messages, which are invisible and would never
+   * be unpinned.
+   */
   private Receipt change(Hash dropped, List<Pin> added) {
     GroupClientImpl groups = reader.client.plain().groups();
     List<MemberOp> ops = await(groups.ops(group));

@@ -27,7 +27,10 @@ record QuoteImpl(
     mentions = within(text, mentions);
   }
 
-  /** A mention that is cut stays one, so that none of the words under it are shown. */
+  /**
+   * Clips mentions to the shortened text. A truncated mention is kept, so that the sender's text
+   * under it is never shown.
+   */
   private static List<Mention> within(String text, List<Mention> mentions) {
     return mentions.stream()
         .filter(one -> one.start() < text.length())

@@ -12,26 +12,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The peer of a dialog has read a message.
  *
- * @param time null if the peer has read further: a position tells only when its own message was
- *     read
+ * @param time when it was read; known only for the message at the peer's read position
  */
 public record ReadReceipt(@Nullable Instant time) {
 
-  /**
-   * How long a node keeps messages, from its {@code GET /node}; the usual time if it does not say.
-   */
+  /** Returns a node's message retention from its {@code GET /node} response, or the default. */
   public static Duration retentionOf(JsonObject status) {
     long days =
         status.getValue("message_days") instanceof Number said
             ? said.longValue()
             : Limits.RETENTION.toDays();
-    // 0 stands for no limit.
+    // A retention of 0 days means unlimited.
     return Duration.ofDays(days <= 0 ? Integer.MAX_VALUE : Math.min(days, Integer.MAX_VALUE));
   }
 
   /**
-   * The receipt for the message at {@code hlc}; empty if it is unread. A position also passes the
-   * messages that expired before the peer came, so it counts only for those that had not.
+   * Returns the receipt for the message at {@code hlc}; empty if it is unread, or had already
+   * expired when the peer's read position passed it.
    *
    * @param kept see {@link #retentionOf}
    */

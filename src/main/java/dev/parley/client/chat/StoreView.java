@@ -41,12 +41,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a device shows of its store at one moment. It is a function of the stored records, the
- * shared settings and the time, and asks no node. For one thread; the methods block.
+ * The user-visible view of the local store at one moment. It is a function of the stored records,
+ * the shared settings and the time, and makes no requests. Not thread-safe; the methods block.
  */
 final class StoreView {
 
-  /** How many hidden messages a page passes before it ends, and a preview before it gives up. */
+  /**
+   * The maximum number of hidden messages that are skipped to fill a page, or to find a preview.
+   */
   private static final int MAX_HIDDEN = 20_000;
 
   private static final int MAX_HIDDEN_FOR_PREVIEW = 500;
@@ -94,7 +96,7 @@ final class StoreView {
     return chats.computeIfAbsent(chat, storage.chats()::get);
   }
 
-  /** Whether the user gets a message at all. */
+  /** Whether a stored message is exposed to the user at all. */
   private boolean isVisible(Recipient chat, FullMessage message) {
     Posted posted = message.posted();
     // The readers of a channel may send changes and nothing else.
@@ -106,7 +108,7 @@ final class StoreView {
         && !blocking.hides(chat, message.read().message());
   }
 
-  /** Nobody will give the user the key of what was written for others. */
+  /** Whether the user was in a message's audience. Otherwise its key will never be granted. */
   private boolean isMeantForUser(Recipient chat, ReadMessage read) {
     GroupState group = facts(chat).group();
     return !read.isKeyMissing()
@@ -143,7 +145,10 @@ final class StoreView {
         : QuoteImpl.of(original.posted(), original.view(facts(chat), nowMs));
   }
 
-  /** Only a text that the device would have got, if the node had it, is missing. */
+  /**
+   * Returns the id of a missing predecessor of a message, but only if the device would have fetched
+   * it had the node stored it.
+   */
   private @Nullable Hash missingBefore(Recipient chat, Posted message, MessageView view) {
     Hash id = chat.chat(self);
     StoredChat known = stored(chat);
@@ -160,7 +165,7 @@ final class StoreView {
         .orElse(null);
   }
 
-  /** The message with an id; empty if the device lacks it or hides it. */
+  /** Finds a message by id; empty if it is not stored or is hidden. */
   Optional<ChatMessage> find(Recipient chat, Hash id) {
     return Optional.ofNullable(history.find(chat.chat(self), id))
         .filter(one -> isVisible(chat, one))
@@ -188,7 +193,7 @@ final class StoreView {
     }
   }
 
-  /** Reads a range until it has so many messages that people see. */
+  /** Scans a range until it has found {@code limit} user-visible messages. */
   Rows rows(Recipient chat, History.Range range, int limit) {
     List<ChatMessage> all = new ArrayList<>();
     List<Rejected> strangers = new ArrayList<>();
@@ -219,7 +224,10 @@ final class StoreView {
     return new Rows(withEachGapOnce(all), strangers, readPosition, null, false);
   }
 
-  /** Two devices of one user can name the same missing text. The oldest message reports it. */
+  /**
+   * Reports each missing message only once, at the oldest message that references it. Two devices
+   * of a user can reference the same one.
+   */
   private static List<ChatMessage> withEachGapOnce(List<ChatMessage> messages) {
     Map<Hash, ChatMessage> reporters = new HashMap<>();
     messages.stream()
@@ -234,8 +242,8 @@ final class StoreView {
   }
 
   /**
-   * Finds the messages that are shown with some words now. The words that a sender put under a
-   * mention are not searched.
+   * Searches the currently displayed text of messages. The sender's text under a mention is not
+   * searched.
    *
    * @param in null for all chats
    * @param author null for all authors
@@ -285,7 +293,7 @@ final class StoreView {
       // This version interprets only votes.
       return false;
     }
-    // Each of many votes must not read all the others.
+    // Avoids loading all other votes for each vote, which would take quadratic time.
     BiFunction<Hash, Hash, FullMessage> find =
         change.content() instanceof Content.Vote ? history::findUnchanged : history::find;
     return change.content().targets().stream()
@@ -314,7 +322,7 @@ final class StoreView {
     return after.state() == MessageView.State.SHOWN && (revokes || !after.equals(before));
   }
 
-  /** The newest message of a chat that people see. */
+  /** Returns the newest user-visible message of a chat. */
   @Nullable FullMessage newest(Recipient chat) {
     return shown(
             chat,
@@ -323,7 +331,10 @@ final class StoreView {
         .orElse(null);
   }
 
-  /** The stamp at which the user's present membership began; 0 in a dialog and if it is unknown. */
+  /**
+   * Returns the HLC timestamp at which the user's current membership began; 0 in a dialog or if
+   * unknown.
+   */
   long joined(Recipient chat) {
     return facts(chat).group() == null
         ? 0
@@ -380,7 +391,7 @@ final class StoreView {
         draft.control());
   }
 
-  /** The node's count stands in for the messages that the device has not fetched. */
+  /** Counts the unread messages of a chat, using the node's count for those not fetched yet. */
   private int unread(StoredChat chat) {
     Recipient with = chat.recipient;
     long after =

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads fields one after the other. Throws {@link Malformed} where the input is cut off. */
+/** Reads binary fields sequentially. Throws {@link Malformed} if the input is truncated. */
 public final class ByteReader {
 
   private final ByteBuffer in;

@@ -13,7 +13,7 @@ public final class ByteWriter {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /** Begins the input of a {@link #hash} with the name of its purpose. */
+  /** Starts the input of a {@link #hash} with a domain separation tag. */
   public static ByteWriter inDomain(String domain) {
     return new ByteWriter().bytes(domain.getBytes(StandardCharsets.US_ASCII)).u8(0);
   }

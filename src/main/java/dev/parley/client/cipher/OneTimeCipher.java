@@ -18,9 +18,9 @@ public final class OneTimeCipher {
   private OneTimeCipher() {}
 
   /**
-   * Encrypts.
+   * Encrypts and authenticates a plaintext.
    *
-   * @param header is authenticated, but not part of the result
+   * @param header the associated data, which is authenticated but not part of the result
    */
   public static byte[] seal(byte[] key, byte[] header, byte[] text) {
     try {
@@ -30,7 +30,7 @@ public final class OneTimeCipher {
     }
   }
 
-  /** Decrypts; throws {@link Malformed} if anything differs from what was sealed. */
+  /** Decrypts a ciphertext; throws {@link Malformed} if authentication fails. */
   public static byte[] open(byte[] key, byte[] header, byte[] sealed) {
     if (sealed.length < TAG_BYTES) {
       throw new Malformed("box", "is too short");

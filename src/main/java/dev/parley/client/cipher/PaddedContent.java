@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 /** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */
 public final class PaddedContent {
 
-  /** The longest content, without its padding. */
+  /** The maximum length of the content before padding. */
   public static final int MAX_BYTES = 44 * 1024;
 
   private static final int HEAD = 1 + 4 + 4;

@@ -10,15 +10,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Turns the slices of one file into pieces, and back. The nonce follows from the index, so two
- * different pieces with the same key and index must never leave the device.
+ * Encrypts the plaintext slices of one file into pieces, and decrypts them. The nonce derives from
+ * the index, so two different pieces with the same key and index must never leave the device (nonce
+ * reuse).
  */
 public record PieceCipher(Bytes key, Hash chat, Address author) {
 
   private static final int KEY_BYTES = 32;
   private static final byte[] NO_HEADER = new byte[0];
 
-  /** A cipher with a new key. */
   public static PieceCipher random(Hash chat, Address author) {
     byte[] key = new byte[KEY_BYTES];
     SharedRandom.INSTANCE.nextBytes(key);
@@ -35,8 +35,8 @@ public record PieceCipher(Bytes key, Hash chat, Address author) {
   /**
    * Decrypts a piece.
    *
-   * @param length of its slice
-   * @throws Malformed if it was not made from a slice of this index and length
+   * @param length the length of the plaintext slice
+   * @throws Malformed if the piece was not encrypted from a slice of this index and length
    */
   public byte[] open(int index, byte[] piece, int length) {
     if (piece.length != sealedLength(length)) {
@@ -51,7 +51,7 @@ public record PieceCipher(Bytes key, Hash chat, Address author) {
     return text.length == length ? text : Arrays.copyOf(text, length);
   }
 
-  /** The length of the piece that a slice becomes. */
+  /** Returns the length of a slice after padding and encryption. */
   public static int sealedLength(int length) {
     return (int) Pieces.sizeFor(length);
   }

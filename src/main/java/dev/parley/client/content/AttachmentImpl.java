@@ -87,7 +87,7 @@ public record AttachmentImpl(
     this(key, id, size, width, height, milliseconds, preview, name, null);
   }
 
-  /** The files in the control of a message with text. Malformed ones are left out. */
+  /** Parses the attachments in the control field of a text message, skipping malformed ones. */
   public static List<Attachment> in(Bytes control) {
     List<Item> items = Item.all(control);
 
@@ -101,7 +101,7 @@ public record AttachmentImpl(
         .toList();
   }
 
-  /** With the thumbnail of the first valid item that names this file. */
+  /** Returns a copy with the thumbnail from the first valid item that references this file. */
   private Attachment withThumbnail(List<Item> items) {
     for (Item item : items) {
       ByteBuffer in = ByteBuffer.wrap(item.value().view());
@@ -179,7 +179,7 @@ public record AttachmentImpl(
     return OUTSIDE.matcher(SPACES.matcher(safe).replaceAll(" ")).replaceAll("");
   }
 
-  /** A number of bytes, for people: "213 KB", "1.4 MB". */
+  /** Formats a size for display: "213 KB", "1.4 MB". */
   public static String describe(long bytes) {
     if (bytes <= 999_000) {
       return (bytes + 999) / 1_000 + " KB";
@@ -195,7 +195,7 @@ public record AttachmentImpl(
     return label();
   }
 
-  /** The ids of all that the nodes store for an attachment: the file, and its thumbnail. */
+  /** Returns the file ids of an attachment and of its thumbnail. */
   public static Stream<Hash> storedIds(Attachment file) {
     Attachment thumbnail = file.thumbnail();
     return thumbnail == null ? Stream.of(file.id()) : Stream.of(file.id(), thumbnail.id());
@@ -214,7 +214,7 @@ public record AttachmentImpl(
     return new Item(ITEM, Bytes.of(value.array())).encode();
   }
 
-  /** The item of its thumbnail, if it has one. */
+  /** Encodes the thumbnail of an attachment as a control item. */
   static Optional<Item> thumbnailItem(Attachment file) {
     Attachment thumbnail = file.thumbnail();
     if (thumbnail == null) {

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and writes the items in the control of a message. */
+/** Encodes and decodes the type-length-value items in a message's control field. */
 final class ContentItems {
 
   private static final int TARGET = 1;
@@ -122,7 +122,10 @@ final class ContentItems {
     return Markup.of(first(MARKDOWN, 0).isPresent(), mentions(text));
   }
 
-  /** Drops mentions that are empty, leave the text, cut a character or overlap an earlier one. */
+  /**
+   * Parses the mentions, dropping those that are empty, exceed the text, split a character or
+   * overlap an earlier one.
+   */
   private List<Mention> mentions(String text) {
     List<ByteBuffer> values = all(MENTION, MENTION_BYTES, Markup.MAX_MENTIONS);
     if (values.isEmpty()) {
@@ -161,13 +164,19 @@ final class ContentItems {
     return indexes;
   }
 
-  /** Only the first item of its type counts, even if it is malformed. */
+  /**
+   * Returns the value of the first item of a type. Later items are ignored, even if the first is
+   * malformed.
+   */
   private Optional<ByteBuffer> first(int type, int length) {
     List<ByteBuffer> values = all(type, length, 1);
     return values.isEmpty() ? Optional.empty() : Optional.of(values.get(0));
   }
 
-  /** Of the first {@code limit} items of a type, the values that have the right length. */
+  /**
+   * Returns the values of the first {@code limit} items of a type, skipping those of the wrong
+   * length.
+   */
   private List<ByteBuffer> all(int type, int length, int limit) {
     List<ByteBuffer> values = new ArrayList<>();
     int seen = 0;

@@ -70,7 +70,7 @@ public record IdentityBlob(List<Item> items) {
       return items;
     }
 
-    /** The short form, with a length of one byte. */
+    /** Encodes the item in its short form, with a one-byte length. */
     public Bytes encode() {
       if (value.length() > 255) {
         throw new Malformed("item", "must have a length up to 255");
@@ -150,12 +150,12 @@ public record IdentityBlob(List<Item> items) {
     return blob;
   }
 
-  /** Only a valid name, and the mark of a bot. */
+  /** Returns a copy reduced to the name, if valid, and the bot flag. */
   public IdentityBlob brief() {
     return (isBot() ? EMPTY.asBot() : EMPTY).withName(name().orElse(""));
   }
 
-  /** Whether the user says that it is a program. */
+  /** Whether the identity declares its user to be a bot. */
   public boolean isBot() {
     return item(BOT).isPresent();
   }
@@ -169,7 +169,7 @@ public record IdentityBlob(List<Item> items) {
     return item(PICTURE).flatMap(ProfilePicture::read);
   }
 
-  /** Gives the user another picture; an empty file removes it. */
+  /** Returns a copy with another picture; an empty file removes the picture. */
   public IdentityBlob withPicture(byte[] file) {
     return withItem(PICTURE, ProfilePicture.prepare(file));
   }
@@ -191,7 +191,7 @@ public record IdentityBlob(List<Item> items) {
     }
   }
 
-  /** Gives the user another name; an empty one removes it. */
+  /** Returns a copy with another name; an empty string removes the name. */
   public IdentityBlob withName(String name) {
     return withItem(NAME, name.isBlank() ? Bytes.EMPTY : nameItem(name));
   }

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sender of a message believes. If the node knows better, it stores nothing and answers
- * {@code moved_on}.
+ * The preconditions of a send, for optimistic concurrency control. If one fails, the node stores
+ * nothing and responds with {@code moved_on}.
  *
  * @param opsCursor the group has no ops after this cursor
- * @param rosterCursor the same for the roster
+ * @param rosterCursor the roster has no ops after this cursor
  * @param identities these users, at most two, have no newer identities
- * @param record the chat has the message with this id
+ * @param record the chat contains the message with this id
  */
 public record SendConditions(
     @Nullable String opsCursor,

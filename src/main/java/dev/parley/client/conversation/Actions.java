@@ -3,13 +3,13 @@ package dev.parley.client.conversation;
 import dev.parley.client.content.Content;
 
 /**
- * What the reader can do with a message, so that other readers accept it.
+ * The actions that the user may perform on a message, by the rules that other clients enforce.
  *
- * @param react in a poll, also vote
+ * @param react whether the user may react or, in a poll, vote
  */
 public record Actions(boolean react, boolean edit, boolean delete, boolean forward) {
 
-  /** A stamp after all others. */
+  /** An HLC timestamp later than all others. */
   static final long NOW = Long.MAX_VALUE;
 
   public static Actions of(Posted message, MessageView view, ChatFacts facts) {

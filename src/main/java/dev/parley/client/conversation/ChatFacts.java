@@ -7,19 +7,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rules need to know about a chat and its reader.
+ * The context in which a chat's display and permission rules are evaluated.
  *
- * @param self the reader
+ * @param self the local user
  * @param peer the other user of a dialog
- * @param group null in a dialog, and while the group's ops are unknown: then nobody is an admin
- * @param blocked whether the reader has blocked a user
+ * @param group the group's state; while it is unknown, nobody is treated as an admin
+ * @param blocked whether the local user has blocked a user
  */
 public record ChatFacts(
     Address self, @Nullable Address peer, @Nullable GroupState group, Predicate<Address> blocked) {
 
-  /**
-   * @param group null in a dialog, and if it is unknown
-   */
   public static ChatFacts of(
       Address self, Recipient chat, @Nullable GroupState group, Predicate<Address> blocked) {
     return chat instanceof Recipient.Peer peer
@@ -38,8 +35,9 @@ public record ChatFacts(
   }
 
   /**
-   * Whether a user is an admin now, and has been one since a stamp. A former admin could backdate a
-   * stamp, and a new admin's earlier deletes must not begin to count.
+   * Whether a user is an admin now, and has been one since an HLC timestamp. Both are required: a
+   * former admin could backdate a message, and a new admin's earlier deletes must not take effect
+   * retroactively.
    */
   public boolean isAdminSince(Address user, long hlc) {
     return group != null
@@ -55,21 +53,27 @@ public record ChatFacts(
     return group == null ? isInDialog(user) : group.membership(user).roleAt(hlc) != null;
   }
 
-  /** Whether a user may write now, or might at a stamp. */
+  /** Whether a user may post now, or was allowed to at an HLC timestamp. */
   public boolean mayWrite(Address user, long hlc) {
     return group == null
         ? peer == null || isInDialog(user)
         : group.membership(user).hasOrHad(group.requireGroup()::mayWrite, hlc);
   }
 
-  /** The same for reactions, which the readers of a channel may send too. */
+  /**
+   * Like {@link #mayWrite}, but for reactions and responses, which the readers of a channel may
+   * also send.
+   */
   public boolean mayRespond(Address user, long hlc) {
     return group == null
         ? mayWrite(user, hlc)
         : group.membership(user).hasOrHad(group.requireGroup()::maySend, hlc);
   }
 
-  /** Blocking hides what a user writes in groups. A dialog keeps what it has. */
+  /**
+   * Whether a user's messages are hidden by a block. That applies only in groups; a dialog keeps
+   * its history.
+   */
   boolean isHidden(Address user) {
     return peer == null && blocked.test(user);
   }

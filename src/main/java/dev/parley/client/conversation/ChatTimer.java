@@ -6,10 +6,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The timer that a client puts on the texts that it sends to a chat. Zero means none. */
+/**
+ * The disappearing-message timer that a client sets on the texts it sends to a chat. Zero means
+ * off.
+ */
 public final class ChatTimer {
 
-  /** A timer that is signed further ahead waits for its time, or nobody could replace it. */
+  /**
+   * A timer message signed further in the future is ignored until then, since no other message
+   * could supersede it.
+   */
   private static final long MAX_AHEAD_MS = 10 * 60_000;
 
   private record Unit(String name, long seconds) {}
@@ -24,7 +30,10 @@ public final class ChatTimer {
 
   private ChatTimer() {}
 
-  /** The message that sets the timer of a dialog. A device keeps it, also when nodes drop it. */
+  /**
+   * Returns the message that sets a dialog's current timer. Devices keep it beyond the nodes'
+   * retention.
+   */
   public static Optional<Posted> latest(Collection<Posted> messages, long now) {
     return messages.stream()
         .filter(
@@ -35,7 +44,7 @@ public final class ChatTimer {
         .max(Posted.BY_SIGNED_TIME);
   }
 
-  /** Says "off", or the time in the largest unit that is exact, such as "90 minutes". */
+  /** Formats a timer as "off", or in the largest exact unit, such as "90 minutes". */
   public static String describe(Duration timer) {
     long seconds = timer.toSeconds();
     if (seconds == 0) {
@@ -46,7 +55,7 @@ public final class ChatTimer {
     return count + " " + unit.name() + (count == 1 ? "" : "s");
   }
 
-  /** Says what somebody who has set this timer has done, without the subject. */
+  /** Describes a timer change as a phrase that follows the user's name. */
   public static String describeChange(Duration timer) {
     return timer.isZero()
         ? "turned off disappearing messages"

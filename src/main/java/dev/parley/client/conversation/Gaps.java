@@ -9,15 +9,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Finds messages that the reader should have, and does not. */
+/** Detects missing messages, by the reference of each text to its author's previous one. */
 public final class Gaps {
 
   private Gaps() {}
 
   /**
-   * The text that is missing before a message. A client tries to fetch it before it says so.
+   * Returns the missing predecessor of a message. A client tries to fetch it before reporting a
+   * gap.
    *
-   * @param has whether the device has a message of this chat, also an unreadable or erased one
+   * @param has whether the device has stored a message of this chat, even an undecryptable or
+   *     erased one
    * @param changes the changes that target a message
    */
   public static Optional<Content.Previous> before(

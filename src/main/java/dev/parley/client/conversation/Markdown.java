@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The small Markdown of messages. Its grammar is in {@code docs/protocol/conversation.md}.
+ * The Markdown subset of messages. Its grammar is in {@code docs/protocol/conversation.md}.
  *
- * <p>The result is flat: a list of blocks, each a list of runs. It has no links: a client finds
- * URLs in the text of a run, so a link always shows its target.
+ * <p>The result is flat: a list of blocks, each a list of runs. There is no link syntax: a client
+ * detects URLs in the text of a run, so a link always shows its target.
  */
 public final class Markdown {
 
@@ -58,7 +58,7 @@ public final class Markdown {
     return elements <= MAX_ELEMENTS ? blocks : asTyped(text, mentions);
   }
 
-  /** The blocks of any message: parsed if it says that it is Markdown, else as typed. */
+  /** Returns the blocks of a message: parsed if it is flagged as Markdown, otherwise verbatim. */
   public static List<Block> blocksOf(String text, Markup markup) {
     return markup.markdown() ? parse(text, markup.mentions()) : asTyped(text, markup.mentions());
   }
@@ -91,7 +91,9 @@ public final class Markdown {
     return result.append(text, from, text.length()).toString();
   }
 
-  /** The same text without markers, and with the beginning of the address in each mention. */
+  /**
+   * Returns a text without Markdown markers, and with each mention replaced by an address prefix.
+   */
   public static Content.Text withAddresses(Content.Text content) {
     return flatten(content, run -> run.mention() == null ? run.text() : address(run.mention()));
   }

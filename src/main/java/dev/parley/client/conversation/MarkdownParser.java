@@ -14,10 +14,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one text, in linear time: it gives each character its styles, and then collects the runs.
+ * Parses one Markdown text in linear time: it assigns styles to each character, and then collects
+ * the runs.
  *
- * <p>Markers count only at the edges of a word. So removing them never changes the inside of a word
- * and never joins two, which is why they cannot disguise a URL.
+ * <p>Markers are recognized only at word boundaries. Removing them never alters a word or joins
+ * two, so they cannot disguise a URL.
  */
 final class MarkdownParser {
 
@@ -26,7 +27,10 @@ final class MarkdownParser {
   private static final String BEFORE_WORD = MARKERS + "([{\"'“”„‘’‚«»¿¡";
   private static final String AFTER_WORD = MARKERS + ")]}\"'“”‘’«».,:;!?…。、，！？";
 
-  /** A single marker before these is part of a file pattern, a comment or a smiley. */
+  /**
+   * A single marker followed by one of these characters is literal: part of a glob, a comment or a
+   * smiley.
+   */
   private static final String NOT_AFTER_SINGLE = "/.,:;)]}";
 
   private static final String DIGITS = "0123456789";
@@ -320,7 +324,10 @@ final class MarkdownParser {
     return characters.indexOf(at(index)) >= 0;
   }
 
-  /** A mention reads as capital letters, and all outside the text as line breaks. */
+  /**
+   * Returns the character at an index, treating mentions as capital letters and out-of-range
+   * indexes as line breaks.
+   */
   private char at(int index) {
     steps++;
     if (index < 0 || index >= text.length()) {

@@ -14,14 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is shown of one message, after its changes. Times are Unix milliseconds, 0 for none.
+ * The displayed state of a message after applying its changes. Times are Unix milliseconds, 0 for
+ * none.
  *
- * @param content after edits, and with the mentions that count; an empty text unless it is shown
- * @param admin the admin who hid or deleted it
- * @param editedAt the signed time of the edit that counts
- * @param mentionsUser whether it is by somebody else and mentions the reader
- * @param disappearsAt when its timer runs out
- * @param eraseAt when this view ends by itself: ask again then, and erase
+ * @param content the edited content with its valid mentions; an empty text unless the message is
+ *     shown
+ * @param admin the admin who hid or deleted the message
+ * @param editedAt the signed time of the effective edit
+ * @param mentionsUser whether another user's message mentions the reader
+ * @param disappearsAt when the message's timer runs out
+ * @param eraseAt when this view expires and must be recomputed, to erase the message
  */
 public record MessageView(
     State state,
@@ -39,21 +41,22 @@ public record MessageView(
 
   private static final Content NOTHING = Content.Text.of("");
 
-  /** What has become of a message. */
   public enum State {
     SHOWN,
-    /** An admin has deleted it. It looks deleted, but returns if the admin loses the role. */
+    /**
+     * Deleted by an admin, but not yet erased. The message reappears if that admin loses the role.
+     */
     HIDDEN,
-    /** A line says that there was a message. */
+    /** A placeholder is shown instead of the message. */
     DELETED,
-    /** Nothing is shown. */
+    /** The message has expired, and leaves no placeholder. */
     DISAPPEARED
   }
 
   /**
-   * Applies the rules, in time linear in the number of changes.
+   * Applies edits, deletes and other changes to a message, in time linear in their number.
    *
-   * @param changes messages of the same chat, in any order; those that do not target it are ignored
+   * @param changes messages of the same chat, in any order; those with another target are ignored
    */
   public static MessageView of(
       Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
@@ -89,7 +92,8 @@ public record MessageView(
   }
 
   /**
-   * What to keep of the message once it must be erased, with its edits and reactions; else null.
+   * Returns the tombstone to store if the message must now be erased, along with its edits and
+   * reactions.
    */
   public Posted.@Nullable Erased erased() {
     return state == State.DELETED || state == State.DISAPPEARED
@@ -98,9 +102,9 @@ public record MessageView(
   }
 
   /**
-   * The deletes that count for the text with an id.
+   * Returns the authorized deletes of the text with an id.
    *
-   * @param text that text or, if the device lacks it, the next one of its author
+   * @param text that text or, if it is not stored, its author's next one
    */
   static List<Posted> deletes(Hash id, Posted text, Collection<Posted> changes, ChatFacts facts) {
     if (changes.isEmpty()) {
@@ -120,7 +124,7 @@ public record MessageView(
         .toList();
   }
 
-  /** Whether a delete counts for a text, also if that is erased by now. */
+  /** Whether a delete is authorized for a text, even one that is already erased. */
   public static boolean deletes(Posted delete, Posted text, ChatFacts facts) {
     return !deletes(text.id(), text, List.of(delete), facts).isEmpty();
   }
@@ -146,7 +150,7 @@ public record MessageView(
           disappearsAt);
     }
     Poll poll = text.poll();
-    // An edit could change what people have voted for.
+    // Polls ignore edits, which could change what people have voted for.
     Posted edit = poll != null ? null : latestEdit(message, text, changes, facts);
     if (edit != null) {
       text =
@@ -172,7 +176,10 @@ public record MessageView(
         disappearsAt);
   }
 
-  /** A plain edit of an encrypted text is ignored: the result would look as if it were secret. */
+  /**
+   * Returns the effective edit. An unencrypted edit of an encrypted text is ignored, since the
+   * result would appear to be encrypted.
+   */
   private static @Nullable Posted latestEdit(
       Posted message, Content.Text text, Collection<Posted> changes, ChatFacts facts) {
     Posted latest = null;

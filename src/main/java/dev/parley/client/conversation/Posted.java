@@ -9,15 +9,15 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verified message that a device has, as the rules see it. Times are Unix milliseconds.
+ * A verified, locally stored message, as input to the display rules. Times are Unix milliseconds.
  *
- * @param ts the time that its author signed
- * @param hlc its stamp
- * @param isText whether its type is 0, also if it is unreadable or erased
- * @param receivedAt when this device got it; only an admin's delete needs it
- * @param erased null unless the device has erased its content
- * @param isShared whether later members may get its key
- * @param directive its signed field for nodes
+ * @param ts the signed time
+ * @param hlc the HLC timestamp
+ * @param isText whether its type is 0, even if it is undecryptable or erased
+ * @param receivedAt when this device received it; needed only for an admin's delete
+ * @param erased the tombstone, if the device has erased the content
+ * @param isShared whether its key may be granted to later members
+ * @param directive the signed instructions for nodes
  */
 public record Posted(
     Hash id,
@@ -32,7 +32,7 @@ public record Posted(
     boolean isShared,
     Directive directive) {
 
-  /** A message that is not shared, and has no directive. */
+  /** Creates a message without a shared key or a directive. */
   public Posted(
       Hash id,
       Address author,
@@ -57,21 +57,21 @@ public record Posted(
         Directive.NONE);
   }
 
-  /** Of two changes, the later one in this order wins. */
+  /** The last-write-wins order of conflicting changes. */
   public static final Comparator<Posted> BY_SIGNED_TIME =
       Comparator.comparingLong(Posted::ts).thenComparing(Posted::id);
 
   /**
-   * What a device keeps of an erased text, beside its id, author and times.
+   * The tombstone of an erased text, stored with its id, author and times.
    *
    * @param hasDisappeared whether its timer ran out; otherwise it was deleted
-   * @param admin the admin who deleted it; null if its author did
-   * @param disappearsAt when the line that says "deleted" goes too; 0 for never
+   * @param admin the admin who deleted it, unless its author did
+   * @param disappearsAt when the "deleted" placeholder expires too; 0 for never
    */
   public record Erased(boolean hasDisappeared, @Nullable Address admin, long disappearsAt) {}
 
   /**
-   * @param message after decryption, if that was possible
+   * @param message the decrypted message, or the original if it is undecryptable
    */
   public static Posted of(
       Message message, Content content, boolean isEncrypted, boolean isShared, long receivedAt) {
@@ -108,7 +108,10 @@ public record Posted(
     return !directive.erases().isEmpty();
   }
 
-  /** Whether this change may count for a text: a plain one never does for an encrypted text. */
+  /**
+   * Whether this change may apply to a text. An unencrypted change never applies to an encrypted
+   * text.
+   */
   boolean mayChange(Posted text) {
     return isEncrypted || !text.isEncrypted;
   }
@@ -119,7 +122,7 @@ public record Posted(
     return isText && (erased != null && erased.hasDisappeared() || at != 0 && at <= now);
   }
 
-  /** The same text under the id and at the place of another attempt; see {@link Repeats}. */
+  /** Returns this text with the id and HLC timestamp of another attempt; see {@link Repeats}. */
   public Posted movedTo(Hash otherId, long otherHlc) {
     return new Posted(
         otherId,
@@ -135,14 +138,14 @@ public record Posted(
         directive);
   }
 
-  /** The same change for another attempt of its target. */
+  /** Returns a copy of this change that targets another attempt of the same text. */
   public Posted retargeted(Hash target) {
     Content aimed = content.withTarget(target);
     return new Posted(
         id, author, ts, hlc, isText, isEncrypted, aimed, receivedAt, erased, isShared, directive);
   }
 
-  /** The same message without its content. */
+  /** Returns a copy of this message with a tombstone instead of its content. */
   public Posted erase(Erased rest) {
     return new Posted(
         id,

@@ -51,7 +51,7 @@ public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implemen
     }
     List<Count> counts = new ArrayList<>(byEmoji.values());
     counts.sort(Comparator.comparingInt(Count::count).reversed());
-    // The reader must see their own reaction, to be able to take it back.
+    // The user's own reaction is shown even beyond the limit, so that the user can remove it.
     for (int i = MAX_EMOJI; i < counts.size(); i++) {
       if (counts.get(i).own()) {
         counts.set(MAX_EMOJI - 1, counts.get(i));

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text that had to be signed again is a repeat. It names its first attempt, which a node may have
- * stored too, so that readers show only one of them.
+ * Deduplicates retries. A text that had to be signed again is a repeat. It references its first
+ * attempt, which a node may also have stored, so that readers show only one of them.
  */
 public final class Repeats {
 
@@ -26,7 +26,10 @@ public final class Repeats {
 
   private Repeats() {}
 
-  /** What a repeat says about its first attempt. With the author, that gives the attempt's id. */
+  /**
+   * A repeat's reference to its first attempt. Together with the author, it determines that
+   * attempt's id.
+   */
   public record Attempt(Hash digest, long ts) {
 
     public static Attempt of(Message record) {
@@ -38,7 +41,7 @@ public final class Repeats {
     }
   }
 
-  /** A text that names its first attempt. */
+  /** Adds the reference to its first attempt to a text. */
   public static Draft naming(Attempt first, Draft text) {
     byte[] value =
         ByteBuffer.allocate(ITEM_BYTES).put(first.digest.view()).putLong(first.ts).array();
@@ -53,10 +56,10 @@ public final class Repeats {
   }
 
   /**
-   * The id of a repeat's first attempt. It derives from the author, so nobody can name the message
-   * of another.
+   * Returns the id of a repeat's first attempt. The id derives from the author, so nobody can claim
+   * to repeat another user's message.
    *
-   * @param message after decryption
+   * @param message the decrypted message
    */
   public static @Nullable Hash firstAttemptOf(Message message) {
     List<Item> items =
@@ -75,7 +78,7 @@ public final class Repeats {
         .orElse(null);
   }
 
-  /** Whether two readable texts are equal but for what can change between two attempts. */
+  /** Whether two readable texts are equal, ignoring the fields that may differ between attempts. */
   public static boolean haveSameContent(Posted one, Posted other) {
     return wordsOf(one).equals(wordsOf(other));
   }

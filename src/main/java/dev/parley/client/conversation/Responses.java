@@ -13,7 +13,10 @@ import java.util.function.BinaryOperator;
 /** The responses to one text: a last-write-wins register for each author, kind and sub-key. */
 public final class Responses {
 
-  /** The limit for each author and target. Weekly answers reach it after more than nine years. */
+  /**
+   * The maximum number of responses per author and target. Weekly responses reach it after more
+   * than nine years.
+   */
   public static final int MAX_PER_AUTHOR = 512;
 
   private record Register(Address author, int kind, Bytes subKey) {}

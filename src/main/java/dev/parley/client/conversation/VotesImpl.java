@@ -11,12 +11,12 @@ import java.util.List;
 /** Implements {@link Votes}. */
 record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Votes {
 
-  /** Of a message that is no poll. */
+  /** The empty tally of a message that is not a poll. */
   static final Votes NONE = new VotesImpl(List.of(), List.of());
 
   /**
-   * A vote that the poll does not allow replaces the earlier one too, and chooses nothing. A device
-   * may keep only the latest vote of each user, also before it has the poll.
+   * Tallies a poll. An invalid vote still replaces its author's earlier one, and selects nothing. A
+   * device therefore needs only each user's latest vote, even before it has the poll.
    */
   static Votes of(Posted text, Poll poll, Collection<Posted> changes, ChatFacts facts) {
     List<Posted> applicable =
@@ -26,7 +26,8 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     List<List<Address>> byOption = new ArrayList<>();
     poll.options().forEach(option -> byOption.add(new ArrayList<>()));
     List<Integer> own = List.of();
-    // The id is not enough: by a repeat, the author of a poll can give it to another one.
+    // Votes must match the poll's hash, since its author could reuse the id for another poll by
+    // sending a repeat.
     Hash pollHash = poll.hash();
     for (Posted vote : Responses.latest(applicable)) {
       if (!(vote.content() instanceof Content.Vote content)) {
@@ -43,7 +44,7 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     return new VotesImpl(byOption.stream().map(List::copyOf).toList(), own);
   }
 
-  /** The vote of a former member does not count: else somebody with a new key would have two. */
+  /** Only current members may vote, or a user who has changed keys would have two votes. */
   private static boolean mayVote(ChatFacts facts, Address user) {
     return facts.isMember(user) && facts.mayRespond(user, Actions.NOW) && !facts.isHidden(user);
   }

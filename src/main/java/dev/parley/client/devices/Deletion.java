@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user has deleted of a chat.
+ * The part of a chat that the user has deleted from their devices.
  *
- * @param upTo all messages up to this stamp
- * @param hasReturned whether the chat has returned to the list
- * @param singles later messages, each as its stamp and its author
+ * @param upTo all messages up to this HLC timestamp are deleted
+ * @param hasReturned whether the chat has reappeared in the list
+ * @param singles later deleted messages, each as its HLC timestamp and author
  */
 record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
 
@@ -39,9 +39,9 @@ record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
     return deletion;
   }
 
-  /** Adds an entry to what was deleted before. */
+  /** Merges a deletion entry into the earlier deletions of its chat. */
   static Bytes effect(Bytes before, MapEntry entry) {
-    // A stamp in the future would hide what others write next, and nothing undoes a deletion.
+    // Ignores a timestamp in the future, which would irreversibly hide messages not yet written.
     if (entry.value().isEmpty()
         || Hlc.physicalMs(EntryKind.u64(entry.value())) > entry.time() + MapEntry.AHEAD_MS) {
       return before;
@@ -58,7 +58,7 @@ record Deletion(long upTo, boolean hasReturned, NavigableSet<Bytes> singles) {
     return new Deletion(later.upTo, later.hasReturned, singles).encode();
   }
 
-  /** A null author stands for any. */
+  /** Whether a message is deleted. A null author matches any author. */
   boolean covers(long hlc, @Nullable Address author) {
     return hlc <= upTo
         || singles.stream()

@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This device's copy of the map that a user's devices share. Thread-safe, and several processes may
- * use its store at the same time. The methods block; do not call them on event loops.
+ * This device's replica of the settings map, a last-write-wins CRDT shared by a user's devices.
+ * Thread-safe, and several processes may use its store concurrently. The methods block; do not call
+ * them on event loops.
  */
 public final class DeviceMap {
 
@@ -30,7 +31,7 @@ public final class DeviceMap {
     this.store = store;
   }
 
-  /** What the map says now. It is the same object for as long as nothing changes. */
+  /** Returns a snapshot of the settings. The same instance is returned until they change. */
   public synchronized SharedSettings read() {
     Bytes stored = store.read();
     if (!stored.equals(lastRead)) {
@@ -40,12 +41,15 @@ public final class DeviceMap {
     return settings;
   }
 
-  /** All entries, also removals and those of unknown kinds. */
+  /** Returns all entries, including tombstones and entries of unknown kinds. */
   public List<MapEntry> entries() {
     return read().state.rows.values().stream().map(MapState.Row::entry).toList();
   }
 
-  /** Merges entries. Those that win hold at once, and are sent to the other devices later. */
+  /**
+   * Merges entries. The winning ones take effect immediately, and are sent to the other devices
+   * later.
+   */
   public void merge(Collection<MapEntry> entries, long nowMs) {
     change(state -> entries.forEach(entry -> state.merge(entry, 0, nowMs)));
   }
@@ -53,7 +57,6 @@ public final class DeviceMap {
   /** A chat that a device has found accepted; see {@link SharedSettings#isAccepted}. */
   public record Accepted(Recipient chat, long joined, long activityMs) {}
 
-  /** Notes chats that the user has accepted. */
   public void addAccepted(Collection<Accepted> chats, long nowMs) {
     SharedSettings known = read();
     addFound(
@@ -70,7 +73,9 @@ public final class DeviceMap {
         nowMs);
   }
 
-  /** Notes the message that has set the timer of a dialog, since nodes will drop it. */
+  /**
+   * Records the message that set a dialog's timer, so that the timer outlives the nodes' retention.
+   */
   public void addTimer(Address peer, Posted message, long nowMs) {
     long seconds = ((Content.Timer) message.content()).duration().toSeconds();
     ByteBuffer value = ByteBuffer.allocate(EntryKind.TIMER_BYTES);
@@ -91,18 +96,24 @@ public final class DeviceMap {
         nowMs);
   }
 
-  /** Adds what a device finds out by itself. It has an old time, and replaces no later choice. */
+  /**
+   * Adds entries that the device has inferred. They have old timestamps, so they never override a
+   * later choice of the user.
+   */
   private void addFound(List<MapEntry> entries, long nowMs) {
     try {
       if (!entries.isEmpty() && !read().state.knowsAll(entries, 0)) {
         merge(entries, nowMs);
       }
     } catch (UncheckedIOException e) {
-      // A full disk must not keep the user from chatting. The device finds it out again.
+      // Ignored: a full disk must not prevent chatting, and the entries will be inferred again.
     }
   }
 
-  /** Notes that the user has accepted a new key. It gets the nickname, mute and pin of the old. */
+  /**
+   * Records that the user has accepted a successor key, which inherits the old key's nickname, mute
+   * and pin.
+   */
   public void addNewKey(Address old, Address next, long nowMs) {
     change(
         state -> {

@@ -24,15 +24,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Changes what the user's devices agree on, and exchanges it with them. Thread-safe.
+ * Changes the shared settings, and syncs them between the user's devices. Thread-safe.
  *
- * <p>A change holds on this device at once. Its future completes after an attempt to send it, and
- * fails only if it could not be stored. What is {@link SharedSettings#hasUnsent unsent} goes with
- * the next {@link #sync}. A chat client that listens to events syncs by itself.
+ * <p>A change takes effect locally at once. Its future completes after one attempt to send it, and
+ * fails only if it could not be stored. {@link SharedSettings#hasUnsent Unsent} changes go out with
+ * the next {@link #sync}. A chat client with an event stream syncs automatically.
  */
 public final class DevicesClient {
 
-  /** The shortest time between two runs in the background. */
+  /** The minimum interval between background syncs. */
   private static final long MIN_INTERVAL_MS = 5_000;
 
   private final ParleyClientImpl client;
@@ -44,7 +44,7 @@ public final class DevicesClient {
   private volatile long lastRunMs;
 
   /**
-   * @param apply is called whenever the map may have changed. A procedure waits for it.
+   * @param apply called whenever the settings may have changed; a procedure blocks on its result
    */
   public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
     this.client = client.plain();
@@ -54,7 +54,7 @@ public final class DevicesClient {
     this.apply = apply;
   }
 
-  /** The settings as this device knows them. It asks no node. */
+  /** Returns the locally stored settings, without a request. */
   public Future<SharedSettings> settings() {
     return procedures.call(map::read);
   }
@@ -92,7 +92,9 @@ public final class DevicesClient {
     }
   }
 
-  /** The same in the background. A running client may call it as often as it likes. */
+  /**
+   * Runs {@link #syncIfDue} in the background. It is throttled, so it may be called at any rate.
+   */
   public void tick() {
     if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= MIN_INTERVAL_MS) {
       lastRunMs = nowMs();
@@ -100,7 +102,10 @@ public final class DevicesClient {
     }
   }
 
-  /** Takes what an event says about the map. Wait for it, so that a block hides the next event. */
+  /**
+   * Applies the settings changes in an event. Wait for the result, so that a new block already
+   * applies to the next event.
+   */
   public Future<Void> note(LiveEvent event) {
     if (event instanceof NewMessageImpl arrived) {
       return procedures.run(() -> exchange.take(List.of(arrived.message())));
@@ -129,12 +134,12 @@ public final class DevicesClient {
     return change(state -> state.set(EntryKind.NAME, user, name(name), nowMs()));
   }
 
-  /** Notes that the user has compared the safety number with somebody, or takes that back. */
+  /** Records whether the user has verified somebody's safety number. */
   public Future<Void> setVerified(Address user, boolean isVerified) {
     return change(state -> state.set(EntryKind.VERIFIED, user, nowIf(isVerified), nowMs()));
   }
 
-  /** Mutes a chat until a time, such as {@link SharedSettings#ALWAYS}. It leaves the archive. */
+  /** Mutes a chat until a time, such as {@link SharedSettings#ALWAYS}, and unarchives it. */
   public Future<Void> mute(Recipient chat, Instant until) {
     return change(
         state -> {
@@ -143,18 +148,18 @@ public final class DevicesClient {
                   ? MapEntry.LATEST
                   : Math.max(0, until.toEpochMilli());
           state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
-          // A message may have taken it out, and muting must not put it back.
+          // A new message may have implicitly unarchived the chat, and muting must not archive it
+          // again.
           state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
         });
   }
 
-  /** Ends the mute of a chat. */
   public Future<Void> unmute(Recipient chat) {
     return change(
         state -> state.set(EntryKind.MUTED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
   }
 
-  /** Pins a chat to the top of the list, or takes that back. A pinned chat leaves the archive. */
+  /** Pins a chat to the top of the list, or unpins it. Pinning also unarchives it. */
   public Future<Void> setPinned(Recipient chat, boolean isPinned) {
     return change(
         state -> {
@@ -165,7 +170,7 @@ public final class DevicesClient {
         });
   }
 
-  /** Archives a chat whose newest message has this stamp, and unpins it. */
+  /** Archives and unpins a chat, as of the HLC timestamp of its newest message. */
   public Future<Void> archive(Recipient chat, long newestHlc) {
     return change(
         state -> {
@@ -175,7 +180,6 @@ public final class DevicesClient {
         });
   }
 
-  /** Takes a chat out of the archive. */
   public Future<Void> unarchive(Recipient chat) {
     return change(
         state -> state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
@@ -192,12 +196,17 @@ public final class DevicesClient {
                 nowMs()));
   }
 
-  /** Enters this device in the list of devices, or renames it. Without this it is not listed. */
+  /**
+   * Registers this device in the user's device list, or renames it. Unnamed devices are not listed.
+   */
   public Future<Void> nameThisDevice(String name) {
     return change(state -> nameDevice(state, name));
   }
 
-  /** Enters this device in the list unless it has a name already. The next sync sends that. */
+  /**
+   * Registers this device in the device list, unless it already has a name. The next sync sends the
+   * entry.
+   */
   public Future<Void> listThisDevice(String name) {
     return store(
         state -> {

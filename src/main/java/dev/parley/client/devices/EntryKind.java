@@ -6,7 +6,10 @@ import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The kinds of entries, in the order of their numbers, and the values that each can have. */
+/**
+ * The kinds of shared settings entries and their valid values. The order defines their wire
+ * numbers.
+ */
 enum EntryKind {
   ACCEPTED,
   NAME,
@@ -33,8 +36,8 @@ enum EntryKind {
   }
 
   /**
-   * The value that holds after an entry has won. It is the one from before if the entry cannot be
-   * read, or tries to undo what is final.
+   * Returns the effective value after an entry has won a merge. The old value stays if the entry is
+   * malformed, or tries to undo an irreversible change.
    */
   static Bytes effect(Bytes before, MapEntry entry) {
     Bytes value = entry.value();
@@ -73,7 +76,7 @@ enum EntryKind {
     return u64(value) >= 0 && u64(value) <= MapEntry.LATEST;
   }
 
-  /** The number with which a value begins. */
+  /** Reads the 64-bit number at the start of a value. */
   static long u64(Bytes value) {
     return ByteBuffer.wrap(value.view()).getLong();
   }

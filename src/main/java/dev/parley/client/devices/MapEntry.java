@@ -8,17 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An entry of the map that a user's devices share.
+ * An entry of the settings map that a user's devices share.
  *
- * @param time in Unix milliseconds
- * @param value empty for a removal
+ * @param time the last-write-wins timestamp, in Unix milliseconds
+ * @param value empty for a tombstone
  */
 public record MapEntry(int kind, Bytes key, long time, Bytes value) {
 
-  /** The latest time that an entry can name. */
+  /** The largest timestamp that an entry can have. */
   static final long LATEST = (1L << 47) - 1;
 
-  /** Nothing is taken that is dated further ahead: no later change could replace it. */
+  /**
+   * Entries dated further in the future are ignored, since no later change could supersede them.
+   */
   static final long AHEAD_MS = 10 * 60_000;
 
   private static final int MAX_VALUE_BYTES = 1_024;
@@ -34,7 +36,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
         || value.length() > MAX_VALUE_BYTES) {
       throw new Malformed("an entry of the shared settings breaks a limit");
     }
-    // An address does not equal plain bytes with the same content.
+    // Normalizes to plain Bytes, since an Address does not equal Bytes with the same content.
     key = Bytes.of(key.view());
     value = Bytes.of(value.view());
   }
@@ -80,7 +82,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return Bytes.of(out.array());
   }
 
-  /** Throws {@link Malformed} if an entry is cut off or breaks a limit. */
+  /** Decodes entries; throws {@link Malformed} if one is truncated or exceeds a limit. */
   public static List<MapEntry> decode(Bytes control) {
     List<MapEntry> entries = new ArrayList<>();
     try {
@@ -93,7 +95,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     return entries;
   }
 
-  /** The entries that count in a message with this signed time. */
+  /** Returns the valid entries of a message with the given signed time. */
   static List<MapEntry> in(String text, Bytes control, long ts) {
     try {
       return text.isEmpty()

@@ -20,17 +20,20 @@ import dev.parley.protocol.records.Message;
 import java.util.List;
 
 /**
- * Reads and sends entries in the user's own dialog. Thread-safe. Runs may overlap, also in several
- * processes, since an entry that is read or sent twice does no harm.
+ * Replicates the shared settings through messages in the user's own dialog. Thread-safe. Runs may
+ * overlap, even across processes, since merging an entry is idempotent.
  */
 final class MapExchange {
 
   private static final int PAGE = 200;
 
-  /** A hostile node could send pages for ever. */
+  /** Bounds the pagination, since a malicious node could return pages forever. */
   private static final int MAX_PAGES = 500;
 
-  /** A node may have got older messages from another one since the last read. */
+  /**
+   * How far a read overlaps the previous one, since the node may have synced older messages from a
+   * peer meanwhile.
+   */
   private static final long LONG_OVERLAP_MS = 7 * Hlc.DAY_MS;
 
   private static final long SHORT_OVERLAP_MS = 10_000;
@@ -38,7 +41,10 @@ final class MapExchange {
   /** How often to read with the long overlap, and to check the age of what was sent. */
   private static final long CHECK_MS = Hlc.DAY_MS / 4;
 
-  /** A message is signed after its latest entry, and nodes refuse one that is far ahead. */
+  /**
+   * How far ahead of the clock a message may be signed. It must be signed after its latest entry,
+   * but nodes reject times far in the future.
+   */
   private static final long SIGN_AHEAD_MS = 10_000;
 
   private final EncryptedClient client;
@@ -73,7 +79,7 @@ final class MapExchange {
     mayHaveMissed = true;
   }
 
-  /** Reads what is new. */
+  /** Fetches and merges the entries sent since the last read. */
   void read() {
     requireReady(await(client.keys().status()));
     MapState state = stateForCurrentSecret();
@@ -90,7 +96,10 @@ final class MapExchange {
     }
   }
 
-  /** What was sealed with a replaced secret no longer counts, so all is read and sent again. */
+  /**
+   * Returns the sync state, reset if the user's secret has changed: entries encrypted with the old
+   * secret are ignored, so everything must be read and sent again.
+   */
   private MapState stateForCurrentSecret() {
     Bytes key = client.currentKey();
     if (!key.isEmpty() && !key.equals(map.read().state.readWith)) {
@@ -127,7 +136,10 @@ final class MapExchange {
         .orElse(0);
   }
 
-  /** Nodes delete old messages, and an admin may have purged all of the user's. */
+  /**
+   * Whether all entries must be sent again, because their messages have reached half of the
+   * retention, or may have been purged.
+   */
   private boolean mustSendAll(long oldestSent, boolean hasSeenMessages) {
     if (oldestSent == 0) {
       return false;
@@ -141,7 +153,7 @@ final class MapExchange {
         && await(plain.messages(dialog, MessageFilter.latest(1))).messages().isEmpty();
   }
 
-  /** Returns the newest stamp that it has seen, or 0. */
+  /** Merges the messages since a time, and returns the newest HLC timestamp seen, or 0. */
   private long readFrom(long fromMs) {
     long newest =
         readPages(MessageFilter.latest(PAGE).withTimeRange(Math.max(0, fromMs), Long.MAX_VALUE));
@@ -163,7 +175,7 @@ final class MapExchange {
     return newest;
   }
 
-  /** Merges the entries of those messages that count. */
+  /** Decrypts messages, and merges the entries of the valid ones. */
   void take(List<Message> records) {
     Hash own = dialog.chat(plain.address());
     List<Message> sealed =
@@ -180,7 +192,7 @@ final class MapExchange {
     }
     List<ReadMessage> fresh = withFreshEntries(await(client.open(dialog, sealed)));
     if (!fresh.isEmpty()) {
-      // The secret may have been replaced since the last check, because it was stolen.
+      // Checks the secret before merging, since it may have been stolen and replaced.
       await(client.keys().check());
       merge(fresh);
     }
@@ -210,11 +222,11 @@ final class MapExchange {
     return read.record().signed().originTs();
   }
 
-  /** Sends the entries that no message has had. */
+  /** Sends the entries that were never sent. */
   void send() {
     List<MapEntry> entries = unsent();
     if (!entries.isEmpty()) {
-      // Nothing may be sealed to a secret that another device has replaced.
+      // Never encrypt with a secret that another device has replaced.
       requireReady(await(client.keys().check()));
       MapEntry.inMessages(entries).forEach(this::send);
     }
@@ -261,7 +273,8 @@ final class MapExchange {
     long latest = entries.stream().mapToLong(MapEntry::time).max().orElseThrow();
     Delivery delivery = new Delivery(WriteConcern.COMMITTED, latest, false);
     long ts = await(client.send(dialog, timer -> draft, delivery)).receipt().ts();
-    // If the node has corrected the clock meanwhile, readers ignore the later entries.
+    // If the clock was corrected while sending, readers ignore entries later than the signed time,
+    // so those stay unsent.
     List<MapEntry> taken = entries.stream().filter(entry -> entry.time() <= ts).toList();
     map.change(state -> taken.forEach(entry -> state.merge(entry, ts, ts)));
   }

@@ -8,17 +8,19 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a {@link DeviceMap}. Only {@link DeviceMap#change} hands out one to change. */
+/** The content of a {@link DeviceMap}. It may be mutated only within {@link DeviceMap#change}. */
 final class MapState {
 
   private static final int MAX_ENTRIES = 100_000;
 
-  /** An encrypted file holds 8 MiB. The rest is left for the changes on this device. */
+  /** Stays below the document limit of 8 MiB, to leave room for local changes. */
   private static final int MAX_BYTES = 7 * 1024 * 1024;
 
   /**
-   * @param sent the signed time of the newest message that had the entry; 0 if none had
-   * @param effect the value that holds; see {@link EntryKind#effect}
+   * An entry with its sync state.
+   *
+   * @param sent the signed time of the newest message that carried the entry; 0 if it is unsent
+   * @param effect the effective value; see {@link EntryKind#effect}
    */
   record Row(MapEntry entry, long sent, Bytes effect) {
 
@@ -34,16 +36,16 @@ final class MapState {
 
   Bytes device = Bytes.EMPTY;
 
-  /** The ids of the later devices of which the user was told, one after the other. */
+  /** The concatenated ids of the newer devices about which the user has been notified. */
   Bytes noticed = Bytes.EMPTY;
 
-  /** What stood for the user's secret when the own dialog was last read; empty before that. */
+  /** The digest of the user's encryption key when the own dialog was last read; initially empty. */
   Bytes readWith = Bytes.EMPTY;
 
   /** When the own dialog was last read with a long overlap. */
   long checkedMs;
 
-  /** The stamp up to which the own dialog was read. */
+  /** The HLC timestamp up to which the user's own dialog has been read. */
   long readTo;
 
   private int rowBytes;
@@ -52,7 +54,7 @@ final class MapState {
     return rows.get(MapEntry.id(kind.number(), key));
   }
 
-  /** The value that holds; empty for none. */
+  /** Returns the effective value of an entry; empty if it is unset. */
   Bytes value(EntryKind kind, Bytes key) {
     Row row = row(kind, key);
     return row == null ? Bytes.EMPTY : row.effect;
@@ -93,7 +95,7 @@ final class MapState {
     }
   }
 
-  /** Takes an entry if it wins, and if there is room. */
+  /** Merges an entry if it wins by last-write-wins, and the size limits allow it. */
   void merge(MapEntry entry, long sent, long nowMs) {
     Row old = rows.get(entry.id());
     if (entry.time() > nowMs + MapEntry.AHEAD_MS || old == null && rows.size() >= MAX_ENTRIES) {
@@ -111,8 +113,8 @@ final class MapState {
   }
 
   /**
-   * Makes a change of the user. It gets a new time even if the value is the same: another device
-   * may have changed it, unknown to this one.
+   * Applies a change by the user. It gets a new timestamp even if the value is unchanged, to
+   * supersede concurrent changes from other devices.
    */
   void set(EntryKind kind, Bytes key, Bytes value, long nowMs) {
     Row old = row(kind, key);

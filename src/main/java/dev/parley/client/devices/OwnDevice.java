@@ -6,12 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * A device of the user, as it has entered itself in the list. The list only informs: a device need
- * not be in it.
+ * An entry in the user's device list. The list is informational: devices register voluntarily.
  *
  * @param name not escaped
- * @param seen renewed once a day
- * @param isNew whether it was added after this device, and the user has not been told
+ * @param seen when the device was last active, updated once a day
+ * @param isNew whether it was added after this device, and the user has not been notified
  */
 public record OwnDevice(
     Bytes id, String name, Instant added, Instant seen, boolean isThis, boolean isNew) {

@@ -20,10 +20,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a user's devices agree on, as this device knew it at one moment. Immutable. */
+/** An immutable snapshot of the settings that are synced between a user's devices. */
 public final class SharedSettings {
 
-  /** The end of a mute that does not end. */
+  /** The end time of a permanent mute. */
   public static final Instant ALWAYS = Instant.ofEpochMilli(MapEntry.LATEST);
 
   /** The settings of a new account. */
@@ -68,9 +68,9 @@ public final class SharedSettings {
   }
 
   /**
-   * Whether a chat is archived. A later message takes it out, unless it is muted.
+   * Whether a chat is archived. A later message unarchives it, unless it is muted.
    *
-   * @param newestHlc the stamp of its newest message, or 0
+   * @param newestHlc the HLC timestamp of its newest message, or 0
    */
   public boolean isArchived(Recipient chat, long newestHlc, Instant now) {
     return number(EntryKind.ARCHIVED, key(chat))
@@ -78,7 +78,10 @@ public final class SharedSettings {
         .isPresent();
   }
 
-  /** Orders a list: the pinned chats first, the archived ones last, and all others as equal. */
+  /**
+   * Returns a sort key that puts pinned chats first and archived chats last, and is equal for all
+   * others.
+   */
   public long rank(Recipient chat, long newestHlc, Instant now) {
     return isArchived(chat, newestHlc, now)
         ? Long.MAX_VALUE
@@ -90,7 +93,7 @@ public final class SharedSettings {
     return !state.value(EntryKind.SETTING, READ_RECEIPTS).equals(FALSE);
   }
 
-  /** This device first if it is listed, then the one that was seen last. */
+  /** Returns the user's devices: this one first if it is listed, then the most recently seen. */
   public List<OwnDevice> devices() {
     return state.rows(EntryKind.DEVICE).stream()
         .filter(row -> row.entry().key().length() == OwnDevice.ID_BYTES)
@@ -105,7 +108,9 @@ public final class SharedSettings {
   }
 
   /**
-   * @param joined 0 for a dialog; for a group, the stamp at which the user's membership began
+   * Whether the user has accepted a chat.
+   *
+   * @param joined the HLC timestamp at which the user's group membership began; 0 for a dialog
    */
   public boolean isAccepted(Recipient chat, long joined) {
     return number(EntryKind.ACCEPTED, key(chat)).orElse(-1L) >= joined;
@@ -120,12 +125,14 @@ public final class SharedSettings {
         && row.entry().time() >= sinceMs;
   }
 
-  /** The stamp up to which the user has deleted all messages of a chat; -1 for none. */
+  /** The HLC timestamp up to which the user has deleted all messages of a chat; -1 for none. */
   public long deletedUpTo(Recipient chat) {
     return number(EntryKind.DELETED, key(chat)).orElse(-1L);
   }
 
-  /** The stamps of the later messages that the user has deleted with a chat. */
+  /**
+   * The HLC timestamps of messages after {@link #deletedUpTo} that were also deleted with the chat.
+   */
   public List<Long> deletedHlcs(Recipient chat) {
     Bytes value = state.value(EntryKind.DELETED, key(chat));
     return value.isEmpty()
@@ -133,7 +140,7 @@ public final class SharedSettings {
         : Deletion.of(value).singles().stream().map(EntryKind::u64).toList();
   }
 
-  /** The chats of which more is deleted than in earlier settings. */
+  /** Returns the chats that have new deletions compared with an earlier snapshot. */
   public List<Recipient> deletedSince(SharedSettings earlier) {
     List<Recipient> chats = new ArrayList<>();
     for (MapState.Row row : state.rows(EntryKind.DELETED)) {
@@ -161,12 +168,18 @@ public final class SharedSettings {
     return Optional.of(new Posted(id, peer, ts, 0, false, true, timer, 0, null));
   }
 
-  /** The accepted new keys, by the old ones. One counts only while the roster names the same. */
+  /**
+   * Maps old keys to their accepted successors. An entry is valid only while the roster confirms
+   * it.
+   */
   public Map<Address, Address> newKeys() {
     return people(EntryKind.NEW_KEY, row -> Address.of(row.effect().view()));
   }
 
-  /** The addresses that the user had before. One counts only if it is out of the roster. */
+  /**
+   * The user's previous addresses. An entry is valid only if that address is no longer in the
+   * roster.
+   */
   public Set<Address> formerKeys() {
     return people(EntryKind.FORMER_KEY, Function.identity()).keySet();
   }

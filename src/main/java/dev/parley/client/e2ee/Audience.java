@@ -22,18 +22,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may read a chat now, as signed ops and identities prove it.
+ * The users who may read a chat's new messages, derived from signed ops and identities. A chat key
+ * is bound to a hash of this state, so a change of it forces a key rotation.
  *
- * @param readers a dialog's users or a group's members, without those who are out of the network
- * @param hasStrangers whether a listed group has members whom the roster does not know, or who wait
- *     for approval. They are no readers
- * @param admins those of the readers who are admins of a channel; empty in other chats
+ * @param readers a dialog's users or a group's members, except those no longer in the network
+ * @param hasStrangers whether a listed group has members who are unknown to the roster or await
+ *     approval. They are not readers.
+ * @param admins the readers who are admins of a channel; empty in other chats
  * @param removals see {@link Removals}; empty in a dialog
- * @param knownOps the removals, and all ops that the device has with their whole past
- * @param state what a key that is not shared names; null in a dialog while a public key is unknown
- * @param sharedState what a shared key names. A join does not change it. Null in a dialog.
+ * @param knownOps the removals, and all stored ops whose ancestors are complete
+ * @param state the hash to which unshared keys are bound; unknown in a dialog while a public key is
+ *     missing
+ * @param sharedState the hash to which a group's shared keys are bound, which joins do not change
  * @param hasHistory whether new members see earlier messages
- * @param timer that of a group; zero for none, and in a dialog
+ * @param timer a group's disappearing-message timer; zero if it is off, and in a dialog
  */
 record Audience(
     Hash chat,
@@ -50,7 +52,7 @@ record Audience(
   private static final String STATE = "parley/state/1";
 
   /**
-   * @param publicKeys those of the two users, as far as they are known
+   * @param publicKeys the known public keys of the two users
    */
   static Audience ofDialog(
       Address one, Address other, Map<Address, Bytes> publicKeys, Roster roster) {
@@ -87,7 +89,7 @@ record Audience(
     Set<Address> admins =
         new HashSet<>(group.requireGroup().kind() == ChatKind.CHANNEL ? readers : Set.of());
     admins.removeIf(user -> !group.membership(user).isAdmin());
-    // No op says that the strangers are out, but no key that they may have must fit.
+    // No op removes the strangers, but no key that they may hold must be treated as current.
     List<Hash> removals =
         Stream.concat(
                 Removals.of(ops, group, roster).stream(), strangers.stream().map(Audience::asId))
@@ -122,12 +124,12 @@ record Audience(
     return key.state().equals(state(key.isShared()));
   }
 
-  /** Whether a user may write with a key because this author has. */
+  /** Whether a user may encrypt with a key on the evidence that this author has used it. */
   boolean trusts(Address user, Address author) {
     return (admins.contains(user) ? admins : readers).contains(author);
   }
 
-  /** The ops that the device lacks, or lacks a part of the past of. */
+  /** Returns the ops that are not stored locally, or have missing ancestors. */
   List<Hash> unknown(List<Hash> ops) {
     return ops.stream().filter(op -> !knownOps.contains(op)).distinct().toList();
   }

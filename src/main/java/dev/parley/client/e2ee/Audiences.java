@@ -24,7 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link Audience} of a chat, and follows it when a node says that it has moved on.
+ * Computes and caches the {@link Audience} of chats. Sends use optimistic concurrency control: if
+ * the node reports that the cached audience is stale, it is refreshed and the send is retried.
  * Thread-safe.
  */
 final class Audiences {
@@ -50,7 +51,7 @@ final class Audiences {
    */
   record Destination(Recipient to, Audience audience, SendConditions conditions) {
 
-    /** The conditions for a message whose key came with this grant. */
+    /** Adds the precondition that the node has the grant of the message's key. */
     SendConditions needing(@Nullable Hash grant) {
       return new SendConditions(
           conditions.opsCursor(), conditions.rosterCursor(), conditions.identities(), grant);
@@ -74,7 +75,10 @@ final class Audiences {
     this.roster = roster;
   }
 
-  /** The audience, at most a minute old. It asks for the public key of a peer that is not known. */
+  /**
+   * Returns the audience, cached for up to a minute. Fetches the peer's public key if it is
+   * unknown.
+   */
   Audience forReading(Recipient chat) {
     if (!(chat instanceof Recipient.Peer peer)) {
       return groupForReading(chat.chat(client.address()));
@@ -92,7 +96,10 @@ final class Audiences {
     }
   }
 
-  /** A stranger may be a newcomer, so the roster is read again after each change of the group. */
+  /**
+   * Returns a group's audience. A member unknown to the roster may just have joined, so the roster
+   * is then read again after each change of the group.
+   */
   private Audience groupForReading(Hash chat) {
     VerifiedGroup group = groups.find(chat);
     Computed before = computed.get(chat);
@@ -130,7 +137,7 @@ final class Audiences {
     }
   }
 
-  /** The conditions that a node has found to be out of date; empty for any other failure. */
+  /** Returns the failed preconditions of a {@code moved_on} error; empty for any other failure. */
   static List<Object> changed(Throwable failure) {
     Throwable last = failure instanceof UnconfirmedException ? failure.getCause() : failure;
     return last instanceof ApiException refusal
@@ -155,7 +162,10 @@ final class Audiences {
     }
   }
 
-  /** Fails unless this device has the user's secret, and the user and a dialog's peer may read. */
+  /**
+   * Returns the audience and preconditions for a send. Fails if this device is missing the user's
+   * secret, or if the user or a dialog's peer is not a reader.
+   */
   Destination destination(Recipient to) {
     KeyStatus status = await(keys.status());
     if (device.state().currentSecret().isEmpty()) {
@@ -170,7 +180,8 @@ final class Audiences {
     VerifiedGroup group = groups.forWriting(chat);
     Roster network = known;
     if (ofGroup(chat, group, known).hasStrangers()) {
-      // A node refuses a message for a missed removal from the roster, but not for a missed join.
+      // Reloads the roster, since the preconditions detect a missed removal from it, but not a
+      // missed join.
       roster.forget();
       network = roster.forWriting();
     }
@@ -197,7 +208,8 @@ final class Audiences {
   }
 
   /**
-   * The versions are read first: if an identity arrives meanwhile, the node refuses the message.
+   * Builds a dialog's destination from the cache. The identity versions are read before the keys,
+   * so that a concurrent identity update fails the precondition.
    */
   private Destination knownDialog(Recipient.Peer to, Roster network) {
     SendConditions conditions =

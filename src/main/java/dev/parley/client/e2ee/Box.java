@@ -19,7 +19,7 @@ final class Box {
 
   private Box() {}
 
-  /** The key pair of a private key of 32 bytes. */
+  /** Derives the key pair from a 32-byte private key. */
   static AsymmetricCipherKeyPair keyPair(byte[] privateKey) {
     return hpke().deserializePrivateKey(privateKey, null);
   }
@@ -28,7 +28,7 @@ final class Box {
     return Bytes.of(hpke().serializePublicKey(pair.getPublic()));
   }
 
-  /** Empty if HPKE refuses the public key. */
+  /** Encrypts to a public key; empty if HPKE rejects that key. */
   static Optional<Bytes> seal(Bytes publicKey, Bytes info, byte[] text) {
     try {
       HPKE hpke = hpke();
@@ -46,7 +46,9 @@ final class Box {
     }
   }
 
-  /** Throws {@link Malformed} unless the box was sealed for this key and this info. */
+  /**
+   * Decrypts a box; throws {@link Malformed} unless it was encrypted for this key and HPKE info.
+   */
   static Bytes open(AsymmetricCipherKeyPair own, Bytes info, Bytes box) {
     ByteReader in = new ByteReader(box);
     byte[] encapsulation = in.bytes(ENCAPSULATION_BYTES).view();

@@ -10,9 +10,9 @@ import dev.parley.protocol.clock.Hlc;
 import java.util.Optional;
 
 /**
- * The key with which all members of a chat encrypt their messages, for as long as it fits. It names
- * the {@link Audience#state} for which it was made. Its public id commits to all of it, so one
- * message cannot decrypt to different texts for different readers.
+ * The symmetric key with which all members of a chat encrypt messages while it is current. It is
+ * bound to the {@link Audience#state} for which it was created. Its public id is a key commitment,
+ * so one message cannot decrypt to different texts for different readers.
  */
 final class ChatKey {
 
@@ -33,7 +33,7 @@ final class ChatKey {
     this.shared = in.u8();
   }
 
-  /** Empty if the bytes are no key. */
+  /** Parses a key; empty if it is malformed. */
   static Optional<ChatKey> parse(Bytes bytes) {
     return Optional.of(bytes)
         .filter(all -> all.length() == BYTES)
@@ -69,7 +69,7 @@ final class ChatKey {
     return createdMs;
   }
 
-  /** Whether later members may get it, while the group's history is on. */
+  /** Whether this key may be granted to later members, while the group's history is on. */
   boolean isShared() {
     return shared == 1;
   }

@@ -26,7 +26,7 @@ final class ChatLocks {
     List.copyOf(last.values()).forEach(Procedures::await);
   }
 
-  /** Waits for the chat's turn, and runs a task on this thread. */
+  /** Acquires the chat's lock, and runs a task on the calling thread. */
   <T> T run(Hash chat, Supplier<T> task) {
     Promise<Void> end = Promise.promise();
     try {
@@ -37,7 +37,7 @@ final class ChatLocks {
     }
   }
 
-  /** Runs a task in the background. It has its place at once, but no thread until its turn. */
+  /** Queues a background task for the chat's lock. It occupies no thread while it waits. */
   Future<Void> start(Hash chat, Procedures.Task task) {
     Promise<Void> end = Promise.promise();
     return enqueue(chat, end)
@@ -45,7 +45,7 @@ final class ChatLocks {
         .andThen(done -> end.complete());
   }
 
-  /** Returns the end of the task before. */
+  /** Appends a task to the chat's queue, and returns the completion of its predecessor. */
   private Future<Void> enqueue(Hash chat, Promise<Void> end) {
     Future<Void> before = last.put(chat, end.future());
     end.future().onComplete(done -> last.remove(chat, end.future()));

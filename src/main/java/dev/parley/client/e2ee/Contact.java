@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cached identity of a user on this device.
  *
- * @param blob the blob of the newest identity seen, empty if none was seen
- * @param digest of that identity, if {@code blob} is only its {@link #brief} form
- * @param ts the signed time of that identity. An older identity never replaces it.
- * @param checkedMs when it was last requested from a node, 0 if never
- * @param hasKey whether that identity has a public key to which others can encrypt
- * @param keyDigest of the last public key that was seen
- * @param newSecretMs when the identity was signed in which that key replaced another; 0 if none did
- * @param isRecipient whether this device's user has written to this user, also in a group
+ * @param blob the content of the newest identity seen; empty if none was seen
+ * @param digest the digest of that identity, if {@code blob} is only its {@link #brief} form
+ * @param ts the signed time of that identity, which prevents a rollback to an older one
+ * @param checkedMs when the identity was last requested from a node; 0 if never
+ * @param hasKey whether the identity has a usable public encryption key
+ * @param keyDigest the digest of the last public key seen
+ * @param newSecretMs the signed time of the identity in which that key replaced another; 0 if none
+ *     did
+ * @param isRecipient whether the local user has written to this user, directly or in a group
  */
 record Contact(
     Bytes blob,
@@ -38,10 +39,10 @@ record Contact(
   private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
   private static final long FRESH_WITHOUT_NAME_MS = Duration.ofSeconds(10).toMillis();
 
-  /** How far an identity may be in the future, since clocks differ. */
+  /** The tolerated clock skew for identities signed in the future. */
   private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
 
-  /** What stands for a public key, which is too long to keep for every contact. */
+  /** Returns the digest of a public key. The key itself is too large to store for every contact. */
   static Hash digestOf(Bytes publicKey) {
     return new ByteWriter().bytes(publicKey).hash();
   }
@@ -59,7 +60,10 @@ record Contact(
     return digest == null ? Identity.Version.of(blob, ts) : new Identity.Version(ts, digest);
   }
 
-  /** With the name alone: a device keeps thousands of contacts in one file. */
+  /**
+   * Returns a copy with a large identity reduced to its brief form, since thousands of contacts
+   * share one document.
+   */
   Contact brief() {
     if (blob.length() <= Limits.SMALL_BLOB_BYTES) {
       return this;
@@ -75,8 +79,8 @@ record Contact(
   }
 
   /**
-   * Whether the cached name is still fresh. Names are cached longer, as they change less often. A
-   * missing one is not: a new user's message can reach a node before the identity does.
+   * Whether the cached name is still fresh. Names rarely change and have a long TTL. A missing name
+   * has a short one, since a new user's message can reach a node before the identity does.
    */
   boolean hasFreshName(long nowMs) {
     boolean hasName = IdentityBlob.parse(blob).flatMap(IdentityBlob::name).isPresent();
@@ -115,7 +119,7 @@ record Contact(
     return new Contact(blob, digest, ts, nowMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 
-  /** The same after HPKE has refused its public key. */
+  /** Returns a copy marked as keyless, after HPKE has rejected its public key. */
   Contact withoutKey() {
     return new Contact(blob, digest, ts, checkedMs, false, keyDigest, newSecretMs, isRecipient);
   }

@@ -35,7 +35,7 @@ final class Contacts {
   private final Device device;
   private final DeviceStore store;
 
-  /** One counts only while its user's {@link Contact} announces it. */
+  /** Cached public keys. An entry is valid only while it matches its user's {@link Contact}. */
   private final Map<Address, Bytes> publicKeys =
       Collections.synchronizedMap(new BoundedMap<>(MAX_PUBLIC_KEYS));
 
@@ -45,7 +45,7 @@ final class Contacts {
     this.store = store;
   }
 
-  /** The public keys that the device has of some users of a chat. It asks no node. */
+  /** Returns the locally known public keys of some users of a chat, without a request. */
   Map<Address, Bytes> knownKeys(Hash chat, Collection<Address> users) {
     DeviceState state = device.state();
     Map<Address, Bytes> known = announced(state, users, publicKeys);
@@ -81,7 +81,10 @@ final class Contacts {
     return keys;
   }
 
-  /** The same for some of them, whose keys are not stored. */
+  /**
+   * Like {@link #refreshReaders}, but for a subset of the readers, and without persisting their
+   * keys.
+   */
   Map<Address, Bytes> refreshKeys(Hash chat, Collection<Address> users) {
     List<Address> others = users.stream().filter(user -> !user.equals(client.address())).toList();
     Map<Address, Bytes> known = knownKeys(chat, others);
@@ -95,14 +98,14 @@ final class Contacts {
     return knownKeys(chat, users);
   }
 
-  /** Notes that HPKE refuses the public keys of these users. */
+  /** Records that HPKE has rejected the public keys of these users. */
   void markKeyless(Collection<Address> users) {
     if (!users.isEmpty()) {
       device.update(state -> state.withContacts(users, (user, known) -> known.withoutKey()));
     }
   }
 
-  /** Those who had no public key when the device last asked. */
+  /** Returns the users who had no public key at the last lookup. */
   List<Address> keyless(Collection<Address> users) {
     DeviceState state = device.state();
     return users.stream()
@@ -110,7 +113,10 @@ final class Contacts {
         .toList();
   }
 
-  /** What cannot be read or written here is fetched again. */
+  /**
+   * Reads the persisted public keys of a chat's readers. This is only a cache: after a storage
+   * failure they are fetched again.
+   */
   private Map<Address, Bytes> read(Hash chat) {
     Map<Address, Bytes> keys = new HashMap<>();
     try {
@@ -150,7 +156,7 @@ final class Contacts {
     return botsAmong(profiles(users));
   }
 
-  /** The same without a request. */
+  /** Like {@link #bots}, but uses only cached profiles. */
   Set<Address> knownBots(Collection<Address> users) {
     return botsAmong(profiles(device.state(), users));
   }
@@ -161,8 +167,8 @@ final class Contacts {
   }
 
   /**
-   * What the users say about themselves. Each call makes at most one request, for the profiles that
-   * are missing or older than a week; the next call fetches more.
+   * Returns the profiles of users. A call makes at most one request, for those missing or older
+   * than a week; the next call fetches more.
    */
   private Map<Address, IdentityBlob> profiles(Collection<Address> users) {
     DeviceState state = device.state();
@@ -179,7 +185,7 @@ final class Contacts {
         learn(old, await(client.identities(old, versions(state, old))), contact -> contact);
       }
     } catch (RuntimeException e) {
-      // The old names serve until the next call.
+      // Falls back to the stale profiles until the next call.
     }
     return profiles(device.state(), users);
   }

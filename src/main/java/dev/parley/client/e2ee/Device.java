@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a device in memory and in its store. Its methods may block. */
+/** Persists the {@link DeviceState}, and caches it in memory. The methods may block. */
 final class Device {
 
   private final DeviceStore store;
@@ -23,7 +23,7 @@ final class Device {
     return state;
   }
 
-  /** Changes the newest state, which another process may have written. */
+  /** Atomically updates the stored state, which another process may have changed. */
   synchronized DeviceState update(UnaryOperator<DeviceState> change) {
     AtomicReference<DeviceState> changed = new AtomicReference<>();
     store.update(

@@ -12,13 +12,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user's secret and the identities that a device has seen. The keys of chats are in {@link
- * Keyrings}.
+ * The user's secret and the identities that a device has seen. Chat keys are in {@link Keyrings}.
  *
- * @param secret null if the device has none
- * @param isRecovered whether it is from recovery words, and no identity has shown yet that they are
- *     right
- * @param next a new secret that replaces it as soon as an identity announces it
+ * @param isRecovered whether the secret comes from recovery words that no identity has confirmed
+ *     yet
+ * @param next a pending secret, which becomes current once an identity publishes its public key
  * @param own the user's own identity
  * @param contacts other users, the most recently updated last
  */
@@ -32,8 +30,8 @@ record DeviceState(
   static final DeviceState EMPTY = new DeviceState(null, false, null, Contact.UNKNOWN, Map.of());
 
   /**
-   * The limit for recipients, and again for all other users. So strangers, whose names are only
-   * shown, cannot make the device forget the key of a recipient.
+   * The cache limit, applied separately to recipients and to other users, so that strangers cannot
+   * evict a recipient's key.
    */
   private static final int MAX_CONTACTS = 4_096;
 
@@ -54,7 +52,7 @@ record DeviceState(
     return new DeviceState(other, isFromMnemonic, null, own, contacts);
   }
 
-  /** Gives a secret to a device that has none. */
+  /** Returns a copy with this secret, unless the device already has one. */
   DeviceState withFirstSecret(UserSecret first, boolean isFromMnemonic) {
     return secret == null ? withSecret(first, isFromMnemonic) : this;
   }
@@ -70,7 +68,7 @@ record DeviceState(
             secret, isRecovered && !changed.announces(secret), next, changed, contacts);
   }
 
-  /** A copy with these users changed, and moved to the end. */
+  /** Returns a copy with these contacts updated, and moved to the end of the eviction order. */
   DeviceState withContacts(
       Collection<Address> users, BiFunction<Address, Contact, Contact> change) {
     Map<Address, Contact> changed = new LinkedHashMap<>(contacts);

@@ -22,10 +22,7 @@ public interface DeviceStore {
    */
   Bytes update(UnaryOperator<Bytes> change);
 
-  /**
-   * A further store that belongs to this one, such as that for the keys of one chat. It is
-   * initially empty. The same name always leads to the same content.
-   */
+  /** Returns a named, initially empty sub-store, such as the one for the keys of a chat. */
   DeviceStore child(String name);
 
   /** A store in memory, whose content is lost when the program ends. */

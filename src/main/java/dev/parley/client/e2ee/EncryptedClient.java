@@ -51,17 +51,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
+ * The end-to-end encryption layer, between the chat client and the low-level {@link ParleyClient}.
  *
- * <p>It sends plain text only by {@link #sendUnencrypted}. While it reads and writes, it also asks
- * for missing keys and answers the key requests of others. Call {@link #flushKeyExchange} before a
- * program ends.
+ * <p>{@link MessageSender} encrypts outgoing messages with a chat key, and {@link MessageReader}
+ * decrypts incoming ones. Only {@link #sendUnencrypted} sends plaintext. As a side effect, {@link
+ * KeyExchange} requests missing keys and answers the key requests of others, so call {@link
+ * #flushKeyExchange} before the program exits.
+ *
+ * <p>Thread-safe. Methods that are documented to block must not be called on an event loop.
  */
 public final class EncryptedClient {
 
   /**
-   * Messages are encrypted for so many readers: more than a group may have, since joins can be
-   * concurrent.
+   * The maximum audience of an encrypted message. It exceeds the member limit, which concurrent
+   * joins can overshoot.
    */
   public static final int MAX_READERS = 1_200;
 
@@ -106,14 +109,14 @@ public final class EncryptedClient {
     return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
 
-  /** Creates a client that need not download the ops of its groups again at each start. */
+  /** Creates a client that persists group ops, to avoid downloading them at every start. */
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store, GroupCache groups) {
     return of(client, store, groups, EncryptedClient::isAccepted);
   }
 
   /**
-   * @param isAccepted whether a chat is no message request, so that keys are asked for and given
-   *     there. A procedure waits for its answer.
+   * @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
+   *     accepted chats. A procedure blocks on the result.
    */
   public static EncryptedClient of(
       ParleyClientImpl client,
@@ -124,14 +127,13 @@ public final class EncryptedClient {
   }
 
   /**
-   * How a message is sent.
+   * The options of a send.
    *
-   * @param replacedTs the signed time of a message that it replaces, so that it is signed later; 0
-   *     for none
-   * @param isTargetShared for a reaction, edit or delete: whether the message that it changes is
-   *     shared
-   * @param onSigned gets each signed form before it is sent. It may block. If it throws, nothing is
-   *     sent.
+   * @param replacedTs the signed time of a message being replaced, so that the new one is signed
+   *     later; 0 for none
+   * @param isTargetShared for a reaction, edit or delete: whether its target uses a shared key
+   * @param onSigned receives each signed attempt before it is sent. It may block. If it throws,
+   *     nothing is sent.
    */
   public record Delivery(
       WriteConcern concern, long replacedTs, boolean isTargetShared, Consumer<Message> onSigned) {
@@ -142,14 +144,13 @@ public final class EncryptedClient {
   }
 
   /**
-   * The client for everything that is not encrypted. Change groups with this one: it keeps the
-   * user's removals, and uses the ops that this device has seen.
+   * Returns the underlying client, which does not encrypt. Use it to change groups, since it builds
+   * on the locally known ops and stores the user's removals.
    */
   public ParleyClientImpl plain() {
     return client;
   }
 
-  /** The user's own keys. */
   public OwnKeys keys() {
     return keys;
   }
@@ -167,7 +168,10 @@ public final class EncryptedClient {
         });
   }
 
-  /** Reads the node's list of members, but no more pages than so many members need. */
+  /**
+   * Fetches read positions from the node's member list, with the pagination bounded by the known
+   * member count.
+   */
   private Map<Address, @Nullable ReadPosition> readPositions(Hash chat, int members) {
     Map<Address, ReadPosition> reads = new HashMap<>();
     String after = null;
@@ -192,9 +196,9 @@ public final class EncryptedClient {
   }
 
   /**
-   * The same for a message that depends on the group's timer.
+   * Encrypts and sends a message whose content depends on the group's timer.
    *
-   * @param compose gets that timer, or zero in a dialog. It is called for each attempt, and may
+   * @param compose receives that timer, or zero in a dialog. It is called for each attempt, and may
    *     block.
    */
   public Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
@@ -206,7 +210,9 @@ public final class EncryptedClient {
     return sendUnencrypted(to, draft, concern, signed -> {});
   }
 
-  /** The same with a {@link Delivery#onSigned}. */
+  /**
+   * Sends an unencrypted message, and reports each signed attempt; see {@link Delivery#onSigned}.
+   */
   public Future<Sent> sendUnencrypted(
       Recipient to, Draft draft, WriteConcern concern, Consumer<Message> onSigned) {
     return procedures.call(
@@ -243,7 +249,10 @@ public final class EncryptedClient {
         });
   }
 
-  /** A newcomer asks for the history at once, and whoever adds somebody gives it. */
+  /**
+   * Starts sharing history after an add: a new member requests the keys, and whoever added the
+   * member grants them.
+   */
   private void added(Hash chat, Address user) {
     Recipient group = new Recipient.Group(chat);
     if (!audiences.forReading(group).hasHistory()) {
@@ -259,10 +268,10 @@ public final class EncryptedClient {
   }
 
   /**
-   * Does at once what would happen within seconds: it answers the key requests that this client has
-   * seen, and asks for the keys that it has missed. It never fails.
+   * Runs the pending key exchange immediately: answers the key requests seen so far, and requests
+   * missing keys. Never fails.
    *
-   * @return the chats in which the device now waits for an answer
+   * @return the chats in which this device has an outstanding key request
    */
   public Future<List<Recipient>> flushKeyExchange() {
     return procedures
@@ -276,7 +285,8 @@ public final class EncryptedClient {
 
   /** Whether the user has written in a chat, or the node lists it as accepted. */
   public Future<Boolean> isAccepted(Recipient chat) {
-    // The exchange of keys may be waiting for it, so it must not wait for a turn.
+    // Uses the unbounded pool to avoid a deadlock, since the key exchange may be blocked on the
+    // result.
     return procedures.spawn(
         () -> exchange.known(chat).hasWriter(client.address()) || isListed(chat));
   }
@@ -302,15 +312,15 @@ public final class EncryptedClient {
   }
 
   /**
-   * For each chat in which a missing key has arrived, a number that grows with each further one.
+   * Returns a sequence number for each chat, which increases whenever a missing key arrives there.
    */
   public Map<Recipient, Long> keyArrivals() {
     return exchange.missing.lastArrivals();
   }
 
   /**
-   * A number that stays the same for as long as {@link #note} gets every event; 0 while it gets
-   * none.
+   * Returns an id of the event stream's connection, which is stable while {@link #note} misses no
+   * event; 0 while disconnected.
    */
   public long connection() {
     return exchange.connection();
@@ -339,14 +349,14 @@ public final class EncryptedClient {
   }
 
   /**
-   * Does what {@link #open} does, but leaves out only addressed records. The further messages are
-   * decrypted if the device has their key, and have no effect on the exchange of keys.
+   * Like {@link #open}, but omits only addressed records such as grants. The additional messages
+   * are decrypted if their key is stored, and trigger no key exchange.
    */
   public Future<List<ReadMessage>> openAll(Recipient with, List<Message> messages) {
     return procedures.call(() -> read(with, messages).all());
   }
 
-  /** Decrypts a message with the keys that this device has. It blocks, but asks no node. */
+  /** Decrypts a message with the locally stored keys. Blocks, but makes no request. */
   public ReadMessage openOffline(Message message) {
     return reader.readOffline(message);
   }
@@ -357,32 +367,33 @@ public final class EncryptedClient {
   }
 
   /**
-   * Tells a listener of each chat in which a missing key has arrived.
+   * Registers a listener for the arrival of missing keys.
    *
-   * @param listener runs in any thread, and must not block
+   * @param listener receives the chat. It may run on any thread, and must not block.
    */
   public void onKeys(Consumer<Recipient> listener) {
     exchange.missing.onArrival(listener);
   }
 
-  /** How long the node keeps messages; {@link Long#MAX_VALUE} for ever, or if it does not say. */
+  /** Returns the node's message retention; {@link Long#MAX_VALUE} if it is unlimited or unknown. */
   public Future<Long> retentionMs() {
     return procedures.call(exchange.retention::find);
   }
 
-  /**
-   * Who is out of the network, and who has a new key. It is cached for a minute, and never fails.
-   */
+  /** Returns the removals and key changes in the roster, cached for a minute. Never fails. */
   public Future<KeyChanges> keyChanges() {
     return procedures.call(roster::find);
   }
 
-  /** The same as the node has it now. It fails unless the node is of the user's private network. */
+  /**
+   * Like {@link #keyChanges}, but bypasses the cache. Fails unless the node belongs to the user's
+   * private network.
+   */
   public Future<KeyChanges> readKeyChanges() {
     return procedures.call(roster::read);
   }
 
-  /** The same as this device last saw it. It blocks on the disk. */
+  /** Returns the locally known removals and key changes in the roster. Blocks on disk I/O. */
   public KeyChanges knownKeyChanges() {
     return roster.known();
   }
@@ -393,8 +404,8 @@ public final class EncryptedClient {
   }
 
   /**
-   * What stands for the user's present secret; empty if this device lacks it. It blocks on the
-   * disk.
+   * Returns the digest of the user's current encryption key; empty if this device does not have the
+   * key. Blocks on disk I/O.
    */
   public Bytes currentKey() {
     return device
@@ -405,8 +416,8 @@ public final class EncryptedClient {
   }
 
   /**
-   * Whether a message was sealed with the key that only the holders of that secret have. It blocks
-   * on the disk.
+   * Whether a message was encrypted with the key derived from the user's current secret. Blocks on
+   * disk I/O.
    */
   public boolean isUnderOwnKey(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted
@@ -418,9 +429,9 @@ public final class EncryptedClient {
   }
 
   /**
-   * The others in a chat who have published a new public key in the last 30 days, as far as this
-   * device has seen, each with the time. Usually they have lost their secret, but a thief of their
-   * signing key could do the same. It asks no node.
+   * Returns the other users of a chat whose public key has changed in the last 30 days, with the
+   * time of the change. Usually they have lost their secret, but a stolen signing key would look
+   * the same. Uses only local data.
    */
   public Future<Map<Address, Instant>> newSecrets(Recipient chat) {
     return procedures.call(() -> findNewSecrets(chat));
@@ -451,7 +462,7 @@ public final class EncryptedClient {
     return procedures.call(() -> groups.find(chat).state());
   }
 
-  /** The same after asking the node for new ops. */
+  /** Returns the state of a group after fetching its new ops from the node. */
   public Future<GroupState> readGroup(Hash chat) {
     return procedures.call(() -> groups.read(chat).state());
   }
@@ -467,9 +478,9 @@ public final class EncryptedClient {
   }
 
   /**
-   * Keeps a verified op of a group whose earlier ops the device has. It blocks.
+   * Stores a verified op of a locally known group. Blocks.
    *
-   * @return whether the device has the op's parents
+   * @return whether the op's parents are stored too
    */
   public boolean keepGroupOp(MemberOp op) {
     groups.add(List.of(op));
@@ -477,19 +488,22 @@ public final class EncryptedClient {
   }
 
   /**
-   * Returns those of some users who have become readers of a group, and were not returned before.
-   * It asks no node.
+   * Returns a group's unreported new readers among some users, and marks them as reported. Makes no
+   * request.
    */
   public Future<List<NewReader>> takeNewReaders(Hash chat, Predicate<Address> users) {
     return procedures.call(() -> groups.readers().take(chat, users));
   }
 
-  /** Where the node's list of these ops ended; empty if none was read. It blocks on the disk. */
+  /**
+   * Returns the cursor after the last downloaded op of a group; empty if none was downloaded.
+   * Blocks on disk I/O.
+   */
   public String knownOpsCursor(Hash chat) {
     return groups.known(chat).cursor();
   }
 
-  /** The timer of a group, from its signed ops. It asks the node for new ones. */
+  /** Returns a group's disappearing-message timer, after fetching its new ops from the node. */
   public Future<Duration> groupTimer(Hash chat) {
     return procedures.call(
         () -> {
@@ -505,7 +519,7 @@ public final class EncryptedClient {
   public Future<Void> note(LiveEvent event) {
     exchange.note(event);
     if (event instanceof GroupChangeImpl change) {
-      // One download covers all events that have queued up behind it.
+      // Skips ops that are already stored, so that one download covers all events queued behind it.
       if (change.standing() == null
           || !groups.hasAll(change.op().chat(), List.of(change.op().key()))) {
         groups.forget(change.op().chat());
@@ -519,7 +533,7 @@ public final class EncryptedClient {
     } else if (event instanceof NewMessageImpl it && it.message().directive().isAddressed()) {
       return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
     } else if (event instanceof NewMessageImpl) {
-      // Its author may be the new key of somebody who is blocked.
+      // Refreshes the roster, since the author may be the successor key of a blocked user.
       return procedures.run(roster::find);
     } else if (event instanceof NewIdentityImpl changed) {
       Identity identity = changed.identity();
@@ -557,7 +571,7 @@ public final class EncryptedClient {
     return procedures.call(() -> contacts.names(users));
   }
 
-  /** Says in the user's identity that it is a program. */
+  /** Sets the bot flag in the user's identity. */
   public Future<Void> markAsBot() {
     return procedures.run(
         () -> {
@@ -567,12 +581,12 @@ public final class EncryptedClient {
         });
   }
 
-  /** Those of the users who are marked as bots. It fetches as {@link #names} does. */
+  /** Returns the users who are marked as bots. Fetches profiles as {@link #names} does. */
   public Future<Set<Address>> bots(Collection<Address> users) {
     return procedures.call(() -> contacts.bots(users));
   }
 
-  /** The same without a request, for users whose names were just fetched. */
+  /** Like {@link #bots}, but without a request. Use it after fetching the users' names. */
   public Future<Set<Address>> knownBots(Collection<Address> users) {
     return procedures.call(() -> contacts.knownBots(users));
   }

@@ -22,13 +22,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the grants to the user, newest first, until it has the keys that are wanted. It opens each
- * grant once, and goes on where it has stopped, so the work is linear in what others post.
- * Thread-safe.
+ * Searches the key grants addressed to the user, newest first, for missing chat keys. Each grant is
+ * decrypted once and searches resume, so the work is linear in the number of grants. Thread-safe.
  */
 final class GrantReader {
 
-  /** How many pages a reader waits for, and how many are read before the user asks for keys. */
+  /**
+   * The page limits of a search: while a read is waiting for it, and before sending a key request.
+   */
   static final int FEW_PAGES = 8;
 
   static final int MANY_PAGES = 256;
@@ -38,7 +39,9 @@ final class GrantReader {
   private static final int MAX_CHATS = 256;
   private static final int MAX_UNREAD_RANGES = 64;
 
-  /** A grant can reach a node long after its stamp, so a search begins anew after this time. */
+  /**
+   * A search restarts after this time, since a grant can reach a node long after its HLC timestamp.
+   */
   private static final long RESTART_SEARCH_MS = Duration.ofMinutes(1).toMillis();
 
   /** For this long, a restore or the end of a partition may still bring an old grant. */
@@ -50,7 +53,7 @@ final class GrantReader {
   private final ChatLocks locks;
   private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
 
-  /** How far the grants of a chat were read with one secret. */
+  /** The progress of the search through one chat's grants, with one user secret. */
   private static final class Search {
 
     final UserSecret secret;
@@ -75,7 +78,9 @@ final class GrantReader {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /** Returns the chat's keyring, which may still lack some of the keys. */
+  /**
+   * Searches the grants for keys, and returns the chat's keyring, which may still be missing some.
+   */
   Keyring find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
     return locks.run(audience.chat(), () -> read(with, audience, wanted, pages));
   }
@@ -111,7 +116,7 @@ final class GrantReader {
         : 0;
   }
 
-  /** Takes the keys of a grant that has arrived as an event. */
+  /** Stores the keys of a grant that has arrived as a live event. */
   Keyring take(Audience audience, Message grant) {
     Hash chat = audience.chat();
     return locks.run(
@@ -126,7 +131,7 @@ final class GrantReader {
     return wanted.stream().allMatch(ring::has);
   }
 
-  /** Returns null if the device has no secret. */
+  /** Returns the search state of a chat, provided that the device has the user's secret. */
   private @Nullable Search search(Hash chat) {
     UserSecret secret = device.state().secret();
     if (secret == null) {
@@ -169,7 +174,10 @@ final class GrantReader {
     return page.records();
   }
 
-  /** Takes keys from any author: a wrong key has another id, and opens nothing. */
+  /**
+   * Stores the keys from grants by any author. That is safe, since a forged key has another id and
+   * decrypts nothing.
+   */
   private Keyring store(Audience audience, Search search, List<Message> messages) {
     Map<Message, Optional<KeyGrant>> grants = new LinkedHashMap<>();
     OwnRequest request = keyrings.get(audience.chat()).request;
@@ -206,7 +214,10 @@ final class GrantReader {
         });
   }
 
-  /** Junk counts too, since it keeps the others from answering. */
+  /**
+   * Whether a grant is the first answer to the pending key request. An undecryptable one qualifies
+   * too, since it stops other members from answering.
+   */
   private boolean isFirstAnswer(Message grant, OwnRequest request) {
     return request.isPending()
         && !request.isAnswered()

@@ -19,9 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verified ops of groups on a device. With them, a program that starts again downloads and
- * verifies only new ops. What cannot be read or written here is downloaded again. The methods
- * block.
+ * The persistent cache of verified group ops, so that only new ops are downloaded and verified
+ * after a restart. A storage failure just causes another download. The methods block.
  *
  * <p>A group has a snapshot and a journal, so that a single op does not rewrite all others. The
  * journal is a count, with a child document for each op. Writes are nested in the update of that
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupCache {
 
-  /** In the place of a chat id: the entry whose cursor is the id of the user's network. */
+  /** A sentinel chat id. The cursor field of its entry stores the id of the user's network. */
   private static final Hash NETWORK = Hash.of(new byte[Hash.LENGTH]);
 
   private static final int MAX_JOURNAL_OPS = 256;
@@ -40,13 +39,12 @@ public final class GroupCache {
     this.store = store;
   }
 
-  /** The state that follows from the kept ops of a group. */
+  /** Resolves the state of a group from its cached ops. */
   public @Nullable GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
     return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);
   }
 
-  /** The kept ops of a group. */
   public List<MemberOp> ops(Hash chat) {
     return read(chat).ops();
   }
@@ -66,7 +64,7 @@ public final class GroupCache {
     updateJournal(chat, count -> compact(chat, history, count));
   }
 
-  /** Adds an op to a group that has been written. */
+  /** Appends an op to the journal of an already cached group. */
   void append(MemberOp op) {
     Hash chat = op.chat();
     updateJournal(
@@ -107,7 +105,7 @@ public final class GroupCache {
     try {
       journal(chat).update(change);
     } catch (UncheckedIOException | Malformed | RefusedException e) {
-      // A full disk must not keep the user from chatting.
+      // A failed cache write is ignored, so that a full disk does not prevent chatting.
     }
   }
 

@@ -15,12 +15,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Gets a device the chat keys that it needs, and gives others those that they may have.
- * Thread-safe.
+ * Coordinates the distribution of chat keys. {@link GrantReader} looks for missing keys in grants,
+ * {@link KeyRequester} requests those that it cannot find, and {@link KeySharer} answers the
+ * requests of other users. Thread-safe.
  */
 final class KeyExchange {
 
-  /** A stream has an event at least every five minutes. */
+  /**
+   * An event stream is considered dead after this time, since a live one has an event at least
+   * every five minutes.
+   */
   private static final long LIVE_MS = Duration.ofMinutes(6).toMillis();
 
   final Keyrings keyrings;
@@ -34,15 +38,15 @@ final class KeyExchange {
   private final Audiences audiences;
   private final GrantReader grants;
 
-  /** The number of the present connection of the event stream, from 1; 0 while there is none. */
+  /** The sequence number of the event stream's current connection, from 1; 0 while disconnected. */
   private volatile long connection;
 
   private final AtomicLong connections = new AtomicLong();
   private volatile long lastEventMs;
 
   /**
-   * @param isAccepted whether a chat is no message request. In one, the device neither asks nor
-   *     answers.
+   * @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
+   *     accepted chats.
    */
   KeyExchange(
       ParleyClientImpl client,
@@ -77,7 +81,9 @@ final class KeyExchange {
     }
   }
 
-  /** Opens a grant that has just arrived, if keys are missing. Otherwise it waits at the node. */
+  /**
+   * Decrypts a newly arrived grant if keys are missing. Otherwise it is fetched later, on demand.
+   */
   void arrived(Recipient chat, Message grant) {
     if (missing.isAnyIn(chat) || known(chat).request.isPending()) {
       requester.update(chat, grants.take(audiences.forReading(chat), grant));
@@ -92,14 +98,18 @@ final class KeyExchange {
   Keyring known(Recipient chat) {
     Keyring ring = keyrings.get(chat.chat(client.address()));
     UserSecret secret = isOwnDialog(chat) ? device.state().secret() : null;
-    // It is stored, so that the user's notes stay readable after a new secret.
+    // Stores the own dialog's derived key, so that the user's notes stay readable after the secret
+    // changes.
     return secret == null || ring.has(secret.ownChatKey().id(ring.chat))
         ? ring
         : keyrings.update(
             ring.chat, newest -> newest.add(secret.ownChatKey(), client.address(), null, null));
   }
 
-  /** The same after a short search for the grants of those that it lacks. */
+  /**
+   * Returns a chat's keyring, after a short search of the grants for the given keys if any is
+   * missing.
+   */
   Keyring keys(Recipient chat, Audience audience, Set<Hash> ids) {
     Keyring ring = known(chat);
     return isOwnDialog(chat) || ids.stream().allMatch(ring::has)
@@ -107,7 +117,7 @@ final class KeyExchange {
         : grants.find(chat, audience, ids, GrantReader.FEW_PAGES);
   }
 
-  /** Notes who has used which key, which keys are missing, and who asks for some. */
+  /** Records key usage, missing keys and key requests from messages that were just read. */
   void afterReading(Recipient chat, Audience audience, List<ReadMessage> messages) {
     if (isOwnDialog(chat)) {
       return;

@@ -17,10 +17,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The chat keys that a grant has for one reader. A grant is a message that is addressed to its
- * readers, and has a {@link Box} for each of them.
+ * The decrypted content of a key grant. A grant is a message addressed to its readers, with the
+ * chat keys in one {@link Box} for each.
  *
- * @param seen the first {@link Audience#removals} of the grant's author
+ * @param seen the first {@link Audience#removals} known to the grant's author
  */
 record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
 
@@ -33,8 +33,8 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
   }
 
   /**
-   * The message for up to 16 readers. It leaves out those whose public key HPKE refuses, and is
-   * empty if that leaves none.
+   * Encrypts the grant for up to 16 readers. Skips those whose public key HPKE rejects, and returns
+   * empty if none is left.
    */
   Optional<Draft> seal(Hash chat, Address author, Map<Address, Bytes> publicKeys) {
     Bytes head = new ByteWriter().u8(seen.size()).all(seen).toBytes();
@@ -53,7 +53,10 @@ record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
                 Draft.control(TYPE, control.toBytes()), Directive.to(boxes.keySet())));
   }
 
-  /** Empty if the message is no grant, is malformed, or its box does not open for this reader. */
+  /**
+   * Decrypts a grant; empty if the message is not one, is malformed, or cannot be decrypted by this
+   * reader.
+   */
   static Optional<KeyGrant> open(
       Hash chat, Address author, Draft message, Address reader, UserSecret secret) {
     List<Address> readers = Drafts.directive(message).to();

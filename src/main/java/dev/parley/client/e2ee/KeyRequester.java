@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Asks the others in a chat for the keys that no grant has brought. Thread-safe. */
+/** Sends and withdraws key requests for chat keys that were not found in any grant. Thread-safe. */
 final class KeyRequester {
 
-  /** A grant may just be on its way. */
+  /** The delay before requesting a key, since its grant may still be in transit. */
   private static final long WAIT_MS = 5_000;
 
   private static final long RETRY_MS = 60_000;
@@ -36,7 +36,7 @@ final class KeyRequester {
   private final Predicate<Recipient> isAccepted;
   private final ChatLocks locks;
 
-  /** The chats that have to be looked at, and since when. */
+  /** The chats whose key request must be reconciled, with the time since when. */
   private final Map<Recipient, Long> due = Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   KeyRequester(
@@ -59,7 +59,10 @@ final class KeyRequester {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /** Call it after messages or grants of a chat were read. */
+  /**
+   * Updates a chat's missing keys, and schedules a request if needed. Call it after reading
+   * messages or grants.
+   */
   void update(Recipient chat, Keyring ring) {
     missing.removeFound(chat, ring);
     if (ring.request.isPending() && missingKeyIds(chat, ring).isEmpty()) {
@@ -69,7 +72,10 @@ final class KeyRequester {
     }
   }
 
-  /** A client without an event loop has no timers. It asks at a later read, or before it ends. */
+  /**
+   * Schedules a reconciliation. A blocking client has no timers, and runs it at a later read or
+   * before it closes.
+   */
   private void reconcileAfter(Recipient chat, long delayMs) {
     Long sinceMs = due.putIfAbsent(chat, client.nowMs());
     if (!client.isBlocking() && sinceMs == null) {
@@ -90,7 +96,7 @@ final class KeyRequester {
     locks.start(chat.chat(client.address()), () -> reconcileLocked(chat));
   }
 
-  /** Does at once what is due in any chat. Returns the chats in which a request stands then. */
+  /** Reconciles all scheduled chats immediately. Returns those with an outstanding key request. */
   List<Recipient> reconcileAll() {
     List<Recipient> chats;
     synchronized (due) {
@@ -101,7 +107,8 @@ final class KeyRequester {
   }
 
   /**
-   * Reads all grants, and then asks or withdraws. Returns whether a request stands. It never fails.
+   * Searches all grants, and then sends or withdraws the key request. Returns whether one is
+   * outstanding. Never fails.
    */
   boolean reconcile(Recipient chat) {
     due.remove(chat);
@@ -125,7 +132,7 @@ final class KeyRequester {
     }
   }
 
-  /** What this run has missed, and then what an earlier one has asked for. */
+  /** Returns the keys found missing since startup, followed by those of the persisted request. */
   private List<Hash> missingKeyIds(Recipient chat, Keyring ring) {
     return Stream.concat(missing.newest(chat).stream(), ring.request.request().ids().stream())
         .filter(id -> !ring.has(id))
@@ -136,7 +143,7 @@ final class KeyRequester {
 
   private boolean replaceRequest(Recipient chat, Keyring ring, long retentionMs) {
     boolean hasExpired = client.nowMs() - Hlc.physicalMs(ring.request.hlc()) >= retentionMs;
-    // The messages of an expired request have expired too.
+    // Drops the ids of an expired request, since the messages that needed them have expired too.
     List<Hash> ids = hasExpired ? missing.newest(chat) : missingKeyIds(chat, ring);
     KeyRequest next = ring.request.next(ids, client.nowMs(), retentionMs).orElse(null);
     if (next == null) {

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a new chat key, and grants it to every reader who has a public key. Run it in a chat's
- * turn.
+ * Performs key rotation: creates a chat key, and grants it to every reader who has a public key.
+ * The caller must hold the chat's lock.
  */
 final class KeyRotator {
 
@@ -38,7 +38,9 @@ final class KeyRotator {
   private final Contacts contacts;
   private final Keyrings keyrings;
 
-  /** After a refusal or an outage, the next attempt goes on with the same key if it still fits. */
+  /**
+   * Interrupted rotations. The next attempt resumes with the same key, if that is still current.
+   */
   private final Map<Hash, Rotation> unfinished =
       Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
 
@@ -78,7 +80,7 @@ final class KeyRotator {
     return finish(to, rotation);
   }
 
-  /** The key is stored before anybody gets it. */
+  /** Starts or resumes a rotation. A new key is persisted before it is granted to anybody. */
   private Rotation begin(Audience audience, boolean isShared, long retentionMs) {
     long nowMs = client.nowMs();
     Rotation earlier = unfinished.get(audience.chat());

@@ -23,7 +23,8 @@ import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the key requests of others, and gives history to those whom the user adds. Thread-safe.
+ * Answers the key requests of other users, and grants history keys to members whom the user adds.
+ * Thread-safe.
  */
 final class KeySharer {
 
@@ -38,7 +39,7 @@ final class KeySharer {
   private final Predicate<Recipient> isAccepted;
   private final ChatLocks locks;
 
-  /** The newest request of each user that this run has seen. */
+  /** The newest key request of each user seen since startup, by chat. */
   private final Map<Recipient, Map<Address, PendingRequest>> pending = new BoundedMap<>(MAX_CHATS);
 
   private record PendingRequest(Address requester, long hlc, KeyRequest request) {}
@@ -59,7 +60,10 @@ final class KeySharer {
     this.locks = new ChatLocks(client.procedures());
   }
 
-  /** Whether a grant is another user's, to the asker alone, and later than the request. */
+  /**
+   * Whether a grant answers a key request: it is later, from another user, and addressed only to
+   * the requester.
+   */
   static boolean isAnswer(Message grant, Address requester, long requestHlc) {
     return grant.type() == KeyGrant.TYPE
         && grant.hlc() > requestHlc
@@ -68,10 +72,10 @@ final class KeySharer {
   }
 
   /**
-   * Takes the key requests among messages, and answers them in the background.
+   * Collects the key requests among messages, and answers them in the background.
    *
-   * @param waits whether other devices see them at the same moment. Then each waits at random, so
-   *     that few answer.
+   * @param waits whether to add a random delay, which avoids a thundering herd when all devices see
+   *     a request at once
    */
   void note(Recipient chat, Audience audience, List<Message> messages, boolean waits) {
     List<Address> requesters = remember(chat, messages);
@@ -87,7 +91,7 @@ final class KeySharer {
     }
   }
 
-  /** Returns the users whose request is new. */
+  /** Records key requests, and returns the users whose request is new. */
   private synchronized List<Address> remember(Recipient chat, List<Message> messages) {
     List<Address> requesters = new ArrayList<>();
     for (Message message : messages) {
@@ -116,7 +120,7 @@ final class KeySharer {
         .toList();
   }
 
-  /** Answers in all chats without a wait. It never fails. */
+  /** Answers the pending key requests of all chats immediately. Never fails. */
   void answerEverywhere() {
     List<Recipient> chats;
     synchronized (this) {
@@ -129,7 +133,7 @@ final class KeySharer {
     }
   }
 
-  /** Answers in one chat, in the background. */
+  /** Answers the pending key requests of one chat in the background. */
   void answerSoon(Recipient chat) {
     answerSoon(chat, requester -> true);
   }
@@ -142,7 +146,7 @@ final class KeySharer {
     }
   }
 
-  /** A request that fails stands, and keeps no other from its answer. */
+  /** Answers key requests. One that fails stays pending, and does not hold up the others. */
   private void answer(Recipient chat, Predicate<Address> requesters) {
     Audience audience = audiences.forReading(chat);
     List<PendingRequest> open =
@@ -198,7 +202,10 @@ final class KeySharer {
         .count();
   }
 
-  /** Grants all that a user may get. Returns false if the user has no public key yet. */
+  /**
+   * Grants a user all the keys that they are entitled to. Returns false if the user has no public
+   * key yet.
+   */
   boolean shareWith(Recipient chat, Address user) {
     Map<Address, Bytes> publicKey =
         contacts.refreshKeys(chat.chat(client.address()), List.of(user));

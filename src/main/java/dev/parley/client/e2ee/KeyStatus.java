@@ -28,7 +28,7 @@ public sealed interface KeyStatus {
    */
   record Unpublished(boolean seenBefore) implements KeyStatus {}
 
-  /** The node does not have all records yet, so nothing is known. */
+  /** The status is unknown, since the node is still syncing. */
   record Unknown() implements KeyStatus {}
 
   /** Creates the failure of an operation that needs keys while the device has this status. */

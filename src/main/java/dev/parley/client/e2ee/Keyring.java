@@ -20,15 +20,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one chat on a device, and the rules for writing with them and for giving them. Only
- * {@link Keyrings#update} hands out one to change.
+ * The keys of one chat on a device, with the rules for which may encrypt and which may be granted
+ * to whom. It may be mutated only within {@link Keyrings#update}.
  */
 final class Keyring {
 
-  /** How many unknown ops a key may wait for. */
+  /** The maximum size of {@link StoredKey#awaits}. */
   private static final int MAX_AWAITED = 8;
 
-  /** Honest members make some hundred keys a year, but anybody in the chat can grant more. */
+  /**
+   * Bounds the keyring against flooding. Honest members create a few hundred keys a year, but any
+   * member can grant more.
+   */
   static final int MAX_KEYS = 8_192;
 
   private static final long MAX_AHEAD_MS = Duration.ofMinutes(2).toMillis();
@@ -37,30 +40,33 @@ final class Keyring {
 
   final Hash chat;
 
-  /** By id, in the order of arrival. */
+  /** The keys by id, in order of arrival. */
   final Map<Hash, StoredKey> keys = new LinkedHashMap<>();
 
-  /** The users that the keys name, by their numbers. */
+  /** The users, at the indexes by which the bit sets of a {@link StoredKey} refer to them. */
   final List<Address> users = new ArrayList<>();
 
-  /** When the hour began in which the device has given keys to a user. */
+  /** For each user, the start of the one-hour window in which no key is granted to them twice. */
   final Map<Address, Long> givenMs = new LinkedHashMap<>();
 
-  /** The stamp of each user's newest key request that needs no further answer from this device. */
+  /**
+   * The HLC timestamp of each user's newest key request that needs no further answer from this
+   * device.
+   */
   final Map<Address, Long> answered = new LinkedHashMap<>();
 
   OwnRequest request = OwnRequest.NONE;
 
   private final Map<Address, Integer> numbers = new HashMap<>();
 
-  /** A message that was written or opened with a key. */
+  /** The fact that an author has encrypted a message with a key. */
   record Use(Hash keyId, Address author) {}
 
   Keyring(Hash chat) {
     this.chat = chat;
   }
 
-  /** Gives a user a number if necessary. */
+  /** Returns a user's index, assigning one if necessary. */
   int number(Address user) {
     return numbers.computeIfAbsent(
         user,
@@ -93,7 +99,7 @@ final class Keyring {
   }
 
   /**
-   * Stores a key, or learns more about one that is there.
+   * Adds a key, or updates the metadata of a known one.
    *
    * @param awaits see {@link StoredKey#awaits}
    */
@@ -113,7 +119,7 @@ final class Keyring {
     return stored;
   }
 
-  /** Notes who has written with a key and, if it fits, the present readers. */
+  /** Records who has encrypted with a key and, if the key is current, who the readers are. */
   void note(Use use, Audience audience) {
     StoredKey stored = keys.get(use.keyId);
     if (stored == null) {
@@ -135,10 +141,10 @@ final class Keyring {
   }
 
   /**
-   * The newest key with which a user may write. A grant alone proves nothing, since anybody can
-   * make one: somebody who is still a reader must have written with the key.
+   * Returns the newest key with which a user may encrypt. Anybody can create a grant, so a key is
+   * trusted only once a current reader has encrypted with it.
    *
-   * @param retentionMs how long nodes keep a message, and so the key's grants
+   * @param retentionMs the nodes' message retention, which also applies to the key's grants
    */
   Optional<StoredKey> toWrite(
       Address user, Audience audience, boolean isShared, long nowMs, long retentionMs) {
@@ -153,7 +159,10 @@ final class Keyring {
         .max(Comparator.comparingLong(stored -> stored.key.createdMs()));
   }
 
-  /** Whether a key fits, is of the right kind, and is neither too old nor from the future. */
+  /**
+   * Whether a key matches the audience and the sharing mode, and is neither too old nor from the
+   * future.
+   */
   static boolean isCurrent(
       ChatKey key, Audience audience, boolean isShared, long nowMs, long retentionMs) {
     long ageMs = nowMs - key.createdMs();
@@ -164,7 +173,8 @@ final class Keyring {
   }
 
   /**
-   * The keys that a user may get, by id, without those that this device gave in the last hour.
+   * Returns the keys that may be granted to a user, except those that this device has granted them
+   * in the last hour.
    *
    * @param newSecretMs when the user's public key last changed; 0 for never
    */
@@ -185,7 +195,7 @@ final class Keyring {
     if (!audience.readers().contains(user) || stored.writers.isEmpty()) {
       return false;
     }
-    // A device that knows less than the key's writers may have missed the user's removal.
+    // A device that is missing ops known to the key's writers may be unaware of the user's removal.
     boolean knowsEnough =
         !stored.readers.isEmpty()
             || stored.awaits != null && audience.unknown(stored.awaits).isEmpty();
@@ -193,7 +203,11 @@ final class Keyring {
         || stored.key.isShared() && audience.hasHistory() && knowsEnough;
   }
 
-  /** Whoever publishes a new public key for a user gets only the keys of the 30 days before. */
+  /**
+   * Whether a user was recorded as a reader of a key. After a change of the user's public key,
+   * which an attacker may have published, keys more than 30 days older than the change are
+   * excluded.
+   */
   boolean isNoted(StoredKey stored, Address user, long newSecretMs) {
     return contains(stored.readers, user) && stored.key.createdMs() >= newSecretMs - MAX_AGE_MS;
   }
@@ -211,7 +225,7 @@ final class Keyring {
     ids.stream().filter(this::has).forEach(id -> requireNonNull(keys.get(id)).given.set(number));
   }
 
-  /** Above the limit, the source of the most keys loses some: first those that opened nothing. */
+  /** Evicts keys above the limit from the user who has granted the most, unused keys first. */
   void limit() {
     if (keys.size() <= MAX_KEYS) {
       return;

@@ -44,12 +44,12 @@ final class KeyringCodec {
         .forEach(set -> out.sized(Bytes.of(set.toByteArray())));
   }
 
-  /** The count is one more than the size, and 0 stands for null. */
+  /** Writes a nullable list, prefixed with its size plus one, or with 0 for null. */
   private static void write(ByteWriter out, @Nullable List<Hash> ids) {
     out.u8(ids == null ? 0 : ids.size() + 1).all(ids == null ? List.<Hash>of() : ids);
   }
 
-  /** Empty content gives a keyring without keys. */
+  /** Decodes a keyring. Empty content yields an empty keyring. */
   static Keyring read(Hash chat, Bytes content) {
     Keyring ring = new Keyring(chat);
     if (content.isEmpty()) {

@@ -40,7 +40,7 @@ final class Keyrings {
     return cached == null ? reload(chat) : cached;
   }
 
-  /** The same with what other processes have stored meanwhile. */
+  /** Reads a keyring again, to pick up the changes of other processes. */
   synchronized Keyring reload(Hash chat) {
     try {
       if (!unsaved.containsKey(chat)) {
@@ -52,7 +52,7 @@ final class Keyrings {
     return cache.computeIfAbsent(chat, Keyring::new);
   }
 
-  /** Changes the newest keyring of a chat, and returns it. */
+  /** Atomically updates and returns a chat's keyring. Falls back to memory if the store fails. */
   synchronized Keyring update(Hash chat, Consumer<Keyring> change) {
     try {
       if (!unsaved.containsKey(chat)) {
@@ -84,7 +84,7 @@ final class Keyrings {
     return requireNonNull(changed.get());
   }
 
-  /** Notes that messages were written or opened. */
+  /** Records the use of keys by sent or decrypted messages. */
   Keyring note(Audience audience, Collection<Keyring.Use> uses) {
     Keyring known = get(audience.chat());
     List<Keyring.Use> fresh = uses.stream().filter(use -> !known.knows(use, audience)).toList();

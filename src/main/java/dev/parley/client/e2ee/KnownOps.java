@@ -33,7 +33,7 @@ final class KnownOps {
     lastResolved = group.resolved();
   }
 
-  /** Takes no lock, so an event loop may call it. */
+  /** Whether all these ops are known. Lock-free, so an event loop may call it. */
   boolean hasAll(List<Hash> ops) {
     return ids.containsAll(ops);
   }

@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies and decrypts messages, with the keys that the device has or finds in grants.
- * Thread-safe.
+ * The decryption step of the receive path, after the records' signatures have been verified.
+ *
+ * <p>It checks against the group's ops that each author may post, obtains the chat keys from the
+ * keyring or from grants, and decrypts. A message without a key is returned as undecryptable, and
+ * {@link KeyExchange} requests the key. Thread-safe; the methods block.
  */
 final class MessageReader {
 
@@ -44,10 +47,10 @@ final class MessageReader {
   }
 
   /**
-   * Decrypted messages.
+   * The result of decrypting a batch of records.
    *
-   * @param all one for each record that is not addressed
-   * @param messages those of them that count, and that were meant for the user
+   * @param all one message for each record that is not addressed to particular users
+   * @param messages those that are authorized and were meant for the user
    * @param strangers see {@link ReadPage}
    */
   record Opened(List<ReadMessage> all, List<ReadMessage> messages, List<Rejected> strangers) {}
@@ -57,7 +60,7 @@ final class MessageReader {
     read(with, await(client.recordPage(with, MessageFilter.latest(NEWEST_PAGE))).records());
   }
 
-  /** Only the messages that count have an effect on the exchange of keys. */
+  /** Authorizes and decrypts records. Only authorized messages affect the key exchange. */
   Opened read(Recipient with, List<Message> records) {
     List<Message> messages =
         records.stream().filter(message -> !message.directive().isAddressed()).toList();
@@ -89,7 +92,7 @@ final class MessageReader {
     return new Opened(all, applicable, strangers);
   }
 
-  /** Decrypts a message with the keys that the device has. It asks no node. */
+  /** Decrypts a message with the locally stored keys, without a request. */
   ReadMessage readOffline(Message message) {
     return open(message, exchange.keyrings.get(message.chat()), 0);
   }
@@ -99,7 +102,9 @@ final class MessageReader {
         message.key().toHex(), "its author " + message.author() + " may not write here");
   }
 
-  /** Returns the group from the cache, or reloads it if it does not take a message. */
+  /**
+   * Returns the cached group, or reloads it if the cached state would reject one of the messages.
+   */
   private VerifiedGroup groupOf(Hash chat, List<Message> messages) {
     VerifiedGroup known = groups.find(chat);
     return messages.stream().allMatch(known::accepts) ? known : groups.read(chat);
@@ -125,7 +130,8 @@ final class MessageReader {
   }
 
   /**
-   * Of somebody who only reads a channel, a text counts for nothing, also if it stays undecrypted.
+   * Whether a message could take effect. A text from a read-only member of a channel cannot, so its
+   * key is not needed.
    */
   private static boolean mayApply(Message message, @Nullable VerifiedGroup group) {
     return message.type() != Content.Type.TEXT.number() || isByWriter(message, group);
@@ -145,7 +151,7 @@ final class MessageReader {
   }
 
   /**
-   * @param joined the stamp at which the user became a member; 0 in a dialog
+   * @param joined the HLC timestamp at which the user became a member; 0 in a dialog
    */
   private ReadMessage open(Message message, Keyring ring, long joined) {
     if (!SealedControl.isIn(message) || !message.directive().erases().isEmpty()) {
@@ -170,7 +176,10 @@ final class MessageReader {
     }
   }
 
-  /** A message that erases others is nothing but their delete, whatever else it says. */
+  /**
+   * Wraps an unencrypted message. One with an erase directive is treated as a delete, whatever its
+   * content.
+   */
   private static ReadMessage plain(Message message) {
     List<Hash> erased = message.directive().erases();
     return new ReadMessage(

@@ -32,12 +32,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts messages at the moment when they are sent, with a key that fits then. Thread-safe. */
+/**
+ * The encryption step of the send path. It encrypts a draft with the chat's current key, rotating
+ * the key if there is none, and passes the ciphertext to {@link ParleyClientImpl} for signing.
+ *
+ * <p>The request has preconditions on the audience. If the node reports a membership change, the
+ * message is encrypted again for the new audience. Thread-safe; the methods block.
+ */
 final class MessageSender {
 
   private static final int MAX_CHATS = 1_024;
 
-  /** How often a client without events looks for key requests in a chat to which it writes. */
+  /**
+   * How often a client without an event stream polls for key requests in a chat to which it sends.
+   */
   private static final long LOOK_MS = Duration.ofMinutes(1).toMillis();
 
   private final ParleyClientImpl client;
@@ -49,7 +57,7 @@ final class MessageSender {
   private final KeyRotator rotator;
   private final ChatLocks locks;
 
-  /** When the newest page of a chat was last read for a message to it. */
+  /** When each chat's newest page was last polled before a send. */
   private final Map<Recipient, Long> polledMs =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
@@ -82,7 +90,7 @@ final class MessageSender {
     }
   }
 
-  /** Gives a text with a timer the time at which nodes delete it. */
+  /** Adds an expiry directive to a text with a timer, so that nodes delete it too. */
   static Draft withExpiry(Draft draft, long nowMs) {
     return Drafts.directive(draft).isNone()
             && Content.of(draft) instanceof Content.Text text
@@ -91,7 +99,7 @@ final class MessageSender {
         : draft;
   }
 
-  /** One message, through all attempts. */
+  /** The state of one send across its retries. */
   private final class Sending {
 
     private final Function<Duration, Draft> compose;
@@ -100,8 +108,8 @@ final class MessageSender {
     @LateInit private Draft sealed;
 
     /**
-     * This failure is set if a node may have stored {@link #sealed}. Then no other bytes must be
-     * sent.
+     * Set if a node may have stored {@link #sealed}. Retries must then send the same ciphertext, to
+     * stay idempotent.
      */
     private @Nullable UnconfirmedException lost;
 
@@ -118,7 +126,10 @@ final class MessageSender {
       return new SentImpl(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }
 
-    /** A message that is too long fails here, before a key is made for it. */
+    /**
+     * Composes and validates the plaintext, so that an oversized message fails before any key
+     * rotation.
+     */
     private Draft content(Audience audience) {
       Draft draft = withExpiry(compose.apply(audience.timer()), client.nowMs());
       if (!Drafts.directive(draft).isErasable()) {
@@ -128,7 +139,10 @@ final class MessageSender {
       return draft;
     }
 
-    /** Whoever may read a text must learn of its delete, even if history is off now. */
+    /**
+     * Whether to encrypt with a shared key. The delete of a shared text uses one even if history is
+     * now off, so that all readers of the text can read it.
+     */
     private boolean isShared(Draft content, Audience audience) {
       Content.Type type = Content.Type.of(content.type());
       if (type == Content.Type.DELETE) {
@@ -173,7 +187,10 @@ final class MessageSender {
               requireNonNull(lost), to.to(), sealed, delivery.concern(), to.conditions()));
     }
 
-    /** The node has lost the key's grants, so others could not get it. */
+    /**
+     * Stops encrypting with a key whose grant the node has lost, since other members could not
+     * obtain it.
+     */
     private void retire(Hash chat) {
       exchange.keyrings.update(
           chat,
@@ -200,14 +217,17 @@ final class MessageSender {
         : locks.run(chat, () -> findOrCreate(to, isShared, concern, retentionMs));
   }
 
-  /** Events bring the key requests. Without them, the newest page does. */
+  /**
+   * Whether to poll the chat's newest page for key requests: at the first send, and periodically
+   * without an event stream.
+   */
   private boolean mustPoll(Recipient chat) {
     Long lastMs = polledMs.get(chat);
     return lastMs == null
         || exchange.connection() == 0 && Math.abs(client.nowMs() - lastMs) >= LOOK_MS;
   }
 
-  /** Another member may have made a key already, and written with it. */
+  /** Rotates the chat key, unless the newest messages show that another member already has. */
   private StoredKey findOrCreate(
       Audiences.Destination to, boolean isShared, WriteConcern concern, long retentionMs) {
     polledMs.put(to.to(), client.nowMs());

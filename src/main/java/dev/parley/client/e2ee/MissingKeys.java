@@ -14,7 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The keys that messages of this run have named, and that the device lacks. Thread-safe. */
+/**
+ * Tracks, in memory, the chat keys that messages reference but the device does not have.
+ * Thread-safe.
+ */
 final class MissingKeys {
 
   private static final int MAX_CHATS = 256;
@@ -23,7 +26,10 @@ final class MissingKeys {
   private static final Comparator<Need> NEWEST_FIRST =
       Comparator.comparingLong(Need::hlc).reversed().thenComparing(Need::keyId);
 
-  /** By chat and author, so that one member's made-up ids crowd out no others. */
+  /**
+   * The missing keys, bounded per chat and author so that one member's bogus ids cannot evict the
+   * others.
+   */
   private final Map<Recipient, Map<Address, List<Need>>> byChat = new BoundedMap<>(MAX_CHATS);
 
   /** For each chat, the value of {@link #arrivals} when a missing key last came. */
@@ -52,7 +58,7 @@ final class MissingKeys {
     listeners.add(listener);
   }
 
-  /** Forgets the keys that a keyring has, and tells the listeners if there were any. */
+  /** Removes the keys that a keyring now has, and notifies the listeners if there were any. */
   void removeFound(Recipient chat, Keyring ring) {
     if (remove(chat, ring)) {
       listeners.forEach(listener -> listener.accept(chat));
@@ -82,7 +88,7 @@ final class MissingKeys {
     return byChat.containsKey(chat);
   }
 
-  /** The ids to ask for: each author's newest, then each author's next, and so on. */
+  /** Returns the key ids to request, round-robin across authors and newest first. */
   synchronized List<Hash> newest(Recipient chat) {
     Collection<List<Need>> all = byChat.getOrDefault(chat, Map.of()).values();
     return IntStream.range(0, KeyRequest.MAX_IDS)

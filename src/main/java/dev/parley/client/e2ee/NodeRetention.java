@@ -6,14 +6,16 @@ import dev.parley.client.ParleyClientImpl;
 import dev.parley.protocol.clock.Hlc;
 import java.time.Duration;
 
-/** How long the node keeps messages, and so grants and key requests. Thread-safe. */
+/**
+ * Caches the node's message retention, which also applies to grants and key requests. Thread-safe.
+ */
 final class NodeRetention {
 
   private static final long FRESH_MS = Duration.ofHours(6).toMillis();
 
   private final ParleyClientImpl client;
 
-  /** While the node has not said it, this is for ever. */
+  /** The retention is assumed to be unlimited until the node reports it. */
   private volatile long retentionMs = Long.MAX_VALUE;
 
   private volatile long queriedMs;
@@ -22,12 +24,12 @@ final class NodeRetention {
     this.client = client;
   }
 
-  /** In milliseconds. It asks the node a few times a day. */
+  /** Returns the retention in milliseconds, refreshing it from the node a few times a day. */
   long find() {
     if (Math.abs(client.nowMs() - queriedMs) < FRESH_MS) {
       return retentionMs;
     }
-    // A node leaves the days out while it does not know them, and 0 stands for no limit.
+    // A node omits the field while it does not know its retention. 0 means unlimited.
     if (await(client.status()).getValue("message_days") instanceof Number days) {
       boolean isUnlimited = days.longValue() <= 0 || days.longValue() > Integer.MAX_VALUE;
       retentionMs = isUnlimited ? Long.MAX_VALUE : days.longValue() * Hlc.DAY_MS;

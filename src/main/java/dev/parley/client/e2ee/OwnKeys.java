@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The user's one secret for encrypted messages, which all of the user's devices hold. Its public
- * key is published in the user's identity.
+ * Manages the user's encryption secret, which all of the user's devices hold, and publishes its
+ * public key in the user's identity.
  */
 public final class OwnKeys {
 
@@ -42,8 +42,8 @@ public final class OwnKeys {
   }
 
   /**
-   * Creates the first keys of a new user, from the words that the signing key was just made of.
-   * They are published without asking, since no other device can have keys.
+   * Derives a new user's first keys from the same mnemonic as the signing key. They are published
+   * without confirmation, since no other device can have keys.
    */
   public static void create(DeviceStore store, Mnemonic words) {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), false));
@@ -55,15 +55,16 @@ public final class OwnKeys {
   }
 
   /**
-   * Gives a new device the secret, from the words of an existing user. If the node does not know
-   * that user, nothing is published, and the status is {@link KeyStatus.Unpublished}.
+   * Recovers an existing user's secret from the mnemonic. If the node does not know that user,
+   * nothing is published, and the status is {@link KeyStatus.Unpublished}.
    */
   public static void recover(DeviceStore store, Mnemonic words) {
     new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
   /**
-   * The status, cached for at most a day. As long as the first key is not published, it tries that.
+   * Returns the key status, cached for up to a day. Tries to publish the first key if that is still
+   * pending.
    */
   public Future<KeyStatus> status() {
     return client.procedures().call(this::findStatus);
@@ -76,7 +77,7 @@ public final class OwnKeys {
         : queryNode();
   }
 
-  /** Asks for the {@link #status} in the background, until a node has answered it. */
+  /** Retries {@link #status} in the background until a node responds. */
   void publishEventually() {
     if (isRetrying.compareAndSet(false, true)) {
       retryStatus(FIRST_RETRY_MS).onComplete(done -> isRetrying.set(false));
@@ -142,11 +143,15 @@ public final class OwnKeys {
     if (state.own().keyDigest() == null) {
       return publishIfDue(state);
     }
-    // A node may hide a newer key. But a private one loses identities by a purge or a restore.
+    // Republishes only at a private node, which can lose identities in a purge or a restore.
+    // Another node may be hiding a newer key.
     return await(client.node()).isPrivate() ? publishAgain(state) : new KeyStatus.Unpublished(true);
   }
 
-  /** Who waits for approval can read nothing, but may publish an identity. */
+  /**
+   * Fetches the user's own identity. A user who awaits approval cannot read it, but may still
+   * publish one.
+   */
   private Optional<Identity> servedIdentity() {
     try {
       return await(client.identity(client.address()));
@@ -168,7 +173,7 @@ public final class OwnKeys {
     return await(client.identity(client.address())).map(this::note).orElseGet(device::state);
   }
 
-  /** Waits while the node is catching up: it may still get an even newer identity. */
+  /** Republishes the identity, unless the node is still syncing and may yet receive a newer one. */
   private KeyStatus publishAgain(DeviceState state) {
     if (await(client.isCatchingUp())) {
       return status(state);
@@ -186,7 +191,7 @@ public final class OwnKeys {
   /** The secret whose public key should be published now without asking the user, if any. */
   private static Optional<UserSecret> due(DeviceState state) {
     Bytes blob = state.own().blob();
-    // A blob of another format was published on purpose.
+    // An identity in a foreign format was published deliberately, and must not be overwritten.
     boolean isFree = blob.isEmpty() || IdentityBlob.parse(blob).isPresent();
     boolean isFirst = state.own().keyDigest() == null && isFree && !state.isRecovered();
     return Optional.ofNullable(state.secret()).filter(secret -> isFirst);
@@ -216,7 +221,7 @@ public final class OwnKeys {
     Contact own = device.state().own();
     Bytes blob = change.apply(own).encode();
     Receipt receipt = await(client.putIdentity(blob, own.ts()));
-    // "known" may mean that the node keeps a newer identity from another device.
+    // The status "known" may mean that the node has a newer identity from another device.
     if (receipt.status().equals("known")) {
       return status(fetch());
     }
@@ -251,7 +256,8 @@ public final class OwnKeys {
   }
 
   /**
-   * Does what {@link #publish()} does. New keys come with words, as in {@link #reset(Consumer)}.
+   * Like {@link #publish()}, but reports the mnemonic of new keys, as {@link #reset(Consumer)}
+   * does.
    */
   public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
@@ -259,18 +265,21 @@ public final class OwnKeys {
         .call(() -> announce(device.state().currentSecret().orElseGet(() -> begin(show))));
   }
 
-  /** Replaces the user's keys with ones that only this device has. No words bring them back. */
+  /**
+   * Replaces the user's keys without showing a mnemonic, so the new keys cannot be recovered from
+   * words.
+   */
   public Future<KeyStatus> reset() {
     return reset(unseen -> {});
   }
 
   /**
-   * Replaces the user's keys with ones from a second set of twelve words. The user's other devices
-   * need these words. It repairs a lost secret, and is no remedy for a theft. Others give the keys
-   * of recent messages again.
+   * Replaces the user's keys with ones derived from a second twelve-word mnemonic, which the user's
+   * other devices then need. This recovers from a lost secret, but not from a theft. Other users
+   * grant the keys of recent messages again.
    *
-   * @param show gets the words, which are not stored. It may block. If it throws, the keys stay as
-   *     they are.
+   * @param show receives the mnemonic, which is not stored. It may block. If it throws, the keys
+   *     are unchanged.
    */
   public Future<KeyStatus> reset(Consumer<Mnemonic> show) {
     return client.procedures().call(() -> replaceSecret(show));
@@ -291,9 +300,9 @@ public final class OwnKeys {
   }
 
   /**
-   * Imports the keys from the user's newest words: the second set if there is one.
+   * Imports the keys from the user's newest mnemonic, which is the second one after a reset.
    *
-   * @return fails with {@link Malformed} if the user's current keys do not derive from them
+   * @return fails with {@link Malformed} if the user's current keys do not derive from it
    */
   public Future<KeyStatus> importMnemonic(Mnemonic words) {
     return client.procedures().call(() -> importSecret(UserSecret.of(words)));

@@ -9,8 +9,7 @@ import java.util.Optional;
 /**
  * The last key request that this device has sent to a chat.
  *
- * @param hlc its stamp
- * @param isAnswered whether somebody has answered it
+ * @param hlc the request's HLC timestamp
  */
 record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
 
@@ -40,7 +39,7 @@ record OwnRequest(KeyRequest request, long hlc, boolean isAnswered) {
         : Optional.of(new KeyRequest(answers, missing));
   }
 
-  /** How long the next request has to wait. A withdrawal does not. */
+  /** Returns how long the rate limit delays the next request. A withdrawal is never delayed. */
   long waitMs(KeyRequest next, long nowMs) {
     return next.answers() == 0
         ? 0

@@ -3,24 +3,24 @@ package dev.parley.client.e2ee;
 /** The encryption state of a message. */
 public sealed interface Protection {
 
-  /** It was not encrypted: every node could read it. */
+  /** The message was not encrypted, so every node could read it. */
   record None() implements Protection {}
 
   /**
-   * It was encrypted, and this device could open it.
+   * The message was encrypted, and this device has decrypted it.
    *
-   * @param isShared whether later members of its group may get its key, while history is on
+   * @param isShared whether its key may be granted to later members, while history is on
    */
   record Encrypted(boolean isShared) implements Protection {}
 
-  /** It is encrypted, and this device cannot open it. */
+  /** The message is encrypted, and this device cannot decrypt it. */
   record Unreadable(Reason reason) implements Protection {}
 
-  /** Why a message cannot be opened. */
+  /** Why a message is undecryptable. */
   enum Reason {
-    /** Its key is missing. It opens when a device that may give the key sees the request for it. */
+    /** The key is missing until a device that may grant it sees the key request. */
     WAITING("waiting for another member to come online"),
-    /** Its key has been missing for a week, or an earlier version has encrypted it. */
+    /** The key has been missing for a week, or the message uses an obsolete encryption format. */
     NO_KEY("not available"),
     NEWER("sent by a newer version"),
     DAMAGED("damaged, or copied from another chat or author");

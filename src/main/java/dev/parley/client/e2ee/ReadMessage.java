@@ -13,7 +13,7 @@ import dev.parley.protocol.records.Message;
  */
 public record ReadMessage(Message message, Message record, Protection protection) {
 
-  /** The {@code msg_type} of the messages by which a user's devices agree. */
+  /** The {@code msg_type} of the messages that sync settings between a user's devices. */
   public static final int SHARED_SETTINGS = 16;
 
   /** The {@code msg_type} of the messages by which a device is linked and gets the history. */
@@ -25,7 +25,10 @@ public record ReadMessage(Message message, Message record, Protection protection
   private static final int SEALED = 3;
   private static final int LAST_RESERVED = 9;
 
-  /** The {@code msg_type} of an encrypted record. It tells only whether a text is inside. */
+  /**
+   * Returns the outer {@code msg_type} of an encrypted record, which reveals only whether it
+   * contains a text.
+   */
   public static int sealedType(int inner) {
     return inner == Content.Type.TEXT.number() ? inner : SEALED;
   }
@@ -36,8 +39,8 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /**
-   * Whether only devices use it: shared settings, or keys. Neither people nor bots get such a
-   * message.
+   * Whether this is an internal message about shared settings or keys, which is delivered to
+   * neither people nor bots.
    */
   public boolean isForDevices() {
     return isSharedSettings()
@@ -45,18 +48,21 @@ public record ReadMessage(Message message, Message record, Protection protection
         || message.type() == KeyGrant.TYPE;
   }
 
-  /** The same without key requests, which a device keeps until it has answered them. */
+  /**
+   * Like {@link #isForDevices}, but includes device linking, and excludes key requests, which a
+   * device stores until it has answered them.
+   */
   public boolean isOnlyForDevices() {
     boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());
     return isLinking || isForDevices() && message.type() != KeyRequest.TYPE;
   }
 
-  /** Whether it has the type of shared settings, in any chat. */
+  /** Whether this message has the type of shared settings, regardless of its chat. */
   public boolean isSharedSettings() {
     return message.type() == SHARED_SETTINGS;
   }
 
-  /** The same message without its text and its control. */
+  /** Returns a copy with the text and the control field removed. */
   public ReadMessage withoutContent() {
     Message empty =
         Message.stored(
@@ -72,7 +78,6 @@ public record ReadMessage(Message message, Message record, Protection protection
     return new ReadMessage(empty, empty, protection);
   }
 
-  /** What the message says. */
   public Content content() {
     return protection instanceof Protection.Unreadable
         ? new Content.Unreadable()
@@ -112,12 +117,12 @@ public record ReadMessage(Message message, Message record, Protection protection
     return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
   }
 
-  /** Whether its key is missing, and could still arrive. */
+  /** Whether the message's key is missing, but could still arrive. */
   public boolean awaitsKey() {
     return isKeyMissing() && SealedControl.of(record).isPresent();
   }
 
-  /** Whether its key is one that later members may get, also if it is undecrypted. */
+  /** Whether the message uses a shared key. This is known even if it is undecryptable. */
   public boolean isShared() {
     return protection instanceof Protection.Encrypted how
         ? how.isShared()

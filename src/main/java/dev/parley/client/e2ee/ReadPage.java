@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of decrypted messages.
  *
- * @param page as the node answered; its messages may be encrypted
- * @param strangers messages of a group whose authors may not write in it; do not show them to users
+ * @param page the node's response, whose messages may be encrypted
+ * @param strangers group messages from unauthorized authors; do not show them to users
  */
 public record ReadPage(MessagePage page, List<ReadMessage> messages, List<Rejected> strangers) {
 

@@ -22,13 +22,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Records who has become a reader of a group, until the user has been told. It compares the readers
- * after each change, since an op can be backdated, and a voided removal or a change of the roster
- * makes a reader without any add. The methods block.
+ * Records the new readers of a group until the user has been notified. It diffs the readers after
+ * each change, since an op can be backdated, and an invalidated removal or a roster change creates
+ * a reader without any add. The methods block.
  */
 final class ReaderLog {
 
-  /** The ordinals are stored. */
+  /** A user's access to a group. The ordinals are persisted, so do not reorder the constants. */
   private enum Access {
     NONE,
     /** A member who gets no keys because of the roster. */
@@ -37,7 +37,7 @@ final class ReaderLog {
   }
 
   /**
-   * @param arrivedMs 0 if there is nothing to report
+   * @param arrivedMs when the user was found to be a new reader; 0 if there is nothing to report
    */
   private record Row(Access access, long arrivedMs) {}
 
@@ -77,7 +77,7 @@ final class ReaderLog {
                       rows.put(user, new Row(Access.READER, nowMs));
                     } else if (row == null
                         && !membership.grants().stream().allMatch(state::isIneffectiveJoin)) {
-                      // The user has come and gone since the last comparison.
+                      // The user has joined and left since the last comparison.
                       rows.put(user, new Row(Access.NONE, nowMs));
                     }
                   });

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the ops that may have shut somebody out of a group. Each new one ends the group's shared
- * keys.
+ * Finds the ops that may have revoked somebody's access to a group. Each new one forces a rotation
+ * of the group's shared keys.
  */
 final class Removals {
 
@@ -34,8 +34,8 @@ final class Removals {
   private Removals() {}
 
   /**
-   * The heads, which stand for all ops of admins. Then, newest first, those by which somebody has
-   * left or stepped down, and the roster's.
+   * Returns the heads, which cover all ops of admins, followed by the leaves, resignations and
+   * roster removals, newest first.
    */
   static List<Hash> of(List<MemberOp> ops, GroupState state, Roster roster) {
     Stream<Hash> others =
@@ -47,13 +47,13 @@ final class Removals {
     return Stream.concat(state.heads().stream().sorted(), others).distinct().toList();
   }
 
-  /** For each add of a person that counts, the op that takes it back first. */
+  /** Returns, for each authorized add of a person, the first op that revokes it. */
   static List<MemberOp> firstRevokers(List<MemberOp> ops, GroupState state) {
     Set<Hash> ids = new HashSet<>();
     for (Membership membership : state.users().values()) {
       membership.grants().forEach(add -> ids.add(state.revokers().get(add.seniority().op())));
     }
-    // The users may lack the creator of a listed group.
+    // The creator of a listed group may be absent from the state's users.
     ops.stream()
         .filter(op -> op.type() == OpType.CREATE)
         .forEach(create -> ids.add(state.revokers().get(create.key())));
@@ -81,7 +81,7 @@ final class Removals {
     return first.values();
   }
 
-  /** The ids of those ops whose whole past is among them too. */
+  /** Returns the ids of the ops whose ancestors are all in the list. */
   static Set<Hash> withAllAncestors(List<MemberOp> ops) {
     Map<Hash, List<MemberOp>> children = new HashMap<>();
     ops.forEach(

@@ -1,7 +1,5 @@
 package dev.parley.client.e2ee;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -24,19 +22,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
 
 /**
- * The ops of a group with their state. New ops that change only their target's grants are applied
- * without building a graph: a join, a new link, or an admin's add or removal of a member or a link.
- * All others go to the full resolver.
+ * The ops of a group with their resolved state. New ops that change only their target's grants are
+ * applied incrementally: a join, a new link, or an admin's add or removal of a member or a link.
+ * All others need the full resolver.
  *
- * @param depths of the ops whose ancestors are all present
+ * @param depths the graph depths of the ops whose ancestors are all present
  */
 record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> depths) {
 
   static final ResolvedOps NONE = of(List.of());
 
-  /** More new ops than this are resolved together with all others. */
+  /** The maximum number of new ops that are applied incrementally. */
   private static final int MAX_APPENDED = 4;
 
   static ResolvedOps of(List<MemberOp> ops) {
@@ -53,7 +52,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     return tryUpdate(all).orElseGet(() -> of(all));
   }
 
-  /** Returns empty if only the full resolver can tell the state. */
+  /** Applies new ops incrementally; empty if they need the full resolver. */
   Optional<ResolvedOps> tryUpdate(List<MemberOp> all) {
     int appended = all.size() - ops.size();
     if (state.group() == null
@@ -86,8 +85,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
   }
 
   /**
-   * Whether the target has only authorized adds in the op's role, and a removal has seen all that
-   * it affects.
+   * Whether an op affects only its target: the target has only authorized adds in the op's role,
+   * and a removal descends from all ops that it affects.
    */
   private boolean concernsOnlyTarget(GroupOp op) {
     Address target = op.target();
@@ -137,7 +136,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     boolean hasResigned =
         ops.stream()
             .anyMatch(old -> old.author().equals(op.author()) && GroupOp.of(old).isSteppingDown());
-    // Any op of a senior can end the power of a junior who has resigned.
+    // Any op of a senior admin can terminate the authority of a junior admin who has resigned.
     Seniority rank = requireNonNull(author.seniorGrant()).seniority();
     return !hasResigned
         && state.users().values().stream()

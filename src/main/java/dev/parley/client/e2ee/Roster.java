@@ -8,11 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a device knows of its private network.
+ * A device's copy of the roster of its private network.
  *
- * @param removals the ops that took a person's add back first, have retired a key, or have removed
- *     a key without such an add
- * @param cursor up to which the node's ops were read; null if the device does not follow them there
+ * @param removals the ops that first revoked a person's add, retired a key, or removed a key
+ *     without such an add
+ * @param cursor the position up to which the node's ops were read, if the device follows the roster
+ *     at that node
  */
 record Roster(
     List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, @Nullable String cursor) {

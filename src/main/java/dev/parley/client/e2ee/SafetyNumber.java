@@ -18,7 +18,10 @@ public final class SafetyNumber {
 
   private SafetyNumber() {}
 
-  /** 30 digits for each address, in groups of five; the order of the addresses doesn't matter. */
+  /**
+   * Computes the safety number: 30 digits per address, in groups of five, regardless of argument
+   * order.
+   */
   public static String of(Address... people) {
     Address[] sorted = people.clone();
     Arrays.sort(sorted);

@@ -16,10 +16,10 @@ import dev.parley.protocol.records.Message;
 import java.util.Optional;
 
 /**
- * An encrypted message in the control field of a record.
+ * The ciphertext envelope of a message, carried in the control field of its record.
  *
- * @param isShared whether its key is
- * @param salt gives each message a different cipher key
+ * @param isShared whether the chat key is a shared key
+ * @param salt makes the derived cipher key unique to this message
  */
 record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
 
@@ -41,7 +41,7 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
         && control.at(1) == PROFILE.at(1);
   }
 
-  /** Empty unless the message is encrypted, in this version of the format. */
+  /** Parses the envelope; empty unless the message is encrypted in this version of the format. */
   static Optional<SealedControl> of(Message message) {
     return isIn(message) ? parse(message.control()) : Optional.empty();
   }
@@ -67,7 +67,7 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
     return version < VERSION ? Protection.Reason.NO_KEY : Protection.Reason.NEWER;
   }
 
-  /** Encrypts a message, which keeps its directive. */
+  /** Encrypts a message. Its directive stays in the clear, for nodes to read. */
   static Draft seal(ChatKey key, Hash chat, Address author, Draft content) {
     byte[] salt = new byte[SALT_BYTES];
     SharedRandom.INSTANCE.nextBytes(salt);
@@ -85,7 +85,10 @@ record SealedControl(boolean isShared, Hash keyId, Bytes salt, Bytes box) {
     return new ByteWriter().bytes(header).bytes(box).toBytes();
   }
 
-  /** Decrypts the message; throws {@link Malformed} if it was not sealed like this. */
+  /**
+   * Decrypts the message; throws {@link Malformed} unless it authenticates for this key, chat and
+   * author.
+   */
   Draft open(ChatKey key, Hash chat, Address author) {
     if (key.isShared() != isShared || !key.id(chat).equals(keyId)) {
       throw new Malformed("key", "is not the one that the message names");

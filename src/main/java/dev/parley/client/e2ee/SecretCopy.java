@@ -18,14 +18,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of the user's secret in a key file, encrypted with the signing key in that file. A device
- * that gets such a file needs no words. As a store, it keeps the copy up to date.
+ * Keeps a copy of the user's secret in the key file, encrypted with that file's signing key, so
+ * that a device with the file needs no mnemonic. It decorates a {@link DeviceStore}, and updates
+ * the copy when the secret changes.
  */
 public final class SecretCopy implements DeviceStore {
 
   private static final int SALT_BYTES = 16;
 
-  /** Earlier versions wrote other numbers, which make no difference to a reader. */
+  /** A legacy field. Earlier versions wrote other values, which are equally readable. */
   private static final long EPOCH = 1;
 
   private final DeviceStore store;
@@ -42,9 +43,10 @@ public final class SecretCopy implements DeviceStore {
   }
 
   /**
-   * Brings a device and its key file to the same secret, and returns a store that keeps them so.
+   * Reconciles the secrets of a device and of its key file, and returns a store that keeps them in
+   * sync.
    *
-   * @param copy what the key file has
+   * @param copy the encrypted secret from the key file
    * @param save writes a new copy into the key file
    * @throws Malformed if the copy is damaged, and the device has no secret to repair it with
    */
@@ -69,7 +71,7 @@ public final class SecretCopy implements DeviceStore {
       return;
     }
     if (!copied.equals(device.state().secret())) {
-      // Either may be the newer one. The node has to say which: the device may be out of date.
+      // Either secret may be the newer one, so the identity published at the node has to decide.
       device.update(
           state ->
               state.secret() == null
@@ -95,7 +97,10 @@ public final class SecretCopy implements DeviceStore {
     return store.read();
   }
 
-  /** Writes the key file while the store is locked, so that no older secret overtakes a newer. */
+  /**
+   * Writes the key file under the store's lock, so that an older secret cannot overwrite a newer
+   * one.
+   */
   @Override
   public Bytes update(UnaryOperator<Bytes> change) {
     return store.update(

@@ -7,29 +7,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chat key with what a device knows about it. The sets name users by their number in a {@link
+ * A chat key with its local metadata. The bit sets refer to users by their index in the {@link
  * Keyring}.
  */
 final class StoredKey {
 
   final ChatKey key;
 
-  /** The author of the grant that brought it. */
+  /** The author of the grant that delivered the key. */
   final Address source;
 
-  /** The users who were readers when the device used it while it fitted. */
+  /** The users who were readers at a time when the key was current and the device used it. */
   final BitSet readers = new BitSet();
 
-  /** The authors of the messages that it has opened; also the user, after making or using it. */
+  /**
+   * The authors of messages decrypted with the key, and the local user after creating or using it.
+   */
   final BitSet writers = new BitSet();
 
-  /** The users to whom this device has given it in an answer. */
+  /** The users to whom this device has granted the key in answer to a request. */
   final BitSet given = new BitSet();
 
-  /** The grant that a node must have, or nobody else may get the key there. */
+  /**
+   * The id of the key's grant. Sending requires the node to have it, so that readers can obtain the
+   * key.
+   */
   @Nullable Hash grant;
 
-  /** The ops that its grant named and the device lacked then. Null if there were too many. */
+  /**
+   * The ops that the key's grant referenced and the device was missing then. Null if there were too
+   * many.
+   */
   @Nullable List<Hash> awaits;
 
   StoredKey(ChatKey key, Address source) {

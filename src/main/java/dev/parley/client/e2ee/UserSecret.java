@@ -10,14 +10,17 @@ import java.util.Arrays;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 import org.jspecify.annotations.Nullable;
 
-/** The one secret that all devices of a user hold. It opens the grants to the user. */
+/** The secret that all devices of a user hold. It decrypts the key grants addressed to the user. */
 final class UserSecret {
 
   static final int BYTES = 32;
 
   private final byte[] secret;
 
-  /** Computed when they are needed: most commands need neither, and would start more slowly. */
+  /**
+   * The key pair and its digest are computed lazily, since most commands need neither and would
+   * start more slowly.
+   */
   private @Nullable AsymmetricCipherKeyPair keyPair;
 
   private @Nullable Hash keyDigest;

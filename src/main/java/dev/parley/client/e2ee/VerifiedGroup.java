@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a group, computed from its signed ops without trusting the node.
  *
- * @param state without the node of a listed group
+ * @param state the state, excluding the node of a listed group
  * @param history the ops that it was computed from
- * @param resolved the basis for resolving later ops
+ * @param resolved the basis for resolving later ops incrementally
  */
 record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
 
@@ -51,9 +51,9 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   /**
-   * A device keeps the ops that a node no longer lists, but a flood of joins that was thrown out
-   * must not stay with it for good. They take nothing back, and the node lists them again if they
-   * count again.
+   * Prunes a flood of unauthorized joins, although a device otherwise keeps ops that the node no
+   * longer lists. That is safe: joins revoke nothing, and the node lists them again if they become
+   * authorized.
    */
   private static History withoutUnauthorizedJoins(History history, GroupState state) {
     Set<Hash> named = new HashSet<>();
@@ -94,9 +94,9 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
   }
 
   /**
-   * The members, ordered by address.
+   * Returns the members, ordered by address.
    *
-   * @param reads how far members have read, which no op tells
+   * @param reads the members' read positions, which are not part of the ops
    */
   List<Member> members(Map<Address, @Nullable ReadPosition> reads) {
     List<Address> admins =
@@ -121,7 +121,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     Grant origin = requireNonNull(its.origin());
     boolean isJoin = state.limitedOps().contains(origin.seniority().op());
     if (state.requireGroup().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
-      // Neither the open link nor the node is somebody who has invited the user.
+      // The user has no inviter: neither a listed group's open link nor its node is one.
       return new MemberImpl(user, requireNonNull(its.role()), its.since(), user, null, rank, read);
     }
     Address inviter = isJoin ? makers.get(origin.by()) : null;
@@ -135,7 +135,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     }
   }
 
-  /** Whether readers take a message at all: its author may write, or respond in a channel. */
+  /** Whether a message's author is authorized to post or, in a channel, to respond. */
   boolean accepts(Message message) {
     return message.kind() == kind()
         && state
@@ -143,7 +143,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
             .hasOrHad(state.requireGroup()::maySend, message.hlc());
   }
 
-  /** Whether an author is a member (in a channel: an admin) now, or was one at a stamp. */
+  /** Whether an author is a member (in a channel: an admin) now, or was one at an HLC timestamp. */
   boolean allows(ChatKind kind, Address author, long hlc) {
     return kind == kind() && state.membership(author).hasOrHad(state.requireGroup()::mayWrite, hlc);
   }

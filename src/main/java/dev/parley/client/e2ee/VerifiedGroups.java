@@ -33,7 +33,7 @@ final class VerifiedGroups {
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
-   * @param readMs when the node was asked; 0 if the group has changed since
+   * @param readMs when the ops were last fetched; 0 if the entry has been invalidated
    */
   private record Entry(KnownOps ops, long readMs, boolean isComplete) {}
 
@@ -47,7 +47,10 @@ final class VerifiedGroups {
     this.readers = new ReaderLog(disk, client::nowMs);
   }
 
-  /** A procedure may be waiting for these methods, so they must not wait for a turn. */
+  /**
+   * Exposes the cache to the group client. It avoids the bounded pool, since a procedure may be
+   * blocked on its results.
+   */
   private final class CachedOps implements OpStore {
 
     @Override
@@ -100,7 +103,9 @@ final class VerifiedGroups {
     }
   }
 
-  /** A group that an earlier version has downloaded has no log yet. */
+  /**
+   * Creates the reader log of a group that was downloaded by an earlier version, which had none.
+   */
   private void startLog(Hash chat, History stored) {
     if (!stored.cursor().isEmpty()
         && !stored.ops().isEmpty()
@@ -119,7 +124,7 @@ final class VerifiedGroups {
     return readers;
   }
 
-  /** The client whose changes of groups use this cache. */
+  /** Returns a client whose group operations use this cache. */
   ParleyClientImpl client() {
     return client;
   }
@@ -132,8 +137,8 @@ final class VerifiedGroups {
   }
 
   /**
-   * The group for a message whose conditions name its cursor, so that its age does not matter. It
-   * fails if the node withholds ops.
+   * Returns a group for sending. A stale entry is fine, since its cursor becomes a precondition of
+   * the send. Fails if the node withholds ops.
    */
   VerifiedGroup forWriting(Hash chat) {
     Entry entry = memory.get(chat);
@@ -142,36 +147,36 @@ final class VerifiedGroups {
         : readComplete(chat);
   }
 
-  /** Asks the node for the ops that this device lacks. */
+  /** Fetches a group's new ops from the node, and resolves its state. */
   VerifiedGroup read(Hash chat) {
     return readWith(chat, List.of());
   }
 
-  /** Like {@link #read}, with verified ops that the node's list may lack. They are kept too. */
+  /** Like {@link #read}, but also stores verified ops that the node's list may omit. */
   VerifiedGroup readWith(Hash chat, List<MemberOp> more) {
     long nowMs = client.nowMs();
     History old = known(chat);
     History read = await(client.groups().history(chat, old));
     if (!read.isComplete()) {
-      // It starts again without a cursor, since that of a lying node may have skipped ops.
+      // Restarts without a cursor, since a malicious node's cursor may have skipped ops.
       read = await(client.groups().history(chat, new History(read.ops(), List.of(), "")));
     }
     return resolve(chat, old, read.with(more), nowMs);
   }
 
-  /** Returns null if the device has no ops of the group. It asks no node. */
+  /** Returns the locally known state of a group, without a request. */
   @Nullable GroupState knownState(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.state(chat) : entry.ops.group().state();
   }
 
-  /** Resolves the ops that the device has, incrementally if they are in memory. It asks no node. */
+  /** Resolves the locally stored ops, incrementally if they are in memory. Makes no request. */
   VerifiedGroup knownGroup(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? VerifiedGroup.of(disk.read(chat), ResolvedOps.NONE) : entry.ops.group();
   }
 
-  /** The ops that the device has. It asks no node. */
+  /** Returns the locally stored ops of a group, without a request. */
   History known(Hash chat) {
     Entry entry = memory.get(chat);
     return entry == null ? disk.read(chat) : entry.ops.history();
@@ -186,7 +191,7 @@ final class VerifiedGroups {
 
   private synchronized VerifiedGroup resolve(Hash chat, History known, History read, long readMs) {
     Entry before = memory.get(chat);
-    // An op that was kept during the download stays, since a node can delay its answer.
+    // Preserves ops stored during the download, so that a delayed response cannot roll them back.
     List<MemberOp> kept = before == null ? List.of() : before.ops.history().ops();
     History history = new History(kept, read.heads(), read.cursor()).with(read.ops());
     VerifiedGroup group =
@@ -205,7 +210,7 @@ final class VerifiedGroups {
     return group;
   }
 
-  /** Makes the next {@link #find} ask the node. */
+  /** Invalidates a cached group, so that the next {@link #find} queries the node. */
   void forget(Hash chat) {
     memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.ops, 0, entry.isComplete));
   }

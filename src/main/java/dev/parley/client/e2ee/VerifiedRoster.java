@@ -21,8 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the signed ops of the roster, to know which keys are out. A device believes only the
- * roster of the first network that it has used: any node could make up another one. Thread-safe.
+ * Follows the roster's signed ops, to know which keys have been removed or retired. A device pins
+ * the roster of the first network that it uses (trust on first use), since any node could invent
+ * another. Thread-safe.
  */
 final class VerifiedRoster {
   private static final long FRESH_MS = Duration.ofMinutes(1).toMillis();
@@ -31,7 +32,9 @@ final class VerifiedRoster {
   private final VerifiedGroups groups;
   private final GroupCache disk;
 
-  /** At a node of another network the roster has no cursor, but its removals still apply. */
+  /**
+   * The cached roster. At a node of another network it has no cursor, but its removals still apply.
+   */
   private record Known(
       @Nullable Hash network, @Nullable VerifiedGroup group, Roster roster, Roster elsewhere) {
 
@@ -40,13 +43,13 @@ final class VerifiedRoster {
     }
   }
 
-  /** Read from the disk on first use. */
+  /** The cached roster, loaded lazily from disk. */
   private @Nullable Known known;
 
-  /** When the node was last asked; 0 if the roster has changed since. */
+  /** When the roster was last fetched; 0 if it has been invalidated since. */
   private volatile long queriedMs;
 
-  /** Counts the calls of {@link #forget}, so that an older answer does not hide one. */
+  /** Counts the invalidations, so that a response that was already in flight does not mask one. */
   private final AtomicLong changes = new AtomicLong();
 
   private volatile boolean isElsewhere;
@@ -57,12 +60,12 @@ final class VerifiedRoster {
     this.disk = disk;
   }
 
-  /** What this device knows. It asks no node. */
+  /** Returns the locally known removals and key changes, without a request. */
   KeyChanges known() {
     return view().changes();
   }
 
-  /** The same with the ops. It returns the same object until something changes. */
+  /** Returns the locally known roster. The same instance is returned until it changes. */
   Roster view() {
     Known now = load();
     return isElsewhere ? now.elsewhere() : now.roster();
@@ -82,7 +85,10 @@ final class VerifiedRoster {
     return known;
   }
 
-  /** The roster for a message whose conditions name its cursor, so that its age does not matter. */
+  /**
+   * Returns the roster for sending. A stale copy is fine, since its cursor becomes a precondition
+   * of the send.
+   */
   Roster forWriting() {
     if (view().cursor() == null || queriedMs == 0) {
       find();
@@ -104,7 +110,10 @@ final class VerifiedRoster {
     }
   }
 
-  /** A roster that cannot be read must not end all chats, so messages no longer name its cursor. */
+  /**
+   * Drops the roster cursor from the preconditions of sends, so that an unreadable roster does not
+   * block all chats.
+   */
   private synchronized void unfollow() {
     if (load().roster().cursor() != null) {
       known = new Known(requireNonNull(known).network(), null, known.roster().at(null));
@@ -112,8 +121,8 @@ final class VerifiedRoster {
   }
 
   /**
-   * What this device knows, at most a minute old if the node answers. It never fails: a node that
-   * refuses could as well withhold ops, and a flooded roster must not end all chats.
+   * Returns the removals and key changes, refreshed after a minute. Falls back to the cache on
+   * failure: a node could withhold ops anyway, and a flooded roster must not block all chats.
    */
   KeyChanges find() {
     try {
@@ -121,12 +130,12 @@ final class VerifiedRoster {
         update();
       }
     } catch (RuntimeException e) {
-      // The last known roster serves.
+      // Falls back to the last known roster.
     }
     return known();
   }
 
-  /** Asks the node, and fails if it is not of this device's network. */
+  /** Fetches the roster, and fails if the node does not belong to this device's network. */
   KeyChanges read() {
     update();
     if (isElsewhere && network() == null) {
@@ -151,7 +160,7 @@ final class VerifiedRoster {
       }
       throw e;
     } finally {
-      // After an outage, ask again at once: this may have been the moment of a lock-out.
+      // After an outage the next call fetches again, since a lock-out may have happened meanwhile.
       queriedMs = isOutage || changes.get() != before ? 0 : startMs;
     }
   }
@@ -185,7 +194,7 @@ final class VerifiedRoster {
     }
   }
 
-  /** Makes the next {@link #find} ask the node. */
+  /** Invalidates the cached roster, so that the next {@link #find} queries the node. */
   void forget() {
     changes.incrementAndGet();
     queriedMs = 0;

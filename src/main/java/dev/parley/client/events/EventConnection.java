@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An open stream of events from one node. It reads one chunk at a time, on demand. */
+/**
+ * One open server-sent events (SSE) connection to a node. It reads one chunk at a time on demand,
+ * which propagates backpressure to the node.
+ */
 final class EventConnection {
 
-  /** A node sends at least a comment every 30 seconds. */
+  /** The idle timeout. A node sends a keep-alive comment at least every 30 seconds. */
   private static final long MAX_SILENCE_SECONDS = 40;
 
   private final NettyContext context = NettyContext.of(Vertx.currentContext());
@@ -52,7 +55,10 @@ final class EventConnection {
         .map(response -> new EventConnection(response, requests, after != null));
   }
 
-  /** Returns the events that the next chunk completes, perhaps none. Fails at the end. */
+  /**
+   * Reads the next chunk, and returns the events that it completes, if any. Fails when the
+   * connection ends.
+   */
   Future<List<LiveEvent>> read() {
     if (lost != null) {
       return Future.failedFuture(lost);

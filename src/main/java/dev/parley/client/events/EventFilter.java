@@ -30,7 +30,7 @@ final class EventFilter {
   private final StreamCursors progress;
   private State state = State.CATCHING_UP;
 
-  /** The last cursor that the program got. */
+  /** The last cursor that was delivered to the application. */
   private @Nullable String cursor;
 
   private long toldMs;
@@ -50,9 +50,9 @@ final class EventFilter {
   }
 
   /**
-   * Filters the next events of a node.
+   * Deduplicates a batch of events from a node.
    *
-   * @param reached the node's cursor after them
+   * @param reached the node's cursor after the batch
    */
   List<LiveEvent> pass(List<LiveEvent> events, @Nullable String reached, long nowMs) {
     List<LiveEvent> fresh = new ArrayList<>();

@@ -5,21 +5,22 @@ import dev.parley.client.http.Retries;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Turns the events of one stream into what a program gets. */
+/**
+ * Asynchronously transforms the events of one stream into the items that the application receives.
+ */
 public interface EventMapper<T> {
 
   /**
-   * It gets the next event only after it has completed. If its failure is temporary, it gets an
-   * {@link LiveEvent.Interrupted} and later the same event again. Any other failure ends the
-   * stream.
+   * Maps one event. Calls never overlap. After a temporary failure, the mapper receives an {@link
+   * LiveEvent.Interrupted} and later the same event again. Any other failure ends the stream.
    */
   Future<List<T>> apply(LiveEvent event);
 
   /**
-   * Is called once, before the first event.
+   * Called once, before the first event.
    *
-   * @param wake makes the stream apply a {@link LiveEvent.Checkpoint} soon, for what the mapper has
-   *     to tell although no event has come. Any thread may call it.
+   * @param wake injects a {@link LiveEvent.Checkpoint}, so that the mapper can emit items while no
+   *     event arrives. Any thread may call it.
    */
   default void attach(Runnable wake) {}
 
@@ -28,7 +29,7 @@ public interface EventMapper<T> {
     return Retries.isTemporary(failure);
   }
 
-  /** Whether to go on connecting although the nodes refuse the user. */
+  /** Whether to keep reconnecting although the nodes refuse the user. */
   default Future<Boolean> isRecoverable(Throwable refusal) {
     return Future.succeededFuture(false);
   }

@@ -15,8 +15,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the events of one user without duplicates, from any node that answers. When a connection is
- * lost, it reconnects and resumes from its cursor. For use on one context.
+ * The start of the receive path: reads one user's live events from any reachable node, for an
+ * {@link EventStream}. When the connection is lost, it reconnects with backoff or fails over,
+ * resumes from its cursor, and drops duplicates. Confined to one Vert.x context.
  */
 final class EventSource {
 
@@ -27,10 +28,10 @@ final class EventSource {
   private final StandbyCursorRefresher others;
   private final RetryDelay backoff = new RetryDelay();
 
-  /** The cursor that the program passed in, until a node accepts it; then null. */
+  /** The application's initial cursor, which is cleared once a node accepts it. */
   private @Nullable String given;
 
-  /** The number of nodes that did not know that cursor. */
+  /** The number of nodes that have rejected the initial cursor as unknown. */
   private int asked;
 
   private URI node;
@@ -131,7 +132,7 @@ final class EventSource {
     boolean isSilent =
         reason instanceof TimeoutException || reason.getCause() instanceof TimeoutException;
     if (isSilent && requests.nodes().hasSeveral()) {
-      // Otherwise the next request would wait for the same node again.
+      // Fails over ordinary requests too, so that the next one does not wait for the same node.
       if (node.equals(requests.nodes().current())) {
         requests.nodes().leave(node);
       }
@@ -171,8 +172,8 @@ final class EventSource {
   }
 
   /**
-   * Disconnects, since the program was told of an outage. The next connection brings a {@link
-   * LiveEvent.Ready}.
+   * Disconnects after an outage was reported to the application, so that the next connection emits
+   * a {@link LiveEvent.Ready}.
    */
   void interrupt(Throwable reason) {
     disconnect();

@@ -25,8 +25,9 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a source as a Vert.x stream with backpressure: it reads more only after all
- * buffered events were handled. Any thread may call it; handlers run on the stream's context.
+ * Exposes an {@link EventSource} as a Vert.x stream, passing each event through an {@link
+ * EventMapper}. It applies backpressure by reading more only after all buffered events were
+ * handled. Any thread may call it; handlers run on the stream's context.
  */
 public final class EventStream<T> implements ReadStream<T> {
 
@@ -35,10 +36,10 @@ public final class EventStream<T> implements ReadStream<T> {
   private final EventSource source;
   private final EventMapper<T> mapper;
 
-  /** At most the events of one chunk of the response. */
+  /** The events not mapped yet, from at most one chunk of the response. */
   private final Deque<LiveEvent> waiting = new ArrayDeque<>();
 
-  /** The results of at most one event. */
+  /** The mapped items not delivered yet, from at most one event. */
   private final Queue<T> results = new ArrayDeque<>();
 
   private @Nullable Handler<T> handler;
@@ -51,7 +52,10 @@ public final class EventStream<T> implements ReadStream<T> {
   private boolean isWoken;
   private volatile boolean ended;
 
-  /** Whether a node has sent an event. It has fixed the point from which nothing is missed. */
+  /**
+   * Whether the first event has arrived, which fixes the position from which the stream has no
+   * gaps.
+   */
   private boolean started;
 
   /** The cursor of the last event that was mapped. */
@@ -150,7 +154,7 @@ public final class EventStream<T> implements ReadStream<T> {
 
   private EventStream<T> onContext(Runnable change) {
     if (ended) {
-      // The event loop may be gone.
+      // Nothing is scheduled after the end, since the event loop may have shut down.
       return this;
     }
     if (context.isCurrent()) {
@@ -216,7 +220,7 @@ public final class EventStream<T> implements ReadStream<T> {
   }
 
   /**
-   * Puts an event back. The program learns of the outage once, with the cursor before the event.
+   * Requeues an event for a retry. The outage is reported once, with the cursor before that event.
    */
   private void retry(LiveEvent event, Throwable failure) {
     waiting.addFirst(event);

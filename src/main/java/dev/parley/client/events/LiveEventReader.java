@@ -35,7 +35,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Converts events of a node for one user, and verifies the records in them. */
+/**
+ * Parses server-sent events into one user's {@link LiveEvent}s, and verifies the signatures of the
+ * records in them.
+ */
 public final class LiveEventReader {
 
   private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
@@ -51,7 +54,7 @@ public final class LiveEventReader {
     return CURSOR.matcher(text).matches();
   }
 
-  /** Leaves out events of unknown types. */
+  /** Parses and verifies events, skipping those of unknown types. */
   List<LiveEvent> read(List<SseParser.Event> events) {
     return events.stream().map(this::read).filter(Objects::nonNull).toList();
   }
@@ -77,7 +80,10 @@ public final class LiveEventReader {
     }
   }
 
-  /** Only known events are parsed: the data of others may be anything. */
+  /**
+   * Parses the JSON data of an event. Call it only for known types, since others need not contain
+   * JSON.
+   */
   private static JsonObject data(SseParser.Event event) {
     return (JsonObject) HttpTransport.JSON.fromString(event.data());
   }
@@ -97,7 +103,7 @@ public final class LiveEventReader {
     return new NewMessageImpl(cursor, chat, message.author().equals(self), message);
   }
 
-  /** Returns null for the user's own signal. */
+  /** Converts a typing indicator, dropping the user's own. */
   private @Nullable Typing typing(String cursor, Signal signal) {
     Address author = signal.author();
     Recipient chat =

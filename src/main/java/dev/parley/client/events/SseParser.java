@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class SseParser {
 
-  /** A message of the largest size, with each character escaped. */
+  /** The size limit of an event: enough for the largest message with every character escaped. */
   static final int MAX_EVENT_BYTES = 512 * 1024;
 
   /**

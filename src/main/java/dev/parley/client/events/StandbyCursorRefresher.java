@@ -15,7 +15,7 @@ final class StandbyCursorRefresher {
 
   private static final long RENEWAL_MS = Duration.ofMinutes(10).toMillis();
 
-  /** The first cursor arrives within a few chunks. */
+  /** How many chunks to read from a standby node while waiting for its first cursor. */
   private static final int MAX_CHUNKS = 4;
 
   private final SignedRequests requests;
@@ -29,7 +29,7 @@ final class StandbyCursorRefresher {
     this.progress = progress;
   }
 
-  /** Asks the other nodes, unless it is too early. */
+  /** Fetches new cursors from the standby nodes, if a refresh is due. */
   void renew(URI current) {
     long now = requests.nowMs();
     List<URI> nodes = requests.nodes().all();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamCursors {
 
-  /** How many events are remembered. */
+  /** The size of the deduplication window, in events. */
   static final int MAX_REMEMBERED = 32_768;
 
   /** The number of events after which the cursors of the standby nodes are refreshed. */
@@ -42,7 +42,7 @@ final class StreamCursors {
 
   private long delivered;
 
-  /** Forgets the cursors of all other nodes. */
+  /** Drops the cursors of nodes that are not in the list. */
   void retain(List<URI> nodes) {
     older.keySet().retainAll(nodes);
     newer.keySet().retainAll(nodes);

@@ -10,7 +10,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.streams.ReadStream;
 import org.jspecify.annotations.Nullable;
 
-/** A range of a file as a stream. It begins when it gets a handler, and ends when that is null. */
+/**
+ * Streams a byte range of a file. Setting a handler starts the download, and clearing it stops the
+ * download.
+ */
 final class ChunkStream implements ReadStream<Buffer> {
 
   private final PieceReader reader;
@@ -24,7 +27,7 @@ final class ChunkStream implements ReadStream<Buffer> {
   private boolean hasBegun;
   private boolean isClosed;
 
-  /** Completes when a chunk that waits may be delivered. */
+  /** Completes when the consumer has demand for the pending chunk. */
   private @Nullable Promise<Void> wanted;
 
   ChunkStream(PieceReader reader, long from, long to) {

@@ -40,7 +40,10 @@ import java.util.function.Function;
  */
 public final class FileClient {
 
-  /** The author chooses the size of a file, so {@link #read} needs a limit. */
+  /**
+   * The largest file that {@link #read} loads into memory, since its size is chosen by an untrusted
+   * author.
+   */
   public static final int MAX_READ_BYTES = 32 * 1024 * 1024;
 
   private final EncryptedClient encrypted;
@@ -78,7 +81,10 @@ public final class FileClient {
         items -> encrypted.send(to, text.withFiles(items).toDraft(), concern));
   }
 
-  /** The same for a caller who sends the message, and may add a timer and the previous text. */
+  /**
+   * Uploads files, and lets the caller send their message, for example to add a timer and the
+   * reference to the previous text.
+   */
   public <T> Future<T> send(
       Recipient to,
       List<FileUpload> files,
@@ -97,7 +103,10 @@ public final class FileClient {
         });
   }
 
-  /** The message at its largest, to refuse it before anything is uploaded. */
+  /**
+   * Builds the largest form that the message can take, so that an oversized one is refused before
+   * any upload.
+   */
   private static Content.Text longest(Recipient to, List<FileUpload> files, Content.Text text) {
     if (files.isEmpty()) {
       throw new Malformed("files", "must not be empty");
@@ -118,8 +127,8 @@ public final class FileClient {
   }
 
   /**
-   * Ends an upload and withdraws its file. Its {@link #send} fails, and withdraws the other files
-   * of the message. It has no effect once the message is on its way.
+   * Cancels an upload and withdraws its file. Its {@link #send} fails, and withdraws the message's
+   * other files. Has no effect once the message is being sent.
    */
   public Future<Void> cancel(FileUpload file) {
     return uploader
@@ -139,7 +148,7 @@ public final class FileClient {
     return read(file, 0, file.file().size());
   }
 
-  /** Fetches the bytes from one position to before another, and only the pieces that hold them. */
+  /** Reads the byte range {@code [from, to)}, fetching only the pieces that contain it. */
   public Future<byte[]> read(FileDownload file, long from, long to) {
     Objects.checkFromToIndex(from, to, file.file().size());
     if (to - from > MAX_READ_BYTES) {
@@ -215,7 +224,9 @@ public final class FileClient {
     return transfer(() -> download.from(reader)).andThen(done -> reader.stop());
   }
 
-  /** A transfer can take hours, so it must not keep other calls from their turn. */
+  /**
+   * Runs a transfer on the unbounded pool, since it can take hours and must not starve other calls.
+   */
   private <T> Future<T> transfer(Callable<T> procedure) {
     return client.procedures().spawn(FileRequests.unchecked(procedure));
   }

@@ -16,10 +16,10 @@ import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.concurrent.Callable;
 
-/** The requests about one file. A node's answers are checked against the file id. */
+/** The HTTP requests for one file. Responses are verified against the file id. */
 record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Hash id) {
 
-  /** What a node lacks. */
+  /** The upload state at a node: whether it has the piece list, and which pieces are missing. */
   record State(boolean hasList, BitSet missing) {
 
     static State empty(int pieces) {
@@ -48,7 +48,10 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
     };
   }
 
-  /** Writes the record. Since a second one is harmless, a lost answer is a plain failure. */
+  /**
+   * Writes the file record. That is safe to repeat, so a lost response is reported as an ordinary
+   * failure.
+   */
   Future<Void> announce(long size) {
     return client
         .putFile(chat, id, size)
@@ -98,7 +101,10 @@ record FileRequests(ParleyClientImpl client, Recipient chat, Address author, Has
         .map(PieceList::new);
   }
 
-  /** Every reader has the key, so only the list proves that a piece is the author's. */
+  /**
+   * Fetches a piece, and verifies it against the piece list. Decryption alone would not
+   * authenticate it, since every reader has the key.
+   */
   Future<byte[]> piece(PieceList list, int index) {
     return requests().getBytes(path() + "/pieces/" + index, piece -> list.has(index, piece));
   }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /** Reads the size and duration of an MP4 file from its boxes (ISO/IEC 14496-12). */
 final class Mp4Boxes {
 
-  /** How many boxes are looked at, on all levels together. */
+  /** The maximum number of boxes to parse, across all nesting levels. */
   private static final int MAX_BOXES = 256;
 
   private static final long MAX_DURATION_MS = 0xffff_ffffL;
@@ -31,7 +31,10 @@ final class Mp4Boxes {
     this.content = content;
   }
 
-  /** What the boxes do not tell is taken from the fallback, and a sound stays a sound. */
+  /**
+   * Reads the dimensions and duration, using the fallback for missing values. An audio file is
+   * never reclassified as video.
+   */
   static Playable describe(Slices content, Playable fallback) throws IOException {
     Mp4Boxes file = new Mp4Boxes(content);
     file.walk("", 0, content.size());
@@ -62,7 +65,10 @@ final class Mp4Boxes {
     }
   }
 
-  /** Version 1 of a box has times of 64 bits. A duration of all ones is unknown. */
+  /**
+   * Reads the duration from the movie header. Version 1 has 64-bit times, and all ones means
+   * unknown.
+   */
   private void readMovie(ByteBuffer box) {
     boolean isLong = box.get(0) == 1;
     long perSecond = Integer.toUnsignedLong(box.getInt(isLong ? 20 : 12));
@@ -74,7 +80,10 @@ final class Mp4Boxes {
     }
   }
 
-  /** The first track with a size counts. Its matrix turns the video of an upright phone. */
+  /**
+   * Reads the dimensions from the first track that has any, applying the rotation matrix of
+   * portrait videos.
+   */
   private void readTrack(ByteBuffer box) {
     int matrix = box.get(0) == 1 ? 52 : 40;
     int across = Short.toUnsignedInt(box.getShort(matrix + 36));
@@ -86,7 +95,7 @@ final class Mp4Boxes {
     }
   }
 
-  /** Bytes from a position, with zeros for those after the end. */
+  /** Reads bytes from a position, zero-padded beyond the end. */
   private ByteBuffer read(long from, long end, int length) throws IOException {
     byte[] bytes = new byte[length];
     for (int i = 0; i < length && from + i < end; i++) {

@@ -15,12 +15,18 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.Set;
 
-/** Opens a file in a directory where others may have planted files and links. It blocks. */
+/**
+ * Opens a file safely in a shared directory, where an attacker may have planted files or links. The
+ * methods block.
+ */
 final class OwnFile {
 
   private OwnFile() {}
 
-  /** Creates the file, or opens it if it {@link #isAt} the path; empty if something else is. */
+  /**
+   * Creates the file, or reopens it if it passes {@link #isAt}; empty if a foreign file occupies
+   * the path.
+   */
   static Optional<FileChannel> open(Path path) throws IOException {
     try {
       return Optional.of(FileChannel.open(path, CREATE_NEW, READ, WRITE));
@@ -29,7 +35,10 @@ final class OwnFile {
     }
   }
 
-  /** Java cannot ask an open file for its owner, so the path is checked again after opening. */
+  /**
+   * Opens an existing file, and then checks the path again against a race, since Java cannot query
+   * the owner of an open file.
+   */
   private static Optional<FileChannel> reopen(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path, READ, WRITE, NOFOLLOW_LINKS);
     boolean isOwn = false;
@@ -56,7 +65,10 @@ final class OwnFile {
     }
   }
 
-  /** A new file shows who the user is, also without a user name or on a mount that maps users. */
+  /**
+   * Compares a file's owner with that of a new probe file. That also works without a user name, or
+   * on a mount that maps users.
+   */
   private static boolean hasOwnerOfNewFiles(Path path) throws IOException {
     Path probe = Files.createTempFile(path.toAbsolutePath().getParent(), ".parley-", ".tmp");
     try {

@@ -26,9 +26,9 @@ final class PieceReader {
   private volatile boolean isStopped;
 
   /**
-   * Bytes of a range.
+   * A decrypted part of a file.
    *
-   * @param position in the file
+   * @param position its offset in the file
    */
   record Chunk(long position, byte[] bytes) {
 
@@ -44,7 +44,7 @@ final class PieceReader {
     cipher = new PieceCipher(file.key(), download.chat.chat(client.address()), download.author);
   }
 
-  /** Fetches the list. Call it before the other methods. */
+  /** Fetches the piece list. Call this before the other methods. */
   Future<Void> open() {
     if (download.list != null) {
       return Future.succeededFuture();
@@ -60,7 +60,7 @@ final class PieceReader {
             });
   }
 
-  /** The bytes from one position to before another. */
+  /** Fetches and decrypts the byte range {@code [from, to)}. */
   Pipeline<Chunk> range(long from, long to) {
     IntStream indexes =
         IntStream.range((int) (from / Slices.BYTES), from == to ? 0 : Slices.count(to));
@@ -86,7 +86,7 @@ final class PieceReader {
         last - first == slice.length ? slice : Arrays.copyOfRange(slice, first, last));
   }
 
-  /** Whether these bytes are a slice of the file. It blocks. */
+  /** Whether these bytes equal the file's plaintext slice at an index. Blocks. */
   boolean isSlice(int index, byte[] slice) {
     requireWanted();
     return slice.length == Slices.length(file.size(), index)

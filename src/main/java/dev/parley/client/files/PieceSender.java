@@ -13,8 +13,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one encrypted file to a node. After each failure it asks what the node lacks, so only the
- * pieces in flight are sent twice.
+ * Uploads one encrypted file to a node. After a failure it queries the missing pieces and resumes,
+ * so only the pieces in flight are sent twice.
  */
 final class PieceSender {
 
@@ -24,7 +24,7 @@ final class PieceSender {
   private final long size;
   private final TransferRetries retries;
 
-  /** The bytes that the node has, now and at its best. */
+  /** The bytes that the node currently has, and their high-water mark. */
   private long done;
 
   private long best;
@@ -38,7 +38,10 @@ final class PieceSender {
         new TransferRetries(node.requests(), upload.retryTimeout, PieceSender::isTemporary);
   }
 
-  /** A node that was restarted, or the next one after a failover, may lack what was sent. */
+  /**
+   * Whether to resume the upload. That includes a node missing earlier parts of it after a restart
+   * or a failover.
+   */
   static boolean isTemporary(Throwable failure) {
     return Retries.isTemporary(failure)
         || isRefusal(failure, "no_file")
@@ -104,7 +107,9 @@ final class PieceSender {
         .map(Slices.length(size, index));
   }
 
-  /** Other bytes under the same key and index would reveal both, so they never leave. */
+  /**
+   * Encrypts a piece again, and fails if its content has changed: sending it would reuse a nonce.
+   */
   private byte[] piece(int index) throws IOException {
     upload.requireWanted();
     byte[] piece = sealed.cipher().seal(index, upload.content.read(index));

@@ -10,8 +10,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs a task for each piece, a few at a time, and hands out the results in order. That bounds the
- * pieces in memory. Ask for the next result only when the last one is there.
+ * Runs a task for each piece with bounded concurrency, and returns the results in order, which
+ * bounds the pieces in memory. Request the next result only after the previous one has completed.
  */
 final class Pipeline<T> {
 
@@ -39,7 +39,7 @@ final class Pipeline<T> {
     return running.remove();
   }
 
-  /** Passes each result on, and waits for that before the next. It stops at the first failure. */
+  /** Passes the results to an asynchronous consumer, one at a time. Stops at the first failure. */
   Future<Void> forEach(Function<T, Future<?>> use) {
     return AsyncLoop.whileTrue(
         this::hasNext, () -> next().compose(result -> use.apply(result).mapEmpty()));

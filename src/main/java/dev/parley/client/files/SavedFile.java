@@ -26,8 +26,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A download on its way into a directory. It grows in a hidden file, which a later attempt checks
- * and continues, and gets its name when it is whole. The methods block.
+ * A resumable download into a directory. It writes a hidden partial file, which a later attempt
+ * verifies and continues, and renames it on completion. The methods block.
  */
 final class SavedFile {
 
@@ -76,7 +76,7 @@ final class SavedFile {
     return publish();
   }
 
-  /** The copy that an earlier attempt has completed. */
+  /** Finds a complete copy of the file from an earlier download. */
   private Optional<Path> findWhole() throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new RefusedException(NOT_FOUND, "there is no directory " + directory);
@@ -100,13 +100,13 @@ final class SavedFile {
     }
   }
 
-  /** Opens the partial file, and returns how many of its bytes are right. */
+  /** Opens the partial file, and returns the length of its verified prefix. */
   private long open() throws IOException {
     FileChannel opened = openPartial();
     try {
       channel = opened.tryLock() == null ? null : opened;
     } catch (OverlappingFileLockException e) {
-      // This process holds the lock.
+      // Another download in this process holds the lock.
     } finally {
       if (channel == null) {
         opened.close();
@@ -120,7 +120,7 @@ final class SavedFile {
     return valid;
   }
 
-  /** Leaves alone what others have put there, and takes the next name. */
+  /** Opens the partial file, skipping names that foreign files occupy. */
   private FileChannel openPartial() throws IOException {
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
       partial = partial(copy);
@@ -145,7 +145,7 @@ final class SavedFile {
     return valid;
   }
 
-  /** Gives the file its name, with a number if that is taken. */
+  /** Renames the completed file, adding a number if its name is taken. */
   private Path publish() throws IOException {
     requireNonNull(channel).force(true);
     for (int copy = 1; copy <= MAX_COPIES; copy++) {
@@ -154,13 +154,13 @@ final class SavedFile {
         channel.close();
         return name(copy);
       } catch (FileAlreadyExistsException e) {
-        // The next number may be free.
+        // The name is taken, so the loop tries the next number.
       }
     }
     throw new RefusedException(LIMIT_EXCEEDED, "there are too many files called " + name(1));
   }
 
-  /** A link, unlike a move, fails if the name is taken, even in a race with another process. */
+  /** Renames by a hard link, which unlike a move fails atomically if the target exists. */
   private void rename(Path target) throws IOException {
     try {
       Files.createLink(target, partial);
@@ -172,7 +172,7 @@ final class SavedFile {
     Files.deleteIfExists(partial);
   }
 
-  /** Ends a failed attempt. What is there is kept if another attempt may succeed. */
+  /** Cleans up after a failure. The partial file is kept if a retry may succeed. */
   private void abandon(Exception failure) {
     boolean isFinal = failure instanceof FileException it && it.reason() != Reason.INCOMPLETE;
     try (FileChannel open = channel) {

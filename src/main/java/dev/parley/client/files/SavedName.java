@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Chooses the name under which a file is saved. */
 final class SavedName {
 
-  /** Windows takes these for devices, also with an extension. */
+  /** The device names that Windows reserves, even with an extension. */
   private static final Pattern DEVICE =
       Pattern.compile(
           "(?i)(CON|CONIN\\$|CONOUT\\$|PRN|AUX|NUL|(COM|LPT)[0-9\u00b9\u00b2\u00b3]) *(\\..*)?");
@@ -30,7 +30,10 @@ final class SavedName {
     return name.startsWith("-") || DEVICE.matcher(name).matches() ? '_' + name : name;
   }
 
-  /** The JVM encodes names as the locale says, which may be ASCII. */
+  /**
+   * Whether the file system accepts a name. The JVM encodes names in the locale's charset, which
+   * may be ASCII.
+   */
   @SuppressWarnings("ReturnValueIgnored") // Only the exception matters.
   private static boolean accepts(Path directory, String name) {
     try {
@@ -41,7 +44,10 @@ final class SavedName {
     }
   }
 
-  /** Cleans the name again, because decomposing a sign can give a forbidden character. */
+  /**
+   * Reduces a name to ASCII, and sanitizes it again, since Unicode decomposition can yield
+   * forbidden characters.
+   */
   static String ascii(String name) {
     String plain = ACCENTS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
     return AttachmentImpl.clean(NOT_ASCII.matcher(plain).replaceAll("_"));

@@ -6,14 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
 
-/** The content of a file before encryption. Any slice can be read, again and from any thread. */
+/**
+ * Random access to the plaintext of a file, in fixed-size slices. Any thread may read any slice
+ * repeatedly.
+ */
 interface Slices {
 
   int BYTES = Pieces.SLICE_BYTES;
 
   long size();
 
-  /** It may block. */
+  /** Reads one slice. May block. */
   byte[] read(int index) throws IOException;
 
   /** Returns the whole content, which the caller must not modify. It may block. */
@@ -25,7 +28,6 @@ interface Slices {
     return whole.array();
   }
 
-  /** Frees what holds the content. */
   default void close() throws IOException {}
 
   static int count(long size) {

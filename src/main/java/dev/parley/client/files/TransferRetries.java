@@ -11,7 +11,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Repeats one step of a transfer, until it has failed for too long without progress. */
+/**
+ * Retries one step of a transfer with backoff, until it has failed for too long without progress.
+ */
 final class TransferRetries {
 
   static final Duration DEFAULT = Duration.ofMinutes(1);
@@ -44,7 +46,7 @@ final class TransferRetries {
         .map(done -> result.get());
   }
 
-  /** Starts the time anew. */
+  /** Resets the backoff and the retry timeout. */
   void progressed() {
     failures.set(0);
   }

@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uploads that have begun and that no message names yet, so that a later process can resume or
- * withdraw them. The methods block.
+ * Persists the started uploads that no message references yet, so that a later process can resume
+ * or withdraw them. The methods block.
  */
 final class UploadJournal {
 
-  /** An upload is not resumed later, since its file expires by the time of its record. */
+  /** Older uploads are not resumed, since a file's retention runs from the time of its record. */
   private static final Duration MAX_AGE = Duration.ofDays(1);
 
   private static final int MAX_ENTRIES = 256;
@@ -78,7 +78,8 @@ final class UploadJournal {
             all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
           });
     } catch (UncheckedIOException e) {
-      // A full disk must not keep the user from sending. Only a later process cannot resume.
+      // Ignored, so that a full disk does not prevent sending. The upload just cannot be resumed
+      // after a restart.
     }
   }
 

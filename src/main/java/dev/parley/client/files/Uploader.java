@@ -48,7 +48,8 @@ final class Uploader {
       return sendMessage(files, message);
     } catch (Exception e) {
       withdrawIfFinal(files, e);
-      // A cancel also causes other failures, as the node refuses a withdrawn file.
+      // Reports a cancellation as such: it also causes other failures, since the node rejects a
+      // withdrawn file.
       files.forEach(FileUpload::requireWanted);
       throw e;
     }
@@ -74,7 +75,10 @@ final class Uploader {
         || failure instanceof UncheckedIOException;
   }
 
-  /** The files leave the journal first: it must never withdraw one that a message names. */
+  /**
+   * Sends the message after removing its files from the journal, so that cleanup never withdraws a
+   * file that a message references.
+   */
   private <T> T sendMessage(List<FileUpload> files, Function<List<Attachment>, Future<T>> message) {
     synchronized (this) {
       files.forEach(FileUpload::requireWanted);
@@ -96,7 +100,7 @@ final class Uploader {
   }
 
   /**
-   * @param failure of the message; null if it was sent
+   * @param failure why sending the message failed, if it did
    */
   private void finish(List<FileUpload> files, @Nullable Throwable failure) {
     for (FileUpload file : files) {
@@ -113,7 +117,7 @@ final class Uploader {
         }
       }
     } catch (RuntimeException e) {
-      // The caller must learn what became of the message, and not of the cleanup.
+      // A failed cleanup must not mask the outcome of the send.
     }
   }
 
@@ -179,7 +183,7 @@ final class Uploader {
     await(new PieceSender(requests(sealed.chat(), sealed.id()), file, sealed).send());
   }
 
-  /** Throws if a file cannot go with a message to this chat. */
+  /** Throws if an upload cannot be attached to a message in this chat. */
   static void requireUnused(Recipient to, FileUpload file) {
     SealedFile sealed = file.sealed;
     if (file.isSent || sealed != null && !sealed.chat().equals(to)) {
@@ -188,7 +192,7 @@ final class Uploader {
     }
   }
 
-  /** Ends an upload at once, unless its message is on its way. It does not block. */
+  /** Cancels an upload, unless its message is already being sent. Does not block. */
   synchronized Optional<SealedFile> cancel(FileUpload file) {
     if (file.isInMessage) {
       return Optional.empty();
@@ -197,7 +201,9 @@ final class Uploader {
     return takeBack(file);
   }
 
-  /** Returns what must be withdrawn. A file that is sent again afterwards gets a new key. */
+  /**
+   * Resets an upload, and returns the encrypted file to withdraw. Sending it again uses a new key.
+   */
   private static Optional<SealedFile> takeBack(FileUpload file) {
     SealedFile sealed = file.sealed;
     if (sealed == null || file.mayBeSent) {
@@ -207,7 +213,7 @@ final class Uploader {
     return Optional.of(sealed);
   }
 
-  /** Fails only if another attempt may succeed. */
+  /** Withdraws a file from the nodes. Only retryable failures are thrown. */
   void withdraw(Recipient chat, Hash id) {
     try {
       await(requests(chat, id).withdraw());

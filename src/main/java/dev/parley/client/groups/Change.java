@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an op does, before it has a place among the ops of its group.
+ * The content of an op, before its parents are chosen and it is signed.
  *
  * @param target null for the op's author
  */
@@ -27,7 +27,7 @@ public record Change(OpType type, @Nullable Address target, Role role, String ti
     return new Change(OpType.ADD, target, role, "", Terms.NONE);
   }
 
-  /** {@link Role#MEMBER} removes an admin too. */
+  /** Creates a removal. With {@link Role#MEMBER} it also removes an admin. */
   public static Change remove(Address target, Role role) {
     return new Change(OpType.REMOVE, target, role, "", Terms.NONE);
   }
@@ -37,9 +37,9 @@ public record Change(OpType type, @Nullable Address target, Role role, String ti
   }
 
   /**
-   * A set_title that changes nothing: it repeats the title and the terms of the op that gives the
-   * title now. The timer and the history are left out. They stay in effect anyway, and repeating
-   * one could undo the change that another admin makes at the same time.
+   * Creates a no-op set_title, which repeats the title and terms of the current title op. It omits
+   * the timer and the history setting: they stay in effect anyway, and repeating them could undo a
+   * concurrent change.
    */
   static Change sameTitle(MemberOp titled) {
     return title(titled.title())
@@ -68,7 +68,7 @@ public record Change(OpType type, @Nullable Address target, Role role, String ti
     return new Change(OpType.PURGE, null, Role.MEMBER, "", terms);
   }
 
-  /** Whether the user leaves by it, or stops being an admin. */
+  /** Whether this change removes a user, or takes away their admin role. */
   boolean demotes(Address user) {
     return user.equals(target) && role == Role.MEMBER;
   }

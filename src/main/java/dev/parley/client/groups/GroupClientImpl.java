@@ -53,10 +53,16 @@ public final class GroupClientImpl implements GroupClient {
   private static final int CACHED = 4_096;
   private static final int PAGE = 500;
 
-  /** Behind a load balancer, each of up to so many nodes lists all ops of a group once. */
+  /**
+   * The maximum number of nodes behind a load balancer, each of which may list all ops of a group
+   * once.
+   */
   private static final int MAX_LISTING_NODES = 15;
 
-  /** More ops than an honest group has; a hostile node could send pages forever. */
+  /**
+   * Bounds the download far above any honest group, since a malicious node could return pages
+   * forever.
+   */
   static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
@@ -92,7 +98,7 @@ public final class GroupClientImpl implements GroupClient {
       Map<Hash, List<Hash>> prev = new HashMap<>();
       ops.forEach(op -> prev.put(op.key(), op.prev()));
       for (Deque<Hash> needed = new ArrayDeque<>(heads); !needed.isEmpty(); ) {
-        // Each op is followed once.
+        // Clears the op's parents, so that it is visited only once.
         List<Hash> more = prev.replace(needed.pop(), List.of());
         if (more == null) {
           return false;
@@ -110,7 +116,7 @@ public final class GroupClientImpl implements GroupClient {
       return new History(List.copyOf(all.values()), heads, cursor);
     }
 
-    /** Throws unless it is complete: a missing op may be a removal. */
+    /** Throws unless the history is complete, since a withheld op may be a removal. */
     public History requireComplete() {
       if (!isComplete()) {
         throw new UntrustedResponseException(
@@ -120,19 +126,24 @@ public final class GroupClientImpl implements GroupClient {
     }
   }
 
-  /** The ops that a device keeps, so that no node can take back a removal or lose a change. */
+  /**
+   * A device's local store of ops, which prevents a node from rolling back a removal or another
+   * change.
+   */
   public interface OpStore {
 
-    /** The kept ops of a group, and the newer ones of the node. Fails if it withholds some. */
+    /**
+     * Returns a group's stored ops plus the node's newer ones. Fails if the node withholds some.
+     */
     Future<History> read(Hash chat);
 
-    /** The kept ops of a group. It asks no node. */
+    /** Returns a group's stored ops, without a request. */
     Future<List<MemberOp>> known(Hash chat);
 
-    /** Keeps verified ops of one group, unless the device lacks the op that created it. */
+    /** Stores verified ops of one group, provided that its create op is known. */
     Future<Void> keep(List<MemberOp> ops);
 
-    /** Is told that the user has added somebody, or has joined. It never fails. */
+    /** Called after the user has added a member, or has joined. Never fails. */
     Future<Void> added(Hash chat, Address user);
   }
 
@@ -143,7 +154,7 @@ public final class GroupClientImpl implements GroupClient {
     this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
   }
 
-  /** Only a client that encrypts keeps ops. */
+  /** Whether this client encrypts messages, which is exactly when it has an op store. */
   private boolean encrypts() {
     return store != null;
   }
@@ -170,7 +181,10 @@ public final class GroupClientImpl implements GroupClient {
         kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE, "");
   }
 
-  /** The readers of an encrypted channel must be able to ask for keys, so it takes responses. */
+  /**
+   * Creates a group or channel. An encrypted channel allows responses, since its readers must be
+   * able to request keys.
+   */
   private Future<Receipt> create(
       ChatKind kind, String title, Map<Address, Role> members, Terms given, String description) {
     if (encrypts() && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
@@ -239,7 +253,7 @@ public final class GroupClientImpl implements GroupClient {
   }
 
   /**
-   * Fails unless the ops that the device keeps make the user a member. A node that lacks the user's
+   * Fails unless the locally stored ops make the user a member. A node that is missing the user's
    * leave reports a successful join without storing one.
    */
   public Future<Void> verifyJoin(Hash chat) {
@@ -308,9 +322,9 @@ public final class GroupClientImpl implements GroupClient {
   }
 
   /**
-   * Sends a set_title, which also carries the picture and the timer.
+   * Sends a set_title op, which also carries the picture and the timer.
    *
-   * @param edit gets one that changes nothing
+   * @param edit derives the change from a no-op set_title
    */
   public Future<Receipt> retitle(Hash chat, UnaryOperator<Change> edit) {
     return ops(chat)
@@ -350,10 +364,10 @@ public final class GroupClientImpl implements GroupClient {
   }
 
   /**
-   * All verified ops of a group, and the heads that the node reports.
+   * Fetches all verified ops of a group, and the heads that the node reports.
    *
-   * @param known an earlier result, so that only newer ops are downloaded. Its ops stay, even if
-   *     the node no longer lists them: no node can take back a removal.
+   * @param known an earlier result, so that only newer ops are downloaded. Its ops are retained
+   *     even if the node no longer lists them, so that no node can roll back a removal.
    */
   public Future<History> history(Hash chat, History known) {
     Map<Hash, MemberOp> read = new LinkedHashMap<>();

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group's description and its pinned messages. For each of the two, the youngest configure
- * decides that counts and has a well-formed term for it.
+ * A group's description and pinned messages. Each comes from the latest authorized configure op
+ * that has a well-formed term for it.
  *
  * @param description empty if there is none
- * @param pins the newest first
+ * @param pins newest first
  */
 public record GroupInfo(String description, List<Pin> pins) {
 
@@ -29,14 +29,14 @@ public record GroupInfo(String description, List<Pin> pins) {
   public static final int MAX_PINS = 5;
 
   /**
-   * It holds no copy of the message, which would outlast a delete or a timer.
+   * A reference to a pinned message. It is not a copy, which would survive a delete or a timer.
    *
    * @param ts the signed time of the message
    */
   public record Pin(Hash id, long ts) {}
 
   /**
-   * @param ops those from which the state was computed
+   * @param ops the ops from which the state was computed
    */
   public static GroupInfo of(GroupState state, Collection<MemberOp> ops) {
     return new GroupInfo(
@@ -44,7 +44,7 @@ public record GroupInfo(String description, List<Pin> pins) {
         state.youngest(ops, GroupInfo::pinsIn).orElse(List.of()));
   }
 
-  /** The description that an op sets if it counts. */
+  /** Returns the description that an op sets, without checking its authorization. */
   public static Optional<String> descriptionIn(MemberOp op) {
     try {
       return termOf(op, Term.DESCRIPTION)
@@ -55,7 +55,7 @@ public record GroupInfo(String description, List<Pin> pins) {
     }
   }
 
-  /** The pins that an op sets if it counts. */
+  /** Returns the pins that an op sets, without checking its authorization. */
   public static Optional<List<Pin>> pinsIn(MemberOp op) {
     int length = Term.PINS.length();
     return termOf(op, Term.PINS)

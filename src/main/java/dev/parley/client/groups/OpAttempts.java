@@ -19,20 +19,23 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * The attempts to make one change. If the node refuses its op as stale, the op is signed again with
- * the new heads, and with the joins that the node says it lacks.
+ * The optimistic retry loop for one group change. If the node rejects the op as stale, it is signed
+ * again with the new heads, and with the joins that the node requires it to reference.
  *
- * @param <T> the node's answer to an op that it has stored
+ * @param <T> the node's response to a stored op
  */
 public final class OpAttempts<T> {
 
-  /** How often an op is signed without learning of further joins. */
+  /** The maximum number of attempts that fail without the node reporting further joins. */
   static final int ATTEMPTS = 3;
 
-  /** How often one op is signed again with further joins; a hostile node has no end of them. */
+  /**
+   * The maximum number of retries with further joins, of which a malicious node could report any
+   * number.
+   */
   private static final int ROUNDS = 200;
 
-  /** The kind of a chat, and the ops that the next op must name. */
+  /** The kind of a chat, and the ops that the next op must reference. */
   public record Heads(ChatKind kind, List<Hash> ids) {}
 
   /** One author's access to one chat, over HTTP or inside a node. */
@@ -40,7 +43,10 @@ public final class OpAttempts<T> {
 
     Future<Heads> heads();
 
-    /** Fails unless the ids from a refusal may be signed. A node trusts its own store. */
+    /**
+     * Verifies the op ids from a rejection before they are signed. By default a no-op, since a node
+     * trusts its own store.
+     */
     default Future<?> verify(List<Hash> ids) {
       return Future.succeededFuture();
     }
@@ -49,10 +55,13 @@ public final class OpAttempts<T> {
 
     Future<T> store(MemberOp op);
 
-    /** Stores ops of which each names the one before it. */
+    /** Stores a chain of ops, each of which references its predecessor. */
     Future<?> storeAll(List<MemberOp> chain);
 
-    /** The joins that a stale op lacks, if any; empty if the op has failed for another reason. */
+    /**
+     * Returns the joins that a stale op failed to reference; an empty optional for any other
+     * failure.
+     */
     Optional<List<Hash>> unseen(Throwable failure);
   }
 
@@ -60,10 +69,10 @@ public final class OpAttempts<T> {
   private final Change change;
   private final IntConsumer budget;
 
-  /** All the limited ops that the node has asked for. */
+  /** All limited ops that the node has required the op to reference. */
   private final Set<Hash> asked = new HashSet<>();
 
-  /** Those of them that no stored op has named yet. */
+  /** The required limited ops that no stored op references yet. */
   private final Set<Hash> unseen = new LinkedHashSet<>();
 
   private int attempts = ATTEMPTS;
@@ -76,14 +85,15 @@ public final class OpAttempts<T> {
   }
 
   /**
-   * @param budget is told how many more joins the op is about to confirm, and throws to prevent it
+   * @param budget receives the number of further joins that the op would confirm, and throws to
+   *     prevent that
    */
   public static <T> Future<T> run(Target<T> target, Change change, IntConsumer budget) {
     return run(target, change, budget, List.of());
   }
 
   /**
-   * @param alsoAfter ops to name whether or not the node asks for them
+   * @param alsoAfter ops to reference even if the node does not require them
    */
   static <T> Future<T> run(
       Target<T> target, Change change, IntConsumer budget, List<Hash> alsoAfter) {
@@ -114,7 +124,10 @@ public final class OpAttempts<T> {
     return target.verify(more).compose(verified -> attempt());
   }
 
-  /** The ids for the op. Those that don't fit are first named by a chain of configures. */
+  /**
+   * Returns the op's parents. If there are too many, a chain of empty configure ops references the
+   * excess first.
+   */
   private Future<Collection<Hash>> prev(Heads heads) {
     Set<Hash> all = new LinkedHashSet<>(heads.ids());
     all.addAll(unseen);
@@ -136,7 +149,7 @@ public final class OpAttempts<T> {
             });
   }
 
-  /** Replaces the first ids with that of a configure which names them. */
+  /** Replaces the first ids in the queue with that of a new configure op which references them. */
   private Future<MemberOp> nameFirst(ChatKind kind, Deque<Hash> ids) {
     List<Hash> first = Stream.generate(ids::pop).limit(Limits.PREV_OPS).toList();
     return target

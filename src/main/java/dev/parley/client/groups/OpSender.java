@@ -35,9 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
- * node knows, once they are verified; {@link OpAttempts} signs it again if the node refuses it as
- * stale.
+ * Signs and sends one user's ops, in groups and in the roster. An op references the node's heads
+ * once they are verified. {@link OpAttempts} signs it again if the node rejects it as stale.
  */
 public final class OpSender {
 
@@ -45,7 +44,7 @@ public final class OpSender {
   private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
   private static final int OPS_PER_REQUEST = 100;
 
-  /** Fewer of the ops that have terms or many ids, so that a request stays small. */
+  /** A smaller batch size for ops with terms or many parents, to keep requests small. */
   private static final int LARGE_OPS_PER_REQUEST = 25;
 
   private final SignedRequests requests;
@@ -54,7 +53,7 @@ public final class OpSender {
 
   private final @Nullable OpStore store;
 
-  /** The limit on joins, or null if the user has agreed to any number. */
+  /** Limits the joins that ops confirm. Absent if the user has allowed any number. */
   private final @Nullable JoinBudget budget;
 
   /** The user's newest op in each group. The next op references it, so no node can roll it back. */
@@ -72,13 +71,15 @@ public final class OpSender {
     this.budget = budget;
   }
 
-  /** Makes a change that voids nothing. It may fail with {@link ManyJoinsException}. */
+  /** Sends a change that invalidates no other op. May fail with {@link ManyJoinsException}. */
   public Future<Receipt> send(Hash chat, Change change) {
     return ownAdds(chat, change)
         .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
   }
 
-  /** Makes a change that also names some verified ops, which count against the budget of joins. */
+  /**
+   * Sends a change that also references some verified ops, which are charged to the join budget.
+   */
   public Future<Receipt> send(Hash chat, Change change, List<Hash> alsoAfter) {
     spend(alsoAfter.size());
     return OpAttempts.run(new OverHttp(chat, List.of()), change, this::spend, alsoAfter);
@@ -90,14 +91,17 @@ public final class OpSender {
     }
   }
 
-  /** Makes changes that take nothing back, in order. The receipt is that of the first. */
+  /** Sends changes that revoke nothing, in order. Returns the receipt of the first. */
   public Future<Receipt> sendAll(Hash chat, List<Change> changes) {
     return verifiedHeads(chat, List.of())
         .compose(group -> chain(chat, group.kind(), group.ids(), changes))
         .compose(ops -> postAll(ops, LARGE_OPS_PER_REQUEST));
   }
 
-  /** Makes a change after the heads alone. It voids the joins that no admin's op has named. */
+  /**
+   * Sends a change that references only the heads. This invalidates the joins that no admin's op
+   * has referenced.
+   */
   public Future<Receipt> sendAfterHeadsOnly(Hash chat, Change change) {
     return verifiedHeads(chat, List.of())
         .compose(group -> sign(chat, group.kind(), group.ids(), change))
@@ -105,9 +109,9 @@ public final class OpSender {
   }
 
   /**
-   * Makes a change after exactly these ops.
+   * Sends a change with exactly these parents.
    *
-   * @param undo whether it is meant to void ops that it is not after
+   * @param undo whether it is meant to invalidate ops that are not its ancestors
    */
   public Future<Receipt> sendAfter(
       Hash chat, ChatKind kind, List<Hash> prev, Change change, boolean undo) {
@@ -117,7 +121,7 @@ public final class OpSender {
         .compose(op -> post(op, undo));
   }
 
-  /** Sends a create, and then changes. The receipt is that of the create. */
+  /** Sends a create op followed by changes. Returns the receipt of the create. */
   Future<Receipt> create(Function<Signed, MemberOp> create, List<Change> changes) {
     return create(create, changes, OpAttempts.ATTEMPTS);
   }
@@ -144,8 +148,9 @@ public final class OpSender {
   }
 
   /**
-   * The adds that a leave takes back. It names them itself, since it stays valid through them even
-   * if the heads turn void. A node that can't list them must not keep the user from leaving.
+   * Returns the user's adds that a leave revokes. The leave references them directly, so it stays
+   * valid even if the heads become unauthorized. Best-effort: a node that cannot list them must not
+   * prevent leaving.
    */
   private Future<List<Hash>> ownAdds(Hash chat, Change change) {
     if (!change.demotes(requests.address())) {
@@ -171,7 +176,9 @@ public final class OpSender {
                     .map(ids -> new OpAttempts.Heads(page.kind(), ids)));
   }
 
-  /** The heads, the user's adds and the user's newest op, as far as one op can name them. */
+  /**
+   * Selects an op's parents, up to the limit: the heads, the user's adds and the user's newest op.
+   */
   private List<Hash> named(MemberPage group, List<Hash> ownAdds) {
     return Stream.of(
             group.heads().stream(), ownAdds.stream(), Stream.ofNullable(newest.get(group.chat())))
@@ -229,7 +236,7 @@ public final class OpSender {
     return requests.sign(signed -> change.toOp(chat, kind, prev, signed));
   }
 
-  /** Signs ops of which each names the one before it. */
+  /** Signs a chain of ops, each of which references its predecessor. */
   private Future<List<MemberOp>> chain(
       Hash chat, ChatKind kind, List<Hash> start, List<Change> changes) {
     List<MemberOp> ops = new ArrayList<>();
@@ -253,25 +260,30 @@ public final class OpSender {
   }
 
   /**
-   * Sends one op. The removal of another user must take effect here: the node could hide it later.
+   * Sends one op. The removal of another user must also take effect in the local store, since the
+   * node could hide it later.
    */
   Future<Receipt> post(MemberOp op, boolean undo) {
     boolean isRemoval =
         op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
-    // Revoking must work in a group whose ops can't be loaded.
+    // Link revocations skip the local check, since they must work even if the group's ops cannot be
+    // loaded.
     if (store == null || !isRemoval || op.role() == Role.INVITATION) {
       return post(List.of(op), undo);
     }
     return store
         .read(op.chat())
-        // Without its ancestors, the kept op would have no effect.
+        // Without its ancestors, the locally stored op would have no effect.
         .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
         .compose(complete -> post(List.of(op), undo));
   }
 
   private record Posted(Receipt receipt, List<MemberOp> ops) {}
 
-  /** The device keeps the ops at once, so it can hand them back even if their events never come. */
+  /**
+   * Sends ops, and stores them locally right away, so that they can be re-uploaded even if their
+   * events never arrive.
+   */
   private Future<Receipt> post(List<MemberOp> ops, boolean undo) {
     MemberOp last = ops.get(ops.size() - 1);
     return requests
@@ -295,7 +307,7 @@ public final class OpSender {
     return store == null || ops.isEmpty() ? Future.succeededFuture() : store.keep(ops);
   }
 
-  /** The same op with the same id, signed for the node that gets it. */
+  /** Signs an op again for the receiving node, if necessary. Its id does not change. */
   private static MemberOp signedBy(RequestSigner author, MemberOp op) {
     return op.signed().origin().equals(author.node())
         ? op

@@ -28,10 +28,10 @@ final class OpVerifier {
   private static final int CACHED = 16_384;
   private static final int PAGE = 500;
 
-  /** Keeps the request line short. */
+  /** Limits the ids in a query, to keep the HTTP request line short. */
   private static final int IDS_PER_REQUEST = 50;
 
-  /** Behind a load balancer, the node that answers may not have an op yet. */
+  /** A download is retried, since a load balancer may pick a node that does not have an op yet. */
   private static final int ATTEMPTS = 3;
 
   private record OpId(Hash chat, Hash id) {}
@@ -110,8 +110,8 @@ final class OpVerifier {
             "it names changes to the group that it withholds; try again later, or at another node");
       }
       List<String> ids = missing.stream().limit(IDS_PER_REQUEST).map(Hash::toHex).toList();
-      // Pages grow along a chain of unknown ops. Many ids at once are joins, whose ancestors are
-      // few.
+      // The page size grows along a chain of unknown ops. A full batch of ids consists of joins,
+      // which have few ancestors.
       limit =
           ids.size() == IDS_PER_REQUEST
               ? IDS_PER_REQUEST
@@ -130,7 +130,9 @@ final class OpVerifier {
               });
     }
 
-    /** The device keeps the ancestors, since the user's op has no effect there without them. */
+    /**
+     * Stores the downloaded ancestors, without which the user's op would have no effect locally.
+     */
     private Future<Void> finish() {
       Future<Void> kept =
           store == null || downloaded.isEmpty() ? Future.succeededFuture() : store.keep(downloaded);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
- * changes and nothing else. Those who came by the admin's links are thrown out with them.
+ * changes and nothing else. The invitees of the admin's links are removed too.
  */
 final class UndoPlan {
 
@@ -98,8 +98,9 @@ final class UndoPlan {
   }
 
   /**
-   * The newest effective ops that do not descend from an op of the admin, except for kept ops.
-   * Joins are left out, unless one is the admin's own: they count without being referenced.
+   * Returns the newest effective ops that do not descend from an op of the admin, except for kept
+   * ops. Omits joins other than the admin's own, since they are authorized without being
+   * referenced.
    */
   private List<Hash> newestWithoutAdmin(Set<Hash> counting) {
     List<Hash> byAdmin =
@@ -136,7 +137,7 @@ final class UndoPlan {
     return byId.containsKey(id) ? byId.get(id).prev() : List.of();
   }
 
-  /** These ops, and all that a step leads to from them. */
+  /** Returns the transitive closure of some ops under {@code step}. */
   private static Set<Hash> reachable(Collection<Hash> start, Function<Hash, List<Hash>> step) {
     Set<Hash> found = new HashSet<>();
     for (Deque<Hash> open = new ArrayDeque<>(start); !open.isEmpty(); ) {

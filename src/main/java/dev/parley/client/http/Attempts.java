@@ -32,7 +32,7 @@ final class Attempts {
   /** The nodes that may have stored the record. */
   private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
 
-  /** The node that has refused the time in the last attempt. */
+  /** The node that rejected the last attempt's timestamp as stale. */
   private volatile @Nullable URI stale;
 
   /** Whether the failure is specific to this node, so that another node may succeed. */
@@ -44,8 +44,9 @@ final class Attempts {
   }
 
   /**
-   * Whether a load balancer may do better at once: its node has failed, is leaving, or has broken
-   * the connection. A timeout is left out, since it has used up the time.
+   * Whether an immediate retry through a load balancer may succeed, because the node has failed, is
+   * shutting down or has dropped the connection. Timeouts are excluded, since they have used up the
+   * time.
    */
   static boolean maySucceedAtSibling(Throwable failure) {
     if (failure instanceof ApiException refusal) {
@@ -72,8 +73,8 @@ final class Attempts {
   }
 
   /**
-   * Whether to sign with a new time: the old one was refused, and no node can have stored it. A
-   * node does not refuse the time of a record that it has.
+   * Whether it is safe to sign the record with a new timestamp: the old one was rejected as stale,
+   * and no node can have stored it. A node never rejects the timestamp of a record that it has.
    */
   boolean mayRenew() {
     return stale != null && unconfirmed.stream().allMatch(stale::equals);

@@ -71,7 +71,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     request.setRequestProperty("Accept", "application/json");
     headers.forEach(request::setRequestProperty);
     if (body != null) {
-      // Not in streaming mode, where the JDK drops the body of an answer with status 401.
+      // Avoids streaming mode, in which the JDK drops the body of a 401 response.
       request.setDoOutput(true);
       try (OutputStream out = request.getOutputStream()) {
         out.write(body);
@@ -88,7 +88,10 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** A command begins with this cheap request, so it shows early that the first node hangs. */
+  /**
+   * Returns the read timeout. It is shorter for the cheap first request of a command, to detect a
+   * hanging node early.
+   */
   private long readTimeoutMs(URI node, String path) {
     boolean isProbe =
         path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
@@ -108,7 +111,10 @@ public final class BlockingHttp implements HttpTransport.Http {
     return request;
   }
 
-  /** Gives the password to the proxy alone, and once: a wrong one would be sent twenty times. */
+  /**
+   * Supplies credentials only to the proxy, and only once, since the JDK would retry wrong ones
+   * twenty times.
+   */
   private static final class ProxyLogin extends Authenticator {
 
     private final HttpsProxy proxy;

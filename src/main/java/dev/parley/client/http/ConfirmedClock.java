@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The time that the clocks of both the device and its node have reached. Thread-safe. */
+/**
+ * A conservative clock: the time that both the device's clock and its node's have reached.
+ * Thread-safe.
+ */
 final class ConfirmedClock {
 
   /** The Date header has a resolution of one second, and the response takes a moment to arrive. */

@@ -40,20 +40,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
+/**
+ * The HTTP layer below {@link SignedRequests}. It sends one request with its signature headers to
+ * one node, and parses the JSON response or error. It also echoes the tokens of recent writes, for
+ * read-your-writes consistency across sibling nodes. Thread-safe.
+ */
 public final class HttpTransport {
 
-  /** About 500 messages of the largest size. */
+  /** The size limit of a response: about 500 messages of the largest size. */
   static final int MAX_RESPONSE_BYTES = 128 * 1024 * 1024;
 
   static final String WRITTEN = "X-Written";
 
-  /** How many own writes a request names, and how many ops that were events. */
+  /**
+   * How many read-your-writes tokens a request carries: for own writes, and for ops seen as events.
+   */
   private static final int MAX_WRITES = 8;
 
   private static final int MAX_SEEN_OPS = 4;
 
-  /** By then every node has a record, by sync if gossip has lost it. */
+  /**
+   * How long a write token is sent. By then gossip or anti-entropy sync should have replicated the
+   * record.
+   */
   static final long WRITE_LIFETIME_MS = 30_000;
 
   private static final Pattern TOKEN = Pattern.compile("[a-z0-9.]{1,128}");
@@ -70,7 +79,10 @@ public final class HttpTransport {
     Future<Response> send(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
-    /** The same for the bytes of a file. The response may be as long as a piece. */
+    /**
+     * Sends a request that uploads or downloads file content. The response may be as large as a
+     * piece.
+     */
     Future<Response> transfer(
         URI node, String method, String path, Map<String, String> headers, byte @Nullable [] body);
 
@@ -88,13 +100,13 @@ public final class HttpTransport {
   /**
    * A response of the node.
    *
-   * @param date the header
-   * @param written the header {@code X-Written}
+   * @param date the {@code Date} header
+   * @param written the {@code X-Written} header
    */
   public record Response(
       int status, @Nullable String date, @Nullable String written, byte[] body) {}
 
-  /** A token with which the node has named a write, and who has signed that request. */
+  /** A read-your-writes token from a node, and the user who signed that write. */
   private record Write(Address user, String token) {}
 
   private final Http http;
@@ -117,19 +129,28 @@ public final class HttpTransport {
     return confirmedClock;
   }
 
-  /** Keeps the tokens of a header, so that a sibling waits for these records. */
+  /**
+   * Stores the tokens of an {@code X-Written} header, so that a sibling waits for these records
+   * before serving later requests.
+   */
   void wrote(Address user, String header) {
     Stream.of(header.split(",", MAX_WRITES + MAX_SEEN_OPS + 1))
         .filter(TOKEN.asMatchPredicate())
         .forEach(token -> writes.add(new Write(user, token)));
   }
 
-  /** The same for an op that one node has sent, since the next request may be about its group. */
+  /**
+   * Stores a token for an op seen as an event, since the next request may query its group at a
+   * sibling.
+   */
   void saw(Hash op) {
     seenOps.add(OP_TOKEN + op.toHex());
   }
 
-  /** The header for a request of a user; empty for none. An op may let another key in. */
+  /**
+   * Returns the {@code X-Written} value for a user's request, possibly empty. Op tokens apply to
+   * all signers, since an op may admit another key.
+   */
   String written(Address user) {
     Stream<String> own =
         writes.list().stream()
@@ -224,7 +245,7 @@ public final class HttpTransport {
     }
   }
 
-  /** Vert.x throws if it was closed; callers expect a failed future. */
+  /** Runs a request, or returns a failed future after a close, when Vert.x would throw. */
   private <T> Future<T> ifOpen(Supplier<Future<T>> request) {
     try {
       return closed ? Future.failedFuture(new ClosedException(null)) : request.get();
@@ -291,7 +312,7 @@ public final class HttpTransport {
       }
       json = new JsonObject();
     }
-    // A batch of refused ops has the status of an error, but also results.
+    // A batch of rejected ops has an error status, but also a result for each op.
     if (success || json.containsKey("results")) {
       return json;
     }
@@ -319,7 +340,10 @@ public final class HttpTransport {
     }
   }
 
-  /** An error without a code, which a node never sends. */
+  /**
+   * Creates the exception for an error without a code, which must come from a proxy or another
+   * server.
+   */
   private static ApiException foreignError(URI node, int status, String detail) {
     String hint =
         status == 404 || status == 405

@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a client may use: those of its options, and then those that it has learned from
- * them. Thread-safe.
+ * The failover list of a client: the configured nodes, followed by those discovered through them.
+ * Thread-safe.
  */
 public final class NodeList {
 
-  /** The most nodes that a client is given, and the most that it learns. */
+  /** The limit on configured nodes, and separately on discovered nodes. */
   public static final int MAX_NODES = 16;
 
   private final List<URI> given;
@@ -40,11 +40,11 @@ public final class NodeList {
   }
 
   /**
-   * Connects the list to what keeps it up to date.
+   * Registers the callbacks that keep this list up to date.
    *
-   * @param loaded completes when the stored nodes are in this list; it must not fail
+   * @param loaded completes when the persisted nodes are in this list; it must not fail
    * @param onResponse runs whenever a node has served the user
-   * @param onChange runs when an event stream says that the nodes may have changed
+   * @param onChange runs when an event indicates that the nodes may have changed
    */
   public void keepUpToDate(Future<?> loaded, Runnable onResponse, Runnable onChange) {
     this.loaded = loaded;
@@ -52,7 +52,7 @@ public final class NodeList {
     this.onChange = onChange;
   }
 
-  /** Replaces the learned nodes. Each must later show the peer id that it has here. */
+  /** Replaces the discovered nodes. Each is pinned to the peer id given here. */
   public void learn(Map<URI, NodeId> nodes) {
     learned = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
     if (!all().contains(current)) {
@@ -60,7 +60,7 @@ public final class NodeList {
     }
   }
 
-  /** The nodes of the options. */
+  /** Returns the nodes configured in the client's options. */
   public List<URI> given() {
     return given;
   }
@@ -70,7 +70,7 @@ public final class NodeList {
     return current;
   }
 
-  /** Whether the given nodes have failed, so that a learned one is in use. */
+  /** Whether the client has failed over from the configured nodes to a discovered one. */
   public boolean isAtLearnedNode() {
     return !given.contains(current);
   }
@@ -96,7 +96,7 @@ public final class NodeList {
     return next;
   }
 
-  /** No node serves, so the next round begins with the user's own choice again. */
+  /** Returns to a configured node for the next round, after all nodes have failed. */
   void returnToGiven() {
     if (isAtLearnedNode()) {
       current = given.get(0);
@@ -108,9 +108,9 @@ public final class NodeList {
   }
 
   /**
-   * Takes the events of a stream.
+   * Triggers a refresh if events indicate that the network's nodes may have changed.
    *
-   * @param isResumed whether the stream began at a cursor, so that it tells all changes
+   * @param isResumed whether the stream began at a cursor, and so has missed no change
    */
   public void saw(List<LiveEvent> events, boolean isResumed) {
     if (events.stream().anyMatch(event -> mayChangeNodes(event, isResumed))) {
@@ -134,20 +134,23 @@ public final class NodeList {
     onResponse.run();
   }
 
-  /** Notes what the answer to {@code GET /node} says about siblings, and returns it. */
+  /**
+   * Records from a {@code GET /node} response whether the node has siblings, and returns the
+   * response.
+   */
   JsonObject described(URI node, JsonObject status) {
     hasSiblings.put(node, Boolean.TRUE.equals(status.getValue("has_siblings")));
     return status;
   }
 
-  /** False only after the node has said that it has none. */
+  /** Whether a node may have siblings. True until it has reported that it has none. */
   public boolean mayHaveSiblings(URI node) {
     return hasSiblings.getOrDefault(node, true);
   }
 
   /**
-   * Throws if another node than the learned one answers at a URL. A load balancer may choose a
-   * sibling, but the client still signs for the learned node.
+   * Throws if a discovered URL responds with an unexpected peer id. A load balancer may pick a
+   * sibling, but the client still signs for the discovered node.
    */
   NodeInfo checked(URI node, NodeInfo info) {
     NodeId expected = given.contains(node) ? null : learned.get(node);

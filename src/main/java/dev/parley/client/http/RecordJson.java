@@ -72,7 +72,7 @@ public final class RecordJson {
         json.getLong("until", 0L));
   }
 
-  /** The identities that a client has, as a request names them. */
+  /** Encodes the versions of cached identities for a conditional request. */
   public static JsonArray versions(Map<Address, Identity.Version> versions) {
     JsonArray json = new JsonArray();
     versions.forEach(
@@ -92,7 +92,7 @@ public final class RecordJson {
     return putSigned(json, identity.signed());
   }
 
-  /** An op as a client sends it. */
+  /** Encodes an op in the format of a client's request. */
   public static JsonObject op(MemberOp op) {
     JsonObject json = new JsonObject();
     json.put("op", op.type().toString()).put("target", op.target().toString());
@@ -113,7 +113,7 @@ public final class RecordJson {
     return json.put("sig_version", op.signed().version());
   }
 
-  /** An op as a node lists it. */
+  /** Encodes an op in the format of a node's listing. */
   public static JsonObject listedOp(MemberOp op) {
     JsonObject json = op(op).put("op_id", op.key().toHex()).put("chat_id", op.chat().toHex());
     json.put("author", op.author().toString()).put("hlc", Long.toString(op.hlc()));

@@ -10,10 +10,16 @@ import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.Function;
 
-/** Signs the records and requests of one user for one node. */
+/**
+ * Creates the signatures by which a node authenticates one user. A record's signature covers its
+ * content, and is replicated with it. A request's signature covers its method, path and body. Both
+ * include the time and the target node; see {@link SigningString}. Immutable.
+ */
 public final class RequestSigner {
 
-  /** A placeholder while the content is hashed, which does not depend on the signature. */
+  /**
+   * A placeholder signature for computing a record's signing string, which does not depend on it.
+   */
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
   private final SigningKey key;

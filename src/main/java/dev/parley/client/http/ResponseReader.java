@@ -94,7 +94,7 @@ public final class ResponseReader {
   /** Parses and verifies a message that must belong to a certain chat. */
   public static Message message(JsonObject json, Hash chat, boolean isDialog) {
     Message message = RecordJson.readMessage(json);
-    // Anybody can sign a group message that names the id of a dialog.
+    // Checks the kind too, since anybody can sign a group message with the id of a dialog.
     if (!message.chat().equals(chat) || (message.kind() == ChatKind.DM) != isDialog) {
       throw new Malformed("chat_id", "is another chat's");
     }
@@ -214,7 +214,10 @@ public final class ResponseReader {
     return receipt(results.get(0), "op_id", sent.get(0));
   }
 
-  /** The ops of an answer that {@link #opReceipt} has checked, with their HLC timestamps. */
+  /**
+   * Returns the sent ops with their HLC timestamps, from a response that {@link #opReceipt} has
+   * checked.
+   */
   public static List<MemberOp> stamped(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     return IntStream.range(0, sent.size())
@@ -223,7 +226,10 @@ public final class ResponseReader {
         .toList();
   }
 
-  /** A missing or invalid timestamp must not make the device drop the user's own op. */
+  /**
+   * Repairs a missing or invalid HLC timestamp from the node, so that the device does not drop the
+   * user's own op.
+   */
   private static MemberOp withValidHlc(MemberOp op) {
     long ts = op.signed().originTs();
     return Math.abs(Hlc.physicalMs(op.hlc()) - ts) <= Limits.MAX_HLC_DISTANCE_MS
@@ -243,12 +249,12 @@ public final class ResponseReader {
     }
   }
 
-  /** The joins and links that an op must name too, from the node's refusal of it. */
+  /** Parses from a rejection the joins and links that an op must also reference. */
   public static List<Hash> unseen(JsonObject problem) {
     return problem.getValue("unseen") == null ? List.of() : RecordJson.hashes(problem, "unseen");
   }
 
-  /** A page of ops; a single one that does not verify makes the answer untrusted. */
+  /** A page of verified ops. A single invalid op makes the whole response untrusted. */
   public record OpPage(List<MemberOp> ops, List<Hash> heads, String cursor, boolean hasMore) {}
 
   public static OpPage ops(JsonObject json, Hash chat) {
@@ -266,7 +272,8 @@ public final class ResponseReader {
 
   private static String cursor(JsonObject json) {
     String cursor = json.getString("cursor", "");
-    // It is kept and sent again, perhaps to another node, which must not refuse it.
+    // Validates the cursor, since it is stored and may be sent to another node, which must not
+    // reject it.
     if (!OPS_CURSOR.matcher(cursor).matches()) {
       throw new Malformed("cursor", "must be up to 16 parts of 32 hex digits");
     }

@@ -25,7 +25,7 @@ import dev.parley.protocol.records.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The records that implement the stable result types of this package. */
+/** The records that implement the client's stable result types. */
 public final class Results {
 
   private Results() {}
@@ -71,7 +71,10 @@ public final class Results {
       }
     }
 
-    /** A message that erases others is nothing but their delete, whatever else it says. */
+    /**
+     * Creates a preview. A message with an erase directive is treated as a delete, whatever its
+     * content.
+     */
     public static Preview of(Message message) {
       List<Hash> erased = message.directive().erases();
       Draft says = erased.isEmpty() ? Draft.of(message) : new Content.Delete(erased).toDraft();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Repeats one request with backoff; see {@link ClientOptions#withRetry}. */
+/** Retries one request with backoff; see {@link ClientOptions#withRetry}. */
 public final class Retries {
 
   /**
@@ -48,7 +48,7 @@ public final class Retries {
     this.limit = limit;
   }
 
-  /** Whether the same request may succeed later, because the node is away or busy. */
+  /** Whether the same request may succeed later, because the node is unreachable or overloaded. */
   public static boolean isTemporary(@Nullable Throwable failure) {
     if (failure instanceof ApiException refusal && !refusal.isDailyLimit()) {
       int status = refusal.status();

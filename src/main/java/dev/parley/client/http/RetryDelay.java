@@ -4,7 +4,10 @@ import dev.parley.base.Backoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Counts the failed attempts to reach a node, and says how long to wait before the next one. */
+/**
+ * The reconnection backoff: counts the failed attempts to reach a node, and computes the delay
+ * before the next.
+ */
 public final class RetryDelay {
 
   private static final Backoff BACKOFF = new Backoff(1_000, 30_000);

@@ -33,18 +33,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
- * for the next node. A record keeps its time and therefore its id, so it is stored only once even
- * if several nodes received it.
+ * The signing step of the send path: signs one user's requests with a {@link RequestSigner}, and
+ * sends them through the {@link HttpTransport}, with retries, failover and clock skew correction.
+ *
+ * <p>A signature is bound to a node, so a failover signs again. A record keeps its signed time and
+ * therefore its id, which makes retries idempotent. Thread-safe; signing and parsing run off the
+ * event loop.
  */
 public final class SignedRequests {
 
   private static final byte[] NO_BODY = new byte[0];
 
-  /** A little more than nodes demand, since a signal is signed a moment after the call. */
+  /**
+   * The throttle for typing indicators. It exceeds the nodes' minimum interval, since signing
+   * happens shortly after the call.
+   */
   private static final long SIGNAL_INTERVAL_MS = Signal.INTERVAL_MS + 1_000;
 
-  /** How often a request is sent to one URL while a balancer may have a better node for it. */
+  /** The maximum number of immediate attempts at a URL that may be a load balancer. */
   private static final int BALANCER_ATTEMPTS = 3;
 
   private record Outgoing(Signed signed, byte @Nullable [] body) {}
@@ -78,7 +84,10 @@ public final class SignedRequests {
     this.correction = shared.correction;
   }
 
-  /** Requests on the same connections that another key signs, such as that of a link. */
+  /**
+   * Returns an instance on the same connections that signs with another key, such as an invite
+   * link's.
+   */
   public SignedRequests signedBy(SigningKey other) {
     return new SignedRequests(this, other);
   }
@@ -95,12 +104,15 @@ public final class SignedRequests {
     return nodes;
   }
 
-  /** The tokens that name the user's latest writes, as a text; empty for none. */
+  /** Returns the read-your-writes tokens of the user's latest writes; empty for none. */
   public String written() {
     return transport.written(address());
   }
 
-  /** Takes what {@link #written} has returned in an earlier process, unless it is too old. */
+  /**
+   * Restores the tokens that {@link #written} returned in an earlier process, unless they have
+   * expired.
+   */
   public void wrote(String tokens, long savedMs) {
     if (Math.abs(nowMs() - savedMs) <= HttpTransport.WRITE_LIFETIME_MS) {
       transport.wrote(address(), tokens);
@@ -138,7 +150,7 @@ public final class SignedRequests {
     return read(getting(path, parser));
   }
 
-  /** Whether a node answers a cheap signed read right now. It is asked only once. */
+  /** Probes with a cheap signed read, without backoff, whether a node currently serves the user. */
   public Future<Boolean> isServed() {
     return atAnyNode(getting("/identity/" + address(), json -> true))
         .otherwise(failure -> failure instanceof ApiException && !Retries.isTemporary(failure));
@@ -161,9 +173,10 @@ public final class SignedRequests {
   }
 
   /**
-   * Gets the list or a piece of a file. Each node is asked once.
+   * Downloads a file's piece list or one piece, with failover but no backoff.
    *
-   * @param isRight runs on a worker thread; bytes that fail it count as a fault of the node
+   * @param isRight verifies the bytes on a worker thread; a mismatch is treated as a fault of the
+   *     node
    */
   public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
     return atAnyNode(
@@ -179,7 +192,7 @@ public final class SignedRequests {
     return bytes;
   }
 
-  /** Puts the list or a piece of a file to the current node, once. */
+  /** Uploads a file's piece list or one piece to the current node, without failover. */
   public Future<Void> putBytes(String path, byte[] body) {
     return transfer(nodes.current(), "PUT", path, body).mapEmpty();
   }
@@ -192,7 +205,7 @@ public final class SignedRequests {
                 .compose(signed -> transport.transfer(node, method, path, signed, body)));
   }
 
-  /** Sends a signal to the current node, once. Does nothing if the last one was a moment ago. */
+  /** Sends a typing indicator to the current node, without failover. Calls are throttled. */
   public Future<Void> signal(String path, Function<Signed, Signal> content) {
     long now = nowMs();
     long last = lastSignalMs.get();
@@ -231,9 +244,9 @@ public final class SignedRequests {
   }
 
   /**
-   * The same for a record that replaces another one.
+   * Signs and sends a record that supersedes another.
    *
-   * @param replacedTs the signed time of that record; this one is signed later
+   * @param replacedTs the signed time of that record; the new one is signed later
    */
   public <R extends SignedRecord, T> Future<T> write(
       String method,
@@ -245,7 +258,10 @@ public final class SignedRequests {
     return write(method, path, () -> tsAfter(replacedTs), content, record -> {}, body, parser);
   }
 
-  /** The same with a source of the signed time, and a listener that gets each signed form. */
+  /**
+   * Signs and sends a record with a custom source of the signed time, and reports each signed
+   * attempt.
+   */
   public <R extends SignedRecord, T> Future<T> write(
       String method,
       String path,
@@ -373,7 +389,7 @@ public final class SignedRequests {
                         failure instanceof ApiException refusal && learn(node, refusal)
                             ? attempt.get()
                             : Future.failedFuture(failure));
-    // The stored state has the writes of the last process.
+    // Waits for the persisted state, which has the previous process's read-your-writes tokens.
     Future<?> loaded = nodes.loaded().isComplete() ? Future.succeededFuture() : nodes.loaded();
     return describe(node)
         .compose(known -> loaded)
@@ -423,7 +439,7 @@ public final class SignedRequests {
     return transport.compute(work);
   }
 
-  /** The query that asks for a page. */
+  /** Builds the query string of a paginated request. */
   public static String page(int limit, @Nullable String after) {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }
@@ -461,15 +477,14 @@ public final class SignedRequests {
         : Future.succeededFuture();
   }
 
-  /** Whether an hlc is not in the future, allowing for the drift of clocks. */
+  /** Whether an HLC timestamp is not in the future, allowing for clock drift. */
   public boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;
   }
 
   /**
-   * A time after that of a replaced record, even if its author's clock was ahead of this one. A
-   * record that is further ahead than nodes accept is from a wrong clock, and any other replaces
-   * it.
+   * Returns a signed time later than that of a replaced record, even one from a clock that was
+   * ahead. A time further ahead than nodes accept is ignored, since any record supersedes it.
    */
   public long tsAfter(long replacedTs) {
     long ts = nextTs();

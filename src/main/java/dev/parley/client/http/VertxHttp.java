@@ -87,7 +87,7 @@ public final class VertxHttp implements HttpTransport.Http {
       int maxBytes) {
     long timeout = Timeouts.perNode(options).toMillis();
     return request(client, node, target.setIdleTimeout(timeout))
-        // A piece of a file may rightly take long.
+        // File transfers are exempt from hang detection, since they may legitimately be slow.
         .map(request -> client == http ? hangs.watch(node, request) : request)
         .compose(
             request -> send(request, headers, body).compose(answer -> collect(answer, maxBytes)))
@@ -186,9 +186,9 @@ public final class VertxHttp implements HttpTransport.Http {
   }
 
   /**
-   * Tells a hanging node from a slow request. When an answer is late, it asks the node for its
-   * description. If that gets no answer either, it ends all requests and streams there, so that
-   * they go on at another node. Thread-safe.
+   * A failure detector that distinguishes a hanging node from a slow request. When a response is
+   * late, it probes the node. If the probe times out too, it aborts all requests and streams there,
+   * so that they fail over. Thread-safe.
    */
   private static final class HangWatch {
 
@@ -242,7 +242,8 @@ public final class VertxHttp implements HttpTransport.Http {
     }
 
     private void giveUp(URI node) {
-      // This device's own connection may be the slow part, so the next node gets its whole time.
+      // Suspends hang detection for the next node, since this device's own connection may be the
+      // slow part.
       quietUntilNanos = System.nanoTime() + timeout.toNanos();
       open.forEach(
           (request, at) -> {

@@ -150,7 +150,7 @@ public final class PictureMetadata {
     try {
       orientation = orientation(segment);
     } catch (IndexOutOfBoundsException e) {
-      // The segment is damaged, or is not Exif.
+      // The segment is damaged or is not Exif, so the default orientation applies.
     }
     return orientation < 2 || orientation > 8
         ? new byte[0]

@@ -7,7 +7,7 @@ import dev.parley.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The rule for pictures of people and groups: a small PNG, JPEG or WebP that does not move. */
+/** Validates the pictures of users and groups: a small PNG, JPEG or WebP without animation. */
 public final class ProfilePicture {
 
   public static final int MAX_BYTES = 4_096;
@@ -18,15 +18,15 @@ public final class ProfilePicture {
 
   private ProfilePicture() {}
 
-  /** A picture that somebody has published; empty if it must not be given to a decoder. */
+  /** Validates a published picture; empty if it is unsafe to decode. */
   public static Optional<byte[]> read(Bytes published) {
     return Optional.of(published.toArray()).filter(file -> defect(file).isEmpty());
   }
 
   /**
-   * What to publish for a file: the same without metadata. An empty file stays empty.
+   * Strips a picture's metadata for publishing. An empty file stays empty.
    *
-   * @throws Malformed if it does not fit
+   * @throws Malformed if it is not a valid profile picture
    */
   public static Bytes prepare(byte[] file) {
     if (file.length == 0) {
@@ -54,7 +54,10 @@ public final class ProfilePicture {
     return Optional.empty();
   }
 
-  /** Hundreds of frames fit into a few kilobytes, and a list shows many pictures at once. */
+  /**
+   * Detects animations. They are refused since hundreds of frames fit into a few kilobytes, and a
+   * list shows many pictures at once.
+   */
   private static boolean mayBeAnimated(Picture picture, byte[] file) {
     return switch (requireNonNull(picture.format())) {
       case GIF -> true;

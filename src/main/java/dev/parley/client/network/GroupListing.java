@@ -5,12 +5,12 @@ import dev.parley.protocol.Hash;
 import java.util.Locale;
 
 /**
- * A group that everybody in the network may join, as a node reports it to one user.
+ * A listed group, as a node reports it to one user.
  *
  * @param kind {@link ChatKind#CHANNEL} for an announcement group
  * @param title not escaped
- * @param members with the admins
- * @param forEveryone whether all people join it on arrival
+ * @param members the number of members, including admins
+ * @param forEveryone whether new members of the network join it automatically
  */
 public record GroupListing(
     Hash chat,
@@ -21,12 +21,12 @@ public record GroupListing(
     boolean forEveryone,
     State state) {
 
-  /** What the group is to the user. */
+  /** The user's relation to a listed group. */
   public enum State {
     MEMBER,
     /** The user may join. */
     OPEN,
-    /** The user belongs in it: see {@link NetworkClient#autoJoin}. */
+    /** The user is due to join automatically; see {@link NetworkClient#autoJoin}. */
     DUE,
     /** An admin has removed the user, and only an admin can add them again. */
     BANNED;

@@ -37,21 +37,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the authority of dead links and of departed admins in one group or roster. The group rules
- * ignore expiry and uses, and a former admin can sign ops that predate the leave. So a hostile node
- * can admit people by either, until an admin signs a later op.
+ * Terminates the authority of expired links and departed admins in one group or roster. The group
+ * rules ignore a link's expiry and use limit, and a former admin can sign ops that predate the
+ * leave. So a malicious node can admit people through either, until an admin signs a terminator.
  *
- * <p>What is due follows from verified ops alone, since that node would not report it.
+ * <p>The due work is derived from verified ops alone, since such a node would not report it.
  */
 public final class Housekeeping {
 
-  /** Time for the last joins to arrive from other nodes, since a revocation voids late ones. */
+  /**
+   * The grace period for the last joins to replicate, since a revocation invalidates those that it
+   * has not seen.
+   */
   private static final long GRACE_MS = Hlc.HOUR_MS;
 
   private static final int MAX_TASKS = 50;
 
   /**
-   * @param after the ops that the change must name beside the heads
+   * @param after the ops that the change must reference in addition to the heads
    */
   private record Task(Change change, List<Hash> after) {}
 
@@ -92,12 +95,17 @@ public final class Housekeeping {
             .collect(Collectors.toSet());
   }
 
-  /** Whether a user looks after a chat. A listed group is left to its node. */
+  /**
+   * Whether a user is responsible for a chat's housekeeping. A listed group is left to its node.
+   */
   public static boolean isResponsible(Address user, GroupState state) {
     return state.membership(user).isAdmin() && !state.requireGroup().isListed();
   }
 
-  /** Whether a former admin keeps power that no present admin can end. Only a new group helps. */
+  /**
+   * Whether a former admin retains authority that no current admin is senior enough to terminate.
+   * Only a new group fixes that.
+   */
   public static boolean hasDepartedSenior(GroupState state) {
     return state.users().values().stream()
         .flatMap(membership -> membership.grants().stream())
@@ -111,7 +119,7 @@ public final class Housekeeping {
     return !tasks().isEmpty();
   }
 
-  /** Signs what is due. Throws if something must be left to the user. */
+  /** Signs the terminators that are due. Throws if a decision must be left to the user. */
   public void run() {
     List<Task> tasks = tasks();
     if (!tasks.isEmpty() && await(client.isCatchingUp())) {
@@ -151,7 +159,10 @@ public final class Housekeeping {
         .filter(add -> add.role() == Role.INVITATION && !add.ended());
   }
 
-  /** A revocation ends all adds of a key, so none of them may be live. */
+  /**
+   * Plans the revocation of ended links. A revocation covers all adds of a key, so all of them must
+   * have ended.
+   */
   private Stream<Task> linkTasks() {
     return unrevokedLinks()
         .collect(Collectors.groupingBy(LimitedAdd::key, LinkedHashMap::new, Collectors.toList()))
@@ -200,7 +211,10 @@ public final class Housekeeping {
         .reduce(isPoster ? LimitedAdd.NO_LIMIT : link.expires(), Math::min);
   }
 
-  /** A poster admits nobody without approval, so it outlives its limits and its author. */
+  /**
+   * Whether a link requires approval. It admits nobody by itself, so it is not revoked when it
+   * exceeds its limits or its author leaves.
+   */
   private boolean isPoster(LimitedAdd link) {
     return state.requireGroup().kind() == ChatKind.NETWORK
         && !link.forNodes()
@@ -229,8 +243,8 @@ public final class Housekeeping {
     if (graph.indexOf(leave) >= 0) {
       return Stream.of(new Task(Change.configure(Terms.NONE), List.of(leave)));
     }
-    // No op can follow a leave with missing ancestors. A removal or demotion also ends the admin's
-    // links, so it waits until their revocation has kept the joins.
+    // No op can descend from a leave with missing ancestors. A removal or demotion also terminates
+    // the admin's links, so it waits until their revocation has preserved their joins.
     Role role = state.membership(admin).role();
     if (role == Role.ADMIN
         || unrevokedLinks()

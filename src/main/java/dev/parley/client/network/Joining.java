@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at one link, and joins by it. */
+/** Previews and redeems one invite link. */
 final class Joining {
 
   private final ParleyClientImpl client;
@@ -59,7 +59,10 @@ final class Joining {
     }
   }
 
-  /** Takes from the answer only what a link of this form can lead to, and checks the lead. */
+  /**
+   * Parses a link's preview. Accepts only the destinations that its form allows, and checks them
+   * against the link.
+   */
   private LinkPreview preview(JsonObject json) {
     JsonObject roster = json.getJsonObject("network");
     Destination network = NetworkResponses.destination(roster);
@@ -91,7 +94,10 @@ final class Joining {
         forNodes ? NetworkResponses.nodes(json) : List.of());
   }
 
-  /** A person's link names its maker, so no node can put another user in the maker's place. */
+  /**
+   * Returns the inviter. A personal link identifies its creator, so a node cannot substitute
+   * another user.
+   */
   private @Nullable Inviter inviter(JsonObject json) {
     Inviter reported = NetworkResponses.inviter(json);
     if (link.form() != Form.PERSON) {
@@ -141,7 +147,10 @@ final class Joining {
     }
   }
 
-  /** An op is signed for one node, so the link signs again for the node that gets the request. */
+  /**
+   * Builds the join request. Signatures are bound to a node, so the link's key signs the ops again
+   * for the receiving one.
+   */
   private JsonObject body(List<MemberOp> ops, RequestSigner request) {
     RequestSigner author = new RequestSigner(linkKey, SigningString.PLAIN, request.node());
     JsonArray items = new JsonArray();
@@ -153,7 +162,7 @@ final class Joining {
     return new JsonObject().put("invitation", linkKey.address().toString()).put("ops", items);
   }
 
-  /** The stamp of the last op; 0 if the newcomer was in already. */
+  /** Returns the HLC timestamp of the last join op; 0 if the user was already a member. */
   static long hlc(JsonObject json) {
     ResponseReader.requireAccepted(json);
     List<JsonObject> results = ResponseReader.objects(json, "results");
@@ -165,18 +174,18 @@ final class Joining {
     return isKnown ? 0 : Hlc.parse(RecordJson.text(last, "hlc"), "hlc");
   }
 
-  /** A read position accepts the group, so that it is no message request. */
+  /** Accepts a group by setting a read position, so that it is not listed as a message request. */
   static void accept(ParleyClientImpl client, Hash group, long joined) {
-    // An earlier attempt may have lost its answer, and left the group a request.
+    // An earlier join may have lost its response, and left the group unaccepted.
     long since = joined != 0 ? joined : joinedEarlier(client, group);
     if (since != 0) {
-      // The user is in, whatever happens to this request.
+      // Best-effort, since the join has already succeeded.
       await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
     }
     await(client.groups().added(group, client.address()));
   }
 
-  /** The stamp of the user's join; 0 if the node does not tell it. */
+  /** Returns the HLC timestamp of the user's earlier join; 0 if the node does not report it. */
   private static long joinedEarlier(ParleyClientImpl client, Hash group) {
     return await(
         client

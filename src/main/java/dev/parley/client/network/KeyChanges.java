@@ -30,13 +30,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys are out of a network, and who has a new one, computed from the roster's signed ops.
- * The rules are in the documentation of the protocol, under "Key revocation". Immutable.
+ * The keys that are excluded from a network, and their successors, computed from the roster's
+ * signed ops. The rules are in the protocol documentation, under "Key revocation". Immutable.
  */
 public final class KeyChanges {
   public static final KeyChanges NONE = of(List.of());
 
-  /** How long before the old key went out it may have left a group, as a step of the lock-out. */
+  /**
+   * How long before its removal from the roster an old key may have left a group as part of its
+   * lock-out.
+   */
   private static final long LEAVING_MS = 7 * Hlc.DAY_MS;
 
   private final GroupState state;
@@ -47,7 +50,7 @@ public final class KeyChanges {
   /** The admins' invitations that replace each key, oldest first. */
   private final Map<Address, List<Replacement>> replacements;
 
-  /** The joins by links with approval. */
+  /** The joins through links that require approval. */
   private final Set<Hash> requests;
 
   /** The targets of the admins' removals, even if their adds have become unauthorized since. */
@@ -73,8 +76,8 @@ public final class KeyChanges {
   }
 
   /**
-   * @param ops with the leaves that name a successor
-   * @param state computed from these ops
+   * @param ops the roster's ops, including the leaves that name a successor
+   * @param state the state resolved from these ops
    */
   public static KeyChanges of(List<MemberOp> ops, GroupState state) {
     Map<Address, Map<Address, Boolean>> successors = new HashMap<>();
@@ -147,7 +150,10 @@ public final class KeyChanges {
         .anyMatch(grant -> grant.isOpen() && !isJoin(grant));
   }
 
-  /** Whether signed ops show that a key is not in. A key that they don't name is not out. */
+  /**
+   * Whether signed ops prove that a key is retired, removed or awaiting approval. False for an
+   * unknown key.
+   */
   public boolean isOut(Address key) {
     return isRetired(key) || isRemoved(key) || isWaiting(key);
   }
@@ -156,12 +162,15 @@ public final class KeyChanges {
     return !isRetired(key) && !isRemoved(key) && !isStranger(key);
   }
 
-  /** Whether a key has come only by links with approval, and no admin has decided yet. */
+  /**
+   * Whether a key has joined only through links that require approval, and no admin has decided
+   * yet.
+   */
   boolean isWaiting(Address key) {
     return wasIn(key) && isStranger(key);
   }
 
-  /** Whether a key is unknown or waits for approval, and no op has put it out. */
+  /** Whether a key is unknown or awaits approval, and is neither retired nor removed. */
   public boolean isStranger(Address key) {
     return !isRetired(key)
         && !isRemoved(key)
@@ -184,12 +193,15 @@ public final class KeyChanges {
     return !state.membership(key).grants().isEmpty();
   }
 
-  /** Whether a key has an add that nothing has taken back. It may be out all the same. */
+  /** Whether a key has an unrevoked add. It may still be excluded; see {@link #isOut}. */
   boolean isListed(Address key) {
     return state.membership(key).isMember();
   }
 
-  /** Whether the last role that admins gave a key is that of an admin. Dates could be forged. */
+  /**
+   * Whether the last role that admins granted a key is admin. Timestamps are not used, since they
+   * can be forged.
+   */
   boolean wasAdmin(Address key) {
     return state.membership(key).grants().stream()
         .filter(grant -> !isJoin(grant))
@@ -198,7 +210,7 @@ public final class KeyChanges {
         .isPresent();
   }
 
-  /** All keys that have a new one, ordered by address. */
+  /** Returns all keys that have a successor, ordered by address. */
   public List<NewKey> all() {
     return Stream.concat(successors.keySet().stream(), replacements.keySet().stream())
         .distinct()
@@ -224,7 +236,7 @@ public final class KeyChanges {
     return Optional.empty();
   }
 
-  /** The key that directly follows an old one. It may be out too. */
+  /** Returns the direct successor of a key, which may itself be excluded by now. */
   public Optional<Address> nextKey(Address old) {
     return wasIn(old) && !isIn(old)
         ? Optional.ofNullable(next(old)).map(NewKey::key)
@@ -253,7 +265,10 @@ public final class KeyChanges {
         .map(Map.Entry::getKey);
   }
 
-  /** The link's key signs a join, so its holder could name a member who knows nothing of it. */
+  /**
+   * Returns the new members who joined through a replacement link. Existing members need to have
+   * consented, since the link's holder could sign a join for one without their knowledge.
+   */
   private Stream<Address> newcomers(Address old, Replacement by) {
     return by.joined().stream()
         .filter(
@@ -268,7 +283,7 @@ public final class KeyChanges {
     return state.membership(key).grants().stream().min(Comparator.comparingLong(Grant::from));
   }
 
-  /** The keys that have followed these, believed or not, and those that have followed them. */
+  /** Returns the transitive successors of some keys, whether confirmed or not. */
   public Set<Address> followers(Collection<Address> keys) {
     Set<Address> found = new LinkedHashSet<>();
     for (Deque<Address> open = new ArrayDeque<>(keys); !open.isEmpty(); ) {
@@ -282,8 +297,8 @@ public final class KeyChanges {
   }
 
   /**
-   * The role that an old key has in a group, or had when it left for the lock-out; null if there is
-   * none for its new key to take.
+   * Returns the role that a successor inherits in a group: the one that the old key has, or had
+   * when it left during the lock-out.
    */
   public @Nullable Role roleToInherit(Address old, Membership inGroup) {
     if (inGroup.isMember()) {

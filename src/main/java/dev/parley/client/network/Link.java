@@ -7,20 +7,20 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A link in the list of a group or of the network, as the node reports it. Times are in Unix
+ * An invite link of a group or of the network, as the node reports it. Times are in Unix
  * milliseconds.
  *
- * @param address of the link's key. It names the link, and is no secret.
- * @param chat the group or the network in whose list it is
- * @param add the op that made it
- * @param author who signed that op: the maker, or a node that let a successor in
- * @param expires {@link #NO_LIMIT} if it never does
- * @param uses how many may join by it, or {@link #NO_LIMIT}
- * @param needsApproval whether those who come by it wait for an admin. Such a link never expires
+ * @param address the address of the link's key, which is its public identifier
+ * @param chat the group or network that lists the link
+ * @param add the op that created the link
+ * @param author who signed that op: the creator, or a node that admitted a successor
+ * @param expires the expiry time, or {@link #NO_LIMIT}
+ * @param uses the maximum number of joins, or {@link #NO_LIMIT}
+ * @param needsApproval whether invitees wait for an admin's approval. Such a link never expires.
  * @param replaces the lost key whose owner the link is for
  * @param group in the network's list, the group that the link leads to
- * @param ended since when it is not live; 0 if it is live, or if that is not known
- * @param joined at most 100 of those who came by it
+ * @param ended when the link stopped being live; 0 if it is live, or if that is unknown
+ * @param joined at most 100 of its invitees
  */
 public record Link(
     Address address,

@@ -54,16 +54,16 @@ public final class LinkClient {
   }
 
   /**
-   * A client that tells a listener of each group or network that the user joins. The listener may
-   * block.
+   * Returns a client that notifies a listener of each group or network that the user joins. The
+   * listener may block.
    */
   public LinkClient reportingJoins(BiConsumer<LinkPreview.Destination, JoinLink> listener) {
     return new LinkClient(client, listener);
   }
 
   /**
-   * Asks where a link leads. The node does not learn the user's address. Fails with {@link
-   * LinkRefusedException} if the link is unknown or has ended.
+   * Previews a link without revealing the user's address to the node. Fails with {@link
+   * LinkRefusedException} if the link is unknown or no longer valid.
    */
   public Future<LinkPreview> look(JoinLink link) {
     return procedures.call(() -> new Joining(client, link).look());
@@ -98,7 +98,10 @@ public final class LinkClient {
     }
   }
 
-  /** Repeats a join that a node has lost. It leaves the link's group out unless that is wanted. */
+  /**
+   * Repeats a join that a node has lost. Rejoins the link's group only if {@code wantsGroup}
+   * accepts it.
+   */
   public Future<LinkPreview> joinAgain(JoinLink link, Predicate<Hash> wantsGroup) {
     return procedures.call(() -> new Joining(client, link).join(Role.MEMBER, wantsGroup));
   }
@@ -109,18 +112,18 @@ public final class LinkClient {
   }
 
   /**
-   * Makes a link into the private network, which leads to a dialog with the user. That of the root
-   * key leads to the network alone. It is for admins. Fails with {@link NotPrivateException} at
-   * other nodes.
+   * Creates a personal invite link into the private network, which opens a dialog with the user
+   * unless that is the root key. Admins only. Fails with {@link NotPrivateException} at other
+   * nodes.
    */
   public Future<NewLink> forPerson(LinkOptions options) {
     return procedures.call(() -> maker.forPerson(options, Terms.NONE));
   }
 
   /**
-   * Makes a link for one person who is to become an admin. The node that has the root key appoints
-   * those whom that key has invited, and the web page those whom its user has. Otherwise call
-   * {@link NetworkClient#add} after the join.
+   * Creates a single-use link for a future admin. Invitees of the root key are promoted by the node
+   * that holds it, and those of a web client's user by that client. Otherwise call {@link
+   * NetworkClient#add} after the join.
    */
   public Future<NewLink> forAdmin(Duration lifetime) {
     LinkOptions options = new LinkOptions(1, lifetime);
@@ -128,27 +131,27 @@ public final class LinkClient {
   }
 
   /**
-   * Makes a link into a group or channel of which the user is an admin. If the user is an admin of
-   * the private network, it leads into that too.
+   * Creates an invite link for a group or channel that the user administers. If the user is a
+   * network admin, the link also admits to the private network.
    */
   public Future<NewLink> forGroup(Hash group, LinkOptions options) {
     return procedures.call(() -> maker.forGroup(group, options));
   }
 
-  /** Makes a link into the private network alone. It is for admins. */
+  /** Creates an invite link for the private network only. Admins only. */
   public Future<NewLink> forNetwork(LinkOptions options) {
     return procedures.call(() -> maker.forNetwork(options, Terms.NONE));
   }
 
   /**
-   * The live link with approval: whoever joins by it waits for an admin. Every member can compute
-   * it. If there is none, it makes one, which only an admin can.
+   * Returns the live link whose invitees wait for an admin's approval. Any member can derive it,
+   * but only an admin can create it if none exists.
    */
   public Future<NewLink> withApproval() {
     return procedures.call(maker::withApproval);
   }
 
-  /** Makes a link by which another node joins the private network. It is for admins. */
+  /** Creates a link by which another node joins the private network. Admins only. */
   public Future<NewLink> forNode(LinkOptions options) {
     return procedures.call(() -> maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES)));
   }
@@ -166,8 +169,8 @@ public final class LinkClient {
   }
 
   /**
-   * The secrets of the links with approval, and of those that the user has made on any device, by
-   * {@link Link#address}.
+   * Derives the secrets of approval links and of the user's own links again, keyed by {@link
+   * Link#address}.
    */
   public Future<Map<Address, JoinLink>> recover(List<Link> links) {
     return procedures.call(() -> recover(lists.network().orElse(null), links));
@@ -182,16 +185,16 @@ public final class LinkClient {
   }
 
   /**
-   * Turns a link off, in its group and in the network as far as the user may. Those who came by it
-   * stay. It may fail with {@link ManyJoinsException}.
+   * Revokes a link in its group and in the network, where the user is authorized. Its invitees
+   * stay. May fail with {@link ManyJoinsException}.
    */
   public Future<Void> revoke(Link link) {
     return procedures.run(() -> revoker.revoke(link, false));
   }
 
   /**
-   * Turns a link off, and removes all who came by it wherever the user is an admin. For an admin of
-   * the network it reads the roster, and may fail with {@link ManyJoinsException}.
+   * Revokes a link, and removes its invitees wherever the user is an admin. For a network admin it
+   * reads the roster, and may fail with {@link ManyJoinsException}.
    */
   public Future<Void> removeInvitees(Link link) {
     return procedures.run(

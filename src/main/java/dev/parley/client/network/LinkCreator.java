@@ -30,10 +30,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes links. Their secrets derive from the user's key, so the user can see them again. */
+/**
+ * Creates invite links. Their secrets derive from the user's key, so they can be recovered later.
+ */
 final class LinkCreator {
 
-  /** The hosts that mean another machine on each machine. */
+  /** Matches loopback and wildcard hosts, which are useless to other machines. */
   private static final Pattern LOCAL =
       Pattern.compile("(?i)localhost|127(\\.\\d+){3}|0\\.0\\.0\\.0|\\[[0:]+1?]");
 
@@ -49,7 +51,7 @@ final class LinkCreator {
     return forPerson(asAdmin(lists.requireNetwork()), options, more);
   }
 
-  /** The root key is nobody to talk to, so its link leads to the network alone. */
+  /** Creates a personal link. The root key is not a person, so its link opens no dialog. */
   NewLink forPerson(Network network, LinkOptions options, Terms more) {
     return network.root().equals(client.address())
         ? intoNetwork(network, Form.NETWORK, network.id(), options, more)
@@ -71,8 +73,8 @@ final class LinkCreator {
         return withApproval(network, add.expires());
       }
     }
-    // A link ends when its maker is no admin any more. Its poster still hangs, so it is added
-    // again.
+    // A link ends when its creator stops being an admin. Printed posters still carry it, so the
+    // same link is added again.
     Set<Address> revoked =
         ops.stream()
             .filter(
@@ -89,7 +91,7 @@ final class LinkCreator {
             .findFirst()
             .orElseGet(() -> client.requests().nextTs() + LinkOptions.LONGEST.toMillis());
     NewLink made = withApproval(asAdmin(network), expires);
-    // The date only makes the link's key unique.
+    // The expiry is not enforced here. It only makes the derived link key unique.
     Terms terms = Terms.NONE.with(Term.EXPIRES, expires).with(Term.APPROVAL);
     await(client.groups().sender().send(network.id(), Change.invite(address(made), terms)));
     return made;
@@ -101,8 +103,8 @@ final class LinkCreator {
   }
 
   /**
-   * The adds of links with approval, the newest first. A node lists only their own links to
-   * members, so this needs the ops.
+   * Returns the adds of approval links, newest first. They come from the ops, since a node lists
+   * only a member's own links.
    */
   private List<LimitedAdd> addsWithApproval(
       Network network, List<MemberOp> ops, GroupState roster) {
@@ -147,7 +149,7 @@ final class LinkCreator {
     try {
       add(network.id(), made, Terms.NONE.with(Term.GROUP, group));
     } catch (RuntimeException e) {
-      // The user gets no link, so none must be left in the group.
+      // Rolls back the group's part of the link, since the link is never returned to the user.
       Change revocation = Change.remove(address(made), Role.INVITATION);
       await(client.groups().sender().send(group, revocation).otherwiseEmpty());
       throw e;
@@ -163,7 +165,10 @@ final class LinkCreator {
     return made.link().key().address();
   }
 
-  /** No two links of a client expire in the same millisecond, since they would be one link. */
+  /**
+   * Derives a new link. Each gets a unique expiry millisecond, since equal inputs would derive the
+   * same key.
+   */
   private NewLink derive(
       @Nullable Network network, Form form, Bytes to, LinkOptions options, Terms more) {
     long expires = client.requests().nextTs() + options.lifetime().toMillis();
@@ -177,9 +182,8 @@ final class LinkCreator {
   }
 
   /**
-   * The link with its secret; empty unless it has approval, or this user's key has derived it.
-   *
-   * @param network null at a node that is not private
+   * Derives a link's secret again; empty unless it is an approval link, or was derived from this
+   * user's key.
    */
   Optional<JoinLink> recover(@Nullable Network network, Link link) {
     if (link.needsApproval()) {
@@ -198,8 +202,8 @@ final class LinkCreator {
   }
 
   /**
-   * The URL for a link. The client's own comes first, since the page at that URL can read the
-   * secret. Only if it works on this machine alone, the node is asked for a public one.
+   * Chooses the node URL for a link. Prefers the client's own, since the web client served there
+   * can read the secret. Only a local URL is replaced by a public one that the node reports.
    */
   private URI publicUrl(@Nullable Network network) {
     Stream<URI> published =

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a link leads. The client has checked the group, the network or the inviter that the link
- * itself names. Titles and numbers are the node's word.
+ * The destinations of an invite link. The group, network or inviter that the link itself identifies
+ * is verified; titles and counts are the node's unverified claims.
  *
- * @param network null if the link lets nobody into a private network
- * @param group null unless it is a link to a group or a channel
- * @param inviter null if the network's root key made the link
+ * @param network the private network that the link admits to
+ * @param group the group or channel that the link admits to
+ * @param inviter the link's creator, unless that is the root key
  * @param replaces the lost key whose owner the link is for
- * @param forNodes whether it lets a node in, and no person
+ * @param forNodes whether the link admits nodes instead of people
  * @param nodes the network's nodes; empty unless the link is for nodes
  */
 public record LinkPreview(

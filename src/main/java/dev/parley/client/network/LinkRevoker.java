@@ -29,14 +29,17 @@ final class LinkRevoker {
   }
 
   /**
-   * @param removeInvitees whether all who came by the link are removed too
+   * @param removeInvitees whether the link's invitees are removed too
    */
   void revoke(Link link, boolean removeInvitees) {
     asAdmin(link, removeInvitees);
     revokeIn(otherChat(lists.network().orElse(null), link), link, removeInvitees);
   }
 
-  /** The link's group or its network, whichever does not list this entry. */
+  /**
+   * Returns the other chat in which a link is registered: the network for a group's entry, and vice
+   * versa.
+   */
   private static @Nullable Hash otherChat(@Nullable Network network, Link link) {
     if (network == null || !network.isAdmin()) {
       return null;
@@ -44,7 +47,7 @@ final class LinkRevoker {
     return link.chat().equals(network.id()) ? link.group() : network.id();
   }
 
-  /** Revokes the entries of a link in a chat, if that is not null. */
+  /** Revokes a link's entries in one chat. */
   void revokeIn(@Nullable Hash chat, Link link, boolean removeInvitees) {
     if (chat != null) {
       twins(chat, link).forEach(twin -> asAdmin(twin, removeInvitees));
@@ -63,7 +66,7 @@ final class LinkRevoker {
     }
   }
 
-  /** Revokes a link in the chat of its list only. */
+  /** Revokes a link only in the chat that listed this entry. */
   private void asAdmin(Link link, boolean removeInvitees) {
     OpSender sender = client.groups().sender();
     Hash chat = link.chat();

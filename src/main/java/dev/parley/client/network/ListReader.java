@@ -40,10 +40,13 @@ final class ListReader {
 
   private static final int PAGE = 500;
 
-  /** A hostile node could send pages forever. */
+  /** Bounds the pagination, since a malicious node could return pages forever. */
   private static final int MAX_PAGES = 400;
 
-  /** An op names 18 chats, and stays in the roster for good. */
+  /**
+   * Limits the groups in a purge, since each op lists only 18 chats and stays in the roster
+   * permanently.
+   */
   private static final int MAX_UNUSED_GROUPS = 9_000;
 
   private record Page<T>(List<T> items, @Nullable String next) {}
@@ -54,7 +57,7 @@ final class ListReader {
     this.client = client;
   }
 
-  /** Empty at a node that is not private. */
+  /** Fetches the node's private network; empty at a local or open node. */
   Optional<Network> network() {
     try {
       return Optional.of(get("/network", NetworkResponses::network));
@@ -121,7 +124,9 @@ final class ListReader {
     return found;
   }
 
-  /** Who has signed the add that gives a user the present role; empty if the user has none. */
+  /**
+   * Returns the signer of the add that grants a user's current role; empty if the user has no role.
+   */
   Optional<Address> addedBy(Hash chat, Address user) {
     return await(client.groups().members(chat, 1, cursorBefore(user))).members().stream()
         .filter(member -> member.address().equals(user))
@@ -155,7 +160,7 @@ final class ListReader {
 
   /** The verified leaves of the roster that name a successor. */
   List<MemberOp> successors(Hash network) {
-    // A key has up to two.
+    // Requests smaller pages, since each key has up to two such leaves.
     return all(
         after ->
             get(
@@ -164,7 +169,7 @@ final class ListReader {
         op -> GroupOp.of(op).successor() != null);
   }
 
-  /** None at a node that is not private. */
+  /** Fetches the network's listed groups; empty at a node that is not private. */
   List<GroupListing> listedGroups() {
     try {
       return all(

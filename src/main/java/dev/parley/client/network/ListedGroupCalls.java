@@ -86,7 +86,10 @@ final class ListedGroupCalls {
     };
   }
 
-  /** A group that refuses the user stays due, and keeps the user out of no other. */
+  /**
+   * Joins the listed groups that are due. A group that refuses the user stays due, and does not
+   * stop the other joins.
+   */
   List<GroupListing> autoJoin() {
     List<GroupListing> joined = new ArrayList<>();
     for (GroupListing group : lists.listedGroups()) {
@@ -97,7 +100,7 @@ final class ListedGroupCalls {
     return joined;
   }
 
-  /** Returns false if the node refuses it. It fails if trying again soon may help. */
+  /** Joins a listed group. Returns false if the node refuses, and throws on a temporary failure. */
   boolean tryToJoin(Hash group) {
     try {
       join(group);
@@ -110,7 +113,10 @@ final class ListedGroupCalls {
     }
   }
 
-  /** The setting is made from the node's list, so it loses the groups that were purged. */
+  /**
+   * Sets whether everyone joins a group automatically. The setting is rebuilt from the node's list,
+   * which drops purged groups.
+   */
   Receipt setForEveryone(Hash group, boolean isOn) {
     Network network = lists.requireNetwork();
     requireAdmin(network);

@@ -14,8 +14,8 @@ import java.util.List;
  * @param id the chat id of its roster
  * @param name not escaped
  * @param root the address of its root key, which belongs to no person
- * @param waiting those who wait for an admin's approval. They do not count as people
- * @param role the user's
+ * @param waiting the users who await approval, and are not included in {@code people}
+ * @param role the user's role in the network
  * @param stored how many bytes the node stores for the user
  */
 public record Network(
@@ -39,7 +39,7 @@ public record Network(
     return role == Role.ADMIN;
   }
 
-  /** Whether this is the address of one of its nodes. */
+  /** Whether an address belongs to one of the network's nodes. */
   public boolean hasNode(Address address) {
     return nodes.stream().anyMatch(node -> requireNonNull(node.address()).equals(address));
   }

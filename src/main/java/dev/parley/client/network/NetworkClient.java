@@ -56,7 +56,6 @@ public final class NetworkClient {
     this.listed = new ListedGroupCalls(client, lists);
   }
 
-  /** Uses the client's key and nodes. */
   public static NetworkClient of(ParleyClientImpl client) {
     return new NetworkClient(client);
   }
@@ -66,12 +65,15 @@ public final class NetworkClient {
     return procedures.call(lists::network);
   }
 
-  /** The same for a program that needs a private network. */
+  /** Like {@link #find}, but fails with {@link NotPrivateException} at a local or open node. */
   public Future<Network> get() {
     return procedures.call(lists::requireNetwork);
   }
 
-  /** The nodes at which the client can go on, with their peer ids. It works at any node. */
+  /**
+   * Returns the nodes to which the client can fail over, with their peer ids. Works in any access
+   * mode.
+   */
   public Future<Map<URI, NodeId>> fallbacks() {
     return procedures.call(this::findFallbacks);
   }
@@ -155,7 +157,7 @@ public final class NetworkClient {
     return names;
   }
 
-  /** The names of the former members who store the most at the node. It is for admins. */
+  /** Returns the names of the former members who use the most storage at the node. Admins only. */
   public Future<Map<Address, String>> formerNames() {
     return procedures.call(
         () -> {
@@ -183,7 +185,7 @@ public final class NetworkClient {
     return send(network -> Change.add(address, role));
   }
 
-  /** Whether the user has come by a link with approval, and still waits for an admin. */
+  /** Whether the user has joined through an approval link, and still awaits an admin's decision. */
   public Future<Boolean> isWaiting() {
     return find()
         .map(false)
@@ -194,7 +196,9 @@ public final class NetworkClient {
                     : Future.failedFuture(failure));
   }
 
-  /** Lets in one of {@link Network#waiting}; it is for admins. {@link #remove} declines. */
+  /**
+   * Approves one of the {@link Network#waiting} users. Admins only; use {@link #remove} to decline.
+   */
   public Future<Receipt> approve(Address address) {
     return send(
         network -> {
@@ -231,40 +235,46 @@ public final class NetworkClient {
     return procedures.run(() -> listed.join(group));
   }
 
-  /** The same, but the result is false if the node refuses the user. */
+  /** Like {@link #joinListed}, but returns false if the node refuses the user. */
   public Future<Boolean> tryToJoinListed(Hash group) {
     return procedures.call(() -> listed.tryToJoin(group));
   }
 
   /**
-   * Joins the listed groups that the user belongs in, and returns them: those for everyone, and
-   * those that an earlier key was in. The client never calls it by itself.
+   * Joins and returns the listed groups that are marked for everyone, or that the user's earlier
+   * key was in. The application must call this; the client never does.
    */
   public Future<List<GroupListing>> autoJoin() {
     return procedures.call(listed::autoJoin);
   }
 
-  /** Sets whether all people join a listed group on arrival; it is for admins. Up to 16 can be. */
+  /**
+   * Sets whether new members join a listed group automatically. Admins only, and for at most 16
+   * groups.
+   */
   public Future<Receipt> setForEveryone(Hash group, boolean isOn) {
     return procedures.call(() -> listed.setForEveryone(group, isOn));
   }
 
   /**
-   * Removes a person or a node, who then comes back only by {@link #add}. It ends the links that
-   * they made or came by, but not one with approval that they came by; people who came by these
-   * links stay. With a node go the other nodes that came by its link. If the person has named a
-   * successor, that key is removed. It may fail with {@link ManyJoinsException}.
+   * Removes a person or a node, who can then return only by {@link #add}. Ends the links that they
+   * created or joined by, except an approval link that they joined by; people invited by those
+   * links stay. Removing a node also removes the other nodes that joined by its link. If the person
+   * has named a successor, that key is removed. May fail with {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
     return procedures.call(() -> removal(address).withLink());
   }
 
-  /** The same, but the link that a person came by stays, and so do all other nodes. */
+  /** Like {@link #remove}, but keeps the link by which a person joined, and all other nodes. */
   public Future<Receipt> removeAlone(Address address) {
     return procedures.call(() -> removal(address).alone());
   }
 
-  /** What {@link #remove} would take along: the links of a person, or the other nodes of a node. */
+  /**
+   * Returns what {@link #remove} would also remove: the links by which a person joined, or the
+   * nodes that share a node's link.
+   */
   public Future<List<Address>> alsoRemoved(Address address) {
     return procedures.call(() -> removal(address).alsoRemoved());
   }
@@ -274,28 +284,30 @@ public final class NetworkClient {
   }
 
   /**
-   * Helps somebody whose key is lost or stolen; it is for admins. It removes the old key and the
-   * keys that have followed it, which a thief may have made. Whoever joins by the link is announced
-   * as the same person, on the word of this user. For the key of an admin it is a link as that of
-   * {@link LinkClient#forAdmin}. See {@link #invitedBy} for whom a thief may have invited.
+   * Replaces a lost or stolen key. Admins only. Removes the old key and its successors, which a
+   * thief may have created, and returns a link. This user vouches that whoever joins by it is the
+   * same person. For an admin's key, the link is like that of {@link LinkClient#forAdmin}. Use
+   * {@link #invitedBy} to find whom a thief may have invited.
    */
   public Future<NewLink> replace(Address old) {
     return procedures.call(() -> removal(old).replace());
   }
 
-  /** The people who are in as successors of a key, or of its successors. */
+  /** Returns the current members who are direct or indirect successors of a key. */
   public Future<Set<Address>> successorsOf(Address old) {
     return procedures.call(() -> removal(old).successors());
   }
 
-  /** The verified leaves that name a successor. The list of the roster's ops may lack some. */
+  /**
+   * Fetches the verified leaves that name a successor, some of which the roster's op list may omit.
+   */
   public Future<List<MemberOp>> leavesWithSuccessor(Hash network) {
     return procedures.call(() -> lists.successors(network));
   }
 
   /**
-   * The people whom an admin, a node or a link has let in, under the keys that they have now. The
-   * user is left out.
+   * Returns the current keys of the people whom an admin, a node or a link has admitted, except the
+   * user.
    */
   public Future<List<Address>> invitedBy(Address address) {
     return procedures.call(() -> removal(address).invitees());
@@ -306,7 +318,6 @@ public final class NetworkClient {
     return procedures.call(() -> removal(address).removeInvitees());
   }
 
-  /** Gives the network another name. */
   public Future<Receipt> rename(String name) {
     return send(network -> Change.title(name));
   }
@@ -330,7 +341,7 @@ public final class NetworkClient {
     return terms;
   }
 
-  /** In the order of {@link NetworkSettings#TERMS}. */
+  /** Returns the values of the settings in the order of {@link NetworkSettings#TERMS}. */
   private static long[] values(NetworkSettings it) {
     return new long[] {it.messageDays(), it.fileDays(), it.quota(), it.largestFile()};
   }
@@ -344,7 +355,7 @@ public final class NetworkClient {
   }
 
   /**
-   * Who stores how much at the node. It is for admins, and for the node's operators.
+   * Returns the node's storage usage by author. Admins and the node's operators only.
    *
    * @param authors how many of the largest authors to list, at most 10 000
    */
@@ -353,9 +364,9 @@ public final class NetworkClient {
   }
 
   /**
-   * Makes all nodes delete and refuse records. Devices keep what they have. A long purge takes
-   * several ops; the receipt is that of the first. With an author it takes up to 9 000 groups that
-   * the author has created and that no other person of the network has used.
+   * Makes all nodes delete and reject records. Devices keep their copies. A large purge needs
+   * several ops, and returns the receipt of the first. Purging an author also covers up to 9 000
+   * groups that the author has created and no other member has used.
    */
   public Future<Receipt> purge(Purge purge) {
     if (purge.isEmpty()) {

@@ -100,8 +100,8 @@ final class NetworkResponses {
   }
 
   /**
-   * Returns null if it is no URL of a node: one node's bad identity must not hide the whole
-   * network.
+   * Parses a node's URL, ignoring an invalid one, so that one bad identity does not make the whole
+   * response unreadable.
    */
   private static @Nullable URI url(@Nullable String text) {
     try {
@@ -143,7 +143,10 @@ final class NetworkResponses {
         RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
   }
 
-  /** The ids are computed here, so a node can name only groups that this key has created. */
+  /**
+   * Parses a creator's groups. The ids are recomputed locally, so a node cannot list another key's
+   * group.
+   */
   static List<Hash> groupsOf(JsonObject json, Address creator) {
     return objects(json, "groups").stream()
         .map(
@@ -166,7 +169,8 @@ final class NetworkResponses {
                         address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
             .toList(),
         objects(json, "peers").stream()
-            // A peer without an address has another type of key, so its id is no NodeId.
+            // Skips peers without an address: they have another key type, so their id is not a
+            // NodeId.
             .filter(item -> item.getValue("address") != null)
             .map(
                 item ->

@@ -4,9 +4,9 @@ import dev.parley.protocol.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody in a private network has a new key.
+ * A key change of a member of a private network.
  *
- * @param confirmedBy the admin who says so. If it is null, only the old key does, and that may be
- *     in the hands of a thief
+ * @param confirmedBy the admin who vouches for it. Without one, only the old key does, which may be
+ *     stolen.
  */
 public record NewKey(Address old, Address key, @Nullable Address confirmedBy) {}

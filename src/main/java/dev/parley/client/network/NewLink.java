@@ -3,15 +3,15 @@ package dev.parley.client.network;
 import dev.parley.crypto.JoinLink;
 
 /**
- * A link that the user can pass on.
+ * An invite link that the user can share.
  *
- * @param link its {@link JoinLink#url} is what the user passes on
+ * @param link the link, which is shared as its {@link JoinLink#url}
  * @param expires in Unix milliseconds
- * @param membersOnly whether it leads into a group only those who are in the private network
- *     already, because the user is no admin of the network
- * @param forAdmin whether the newcomer is to become an admin
- * @param needsApproval whether newcomers wait for an admin. Such a link has no limits, so {@code
- *     expires} and {@code uses} have the largest values of their types
+ * @param membersOnly whether only existing members of the private network can use it, because its
+ *     creator is not a network admin
+ * @param forAdmin whether the invitee is to become an admin
+ * @param needsApproval whether invitees wait for an admin. Such a link has no limits, so {@code
+ *     expires} and {@code uses} have the largest values of their types.
  */
 public record NewLink(
     JoinLink link,

@@ -21,12 +21,15 @@ public final class OwnGroups {
     this.lists = new ListReader(client);
   }
 
-  /** Also those that the user has not accepted. */
+  /** Lists the user's groups, including those not accepted yet. */
   public Future<List<Conversation>> all() {
     return client.procedures().call(lists::groups);
   }
 
-  /** The same without the listed groups, whose node removes those who are out of the network. */
+  /**
+   * Lists the user's closed groups. Listed groups are omitted, since their node removes former
+   * network members itself.
+   */
   public Future<List<Conversation>> closed() {
     return client.procedures().call(this::findClosed);
   }
@@ -36,7 +39,9 @@ public final class OwnGroups {
     return lists.groups().stream().filter(group -> !listed.contains(group.chat())).toList();
   }
 
-  /** Those of the people who are in a group; nobody if the user is no admin there. */
+  /**
+   * Returns which of some people are members of a group; empty unless the user is an admin there.
+   */
   public Future<List<Address>> removable(Hash group, Set<Address> people) {
     return client.procedures().call(() -> findRemovable(group, people));
   }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What all nodes of a network shall delete.
+ * The records that all nodes of a network are to delete.
  *
- * @param messages by their ids. Their files stay, unless each {@link #idOfFile} is among them.
- * @param chats these chats, with their ops
- * @param authors what these keys have written until now
- * @param strangers the same for all keys that were never in the network
+ * @param messages message ids. Their files stay, unless each {@link #idOfFile} is included.
+ * @param chats whole chats, including their ops
+ * @param authors keys whose records up to now are deleted
+ * @param strangers whether to delete the records of all keys that were never in the network
  */
 public record Purge(
     List<Hash> messages, List<Hash> chats, List<Address> authors, boolean strangers) {
@@ -37,7 +37,6 @@ public record Purge(
     return new FileRef(author, fileId).purgeId();
   }
 
-  /** Whether it names nothing. */
   public boolean isEmpty() {
     return split().isEmpty();
   }
@@ -47,7 +46,7 @@ public record Purge(
     return new Purge(messages, all, authors, strangers);
   }
 
-  /** The terms of as many ops as it takes. */
+  /** Splits the purge into the terms of as many ops as its size requires. */
   List<Terms> split() {
     List<Terms> ops = new ArrayList<>();
     split(Term.RECORDS, messages, ops);

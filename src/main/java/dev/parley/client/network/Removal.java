@@ -39,11 +39,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Removes a person, a node or a link from the roster, and what must go with it. */
+/**
+ * Removes a person, a node or a link from the roster, and cascades to related links, nodes and
+ * invitees.
+ */
 final class Removal {
   private static final int ROUNDS = 3;
 
-  /** More people than this are a flood. */
+  /**
+   * Up to this many invitees are removed individually. More are treated as a flood, and their joins
+   * are invalidated.
+   */
   private static final int FEW = 100;
 
   private final ParleyClientImpl client;
@@ -65,13 +71,15 @@ final class Removal {
     this.sender = client.groups().sender();
   }
 
-  /** Removes only the target. A node's link ends too, since the node keeps its key. */
+  /**
+   * Removes only the target. A node's link is revoked too, since the node still has the link's key.
+   */
   Receipt alone() {
     if (network.hasNode(target)) {
       revokeOwnLinks();
       return removeNode(target);
     }
-    // A key that has named a successor is out already.
+    // A key that has named a successor has already left, so its successors are removed instead.
     Set<Address> successors = successors();
     List<Address> keys = successors.isEmpty() ? List.of(target) : List.copyOf(successors);
     Receipt first = remove(keys.get(0));
@@ -96,8 +104,8 @@ final class Removal {
   }
 
   /**
-   * The links that the target came by, and that it could use again without approval. Who leaves
-   * ends none.
+   * Returns the links by which the target joined and could rejoin without approval. Empty if the
+   * user is leaving.
    */
   private List<Link> ownLinks() {
     if (network.hasNode(target)) {
@@ -110,7 +118,8 @@ final class Removal {
     }
     Optional<Address> addedBy = lists.addedBy(network.id(), target);
     KeyChanges changes = keyChanges();
-    // A link lists only some of its joins, and the list of members has only the present role.
+    // Combines both sources: a link lists only some of its joins, and the member list shows only
+    // the add of the current role.
     Predicate<Link> cameBy =
         link ->
             link.joined().contains(target)
@@ -119,7 +128,10 @@ final class Removal {
     return links(cameBy.and(link -> link.state() == Link.State.LIVE && !link.needsApproval()));
   }
 
-  /** The nodes that are in only by a link of the target, which may have signed their joins. */
+  /**
+   * Returns the nodes admitted only through the target node's links, whose joins the target may
+   * have signed.
+   */
   private List<Address> otherNodes() {
     return network.hasNode(target)
         ? orNoneIfFlooded(() -> otherNodes(GroupState.of(rosterOps())))
@@ -151,7 +163,7 @@ final class Removal {
   }
 
   /**
-   * The target's successors who are in now. It needs only their leaves, and not the whole roster.
+   * Returns the target's successors that are current members, without downloading the whole roster.
    */
   Set<Address> successors() {
     return lists.membersAmong(network.id(), keyChanges().followers(List.of(target)));
@@ -161,16 +173,16 @@ final class Removal {
     return KeyChanges.of(orNoneIfFlooded(() -> lists.successors(network.id())));
   }
 
-  /** Removes the target and all keys that have followed it, and makes a link for its owner. */
+  /** Removes the target and all its successors, and creates a replacement link for its owner. */
   NewLink replace() {
     if (target.equals(network.root()) || isSelf()) {
       throw new RefusedException(
           NOT_ALLOWED, "neither your own key nor the root key can be replaced by a link");
     }
-    // The lost device has the link by which it joined.
+    // Revokes the link by which the old key joined, since the lost device still has it.
     revokeOwnLinks();
     KeyChanges changes = lockOut();
-    // Otherwise whoever finds an earlier link would come in too, perhaps as an admin.
+    // Revokes earlier replacement links, which would admit whoever finds them, perhaps as an admin.
     links(link -> link.state() == Link.State.LIVE && changes.replaces(link.add(), target))
         .forEach(link -> revoker.revoke(link, false));
     Terms terms = Terms.NONE.with(Term.REPLACES, target);
@@ -178,7 +190,10 @@ final class Removal {
     return new LinkCreator(client, lists).forPerson(network, LinkOptions.PERSON, all);
   }
 
-  /** A thief can name a successor between the reading and the removal, so it reads again. */
+  /**
+   * Removes the target and its successors until none is left, since a thief can race the removal by
+   * naming another successor.
+   */
   private KeyChanges lockOut() {
     for (int round = 0; ; round++) {
       List<MemberOp> ops = rosterOps();
@@ -200,7 +215,7 @@ final class Removal {
     return withFollowers(List.of(target), changes).filter(changes::isListed).toList();
   }
 
-  /** These keys and those that have followed them, without the user and the root key. */
+  /** Returns some keys and their successors, except the user's key and the root key. */
   private Stream<Address> withFollowers(Collection<Address> keys, KeyChanges changes) {
     return Stream.concat(keys.stream(), changes.followers(keys).stream())
         .filter(key -> !key.equals(client.address()) && !key.equals(network.root()));
@@ -222,7 +237,7 @@ final class Removal {
     }
   }
 
-  /** The people whom the target has let in, and their new keys. */
+  /** Returns the people whom the target has admitted, including their successor keys. */
   List<Address> invitees() {
     List<MemberOp> ops = rosterOps();
     GroupState roster = GroupState.of(ops);
@@ -251,17 +266,17 @@ final class Removal {
   }
 
   /**
-   * Adding somebody who is in already is no invitation. The first add counts too, since a change of
-   * role replaces a member's origin.
+   * Returns the grants that admitted a user, ignoring redundant adds of an existing member.
+   * Includes the first add, since a role change replaces a member's origin.
    */
   private static List<Grant> entries(Membership user) {
     return user.isMember() ? List.of(user.grants().get(0), user.origin()) : user.grants();
   }
 
   /**
-   * A few people are removed one by one, since only that keeps them from joining again. The joins
-   * of a flood are made void, at no cost however many they are. The roster is read before that,
-   * since a void join no longer tells who invited whom.
+   * Removes the target and its invitees. A few are removed individually, since only that stops them
+   * from rejoining. A flood of joins is invalidated instead, at a cost independent of its size. The
+   * roster is read first, since unauthorized joins no longer show who invited whom.
    *
    * @return the people who were removed with the target
    */
@@ -279,14 +294,17 @@ final class Removal {
     people.addAll(invitees());
     Set<Address> stillMembers = lists.membersAmong(network.id(), people);
     people.stream().filter(stillMembers::contains).forEach(this::remove);
-    // A user who leaves can only go last.
+    // The user's own leave comes last, since it ends the authority to remove others.
     if (isSelf()) {
       remove(target);
     }
     return List.copyOf(people);
   }
 
-  /** The target is this link. In its group all joins become void. */
+  /**
+   * Removes the invitees of the target link from the network, and invalidates all its joins in its
+   * group.
+   */
   void removeInvitees(Link link) {
     revoker.revokeIn(link.chat().equals(network.id()) ? link.group() : link.chat(), link, true);
     removeInvitees();
@@ -312,12 +330,13 @@ final class Removal {
   }
 
   /**
-   * The removal must be after the node's own join. The revocation of its link makes the heads so.
+   * Removes a node by an op that references only the heads. Revoke the node's link first, so that
+   * the heads descend from its join.
    */
   private void invalidateNode(Address node) {
     await(sender.sendAfterHeadsOnly(network.id(), Change.remove(node, Role.NODE)));
     if (lists.requireNetwork().hasNode(node)) {
-      // It has a further add that the heads were not after.
+      // The node has another add, which was not an ancestor of the heads.
       removeNode(node);
     }
   }
@@ -334,7 +353,10 @@ final class Removal {
     return unlessFlooded(read).orElse(List.of());
   }
 
-  /** A node that has signed more than a client can read must still be removable. */
+  /**
+   * Runs a read, and returns empty if the roster is too flooded to read, so that the flooding node
+   * can still be removed.
+   */
   private static <T> Optional<T> unlessFlooded(Supplier<T> read) {
     try {
       return Optional.of(read.get());

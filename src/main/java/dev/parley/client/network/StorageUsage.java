@@ -5,21 +5,22 @@ import dev.parley.protocol.NodeId;
 import java.util.List;
 
 /**
- * Who stores how many bytes at a node.
+ * A node's storage usage in bytes.
  *
  * @param strangers the bytes of keys that were never in the network
- * @param authors the largest first
+ * @param authors the usage by author, largest first
  */
 public record StorageUsage(long total, long strangers, List<Author> authors, List<Peer> peers) {
 
   /**
-   * One author.
+   * The storage usage of one author.
    *
-   * @param standing {@code admin}, {@code member}, {@code node}, {@code former} or {@code stranger}
+   * @param standing the roster status: {@code admin}, {@code member}, {@code node}, {@code former}
+   *     or {@code stranger}
    */
   public record Author(Address address, long bytes, String standing) {}
 
-  /** The bytes of new records that another node has brought in the last day. */
+  /** The bytes of new records received from one peer in the last day. */
   public record Peer(NodeId peerId, long bytes, long strangerBytes) {}
 
   public StorageUsage {

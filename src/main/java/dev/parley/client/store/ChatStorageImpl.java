@@ -80,12 +80,12 @@ public final class ChatStorageImpl implements ChatStorage {
     return new GroupCache(groups.document(""));
   }
 
-  /** What the user's devices agree on, such as contacts and blocks. */
+  /** Returns the settings synced between the user's devices, such as contacts and blocks. */
   public DeviceMap shared() {
     return shared;
   }
 
-  /** A document that one part of the client has for itself, such as the list of nodes. */
+  /** Returns a named document that is private to one component, such as the failover list. */
   public DeviceStore document(String name) {
     return device.document(name);
   }
@@ -110,7 +110,7 @@ public final class ChatStorageImpl implements ChatStorage {
     return new Coverage(device.document("coverage"));
   }
 
-  /** Runs work on several parts that changes all or nothing. It must take no other lock. */
+  /** Runs work in one transaction. To avoid deadlocks, the work must not take any other lock. */
   public <T> T write(Supplier<T> work) {
     return database.write(work);
   }

@@ -5,7 +5,7 @@ import dev.parley.protocol.Bytes;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The chats of which a device knows. */
+/** Persists the {@link StoredChat} metadata of each known chat. */
 public final class ChatTable {
 
   private final Folder folder;
@@ -18,12 +18,12 @@ public final class ChatTable {
     return folder.all().stream().map(StoredChat::decode).toList();
   }
 
-  /** A chat that is not stored has only its recipient. */
+  /** Returns a chat's metadata, or defaults if none is stored. */
   public StoredChat get(Recipient chat) {
     return decode(chat, folder.get(key(chat)));
   }
 
-  /** Changes a chat, and stores it if it is new. */
+  /** Updates a chat's metadata, creating it if necessary. */
   public void update(Recipient chat, Consumer<StoredChat> change) {
     folder.update(
         key(chat),

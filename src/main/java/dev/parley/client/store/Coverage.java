@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Notes how far a device is with fetching all chats, and of which periods it has all messages. */
+/**
+ * Persists the progress of the history backfill, and the periods for which the device has all
+ * messages.
+ */
 public final class Coverage {
 
   public static final int MAX_PERIODS = 64;

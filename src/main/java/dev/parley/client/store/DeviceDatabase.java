@@ -1,7 +1,5 @@
 package dev.parley.client.store;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
@@ -27,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteErrorCode;
+import static java.util.Objects.requireNonNull;
 
 /**
  * One connection to SQLite, which is opened when it is first needed. Thread-safe, and several
@@ -44,10 +43,13 @@ final class DeviceDatabase {
   /** Frees the native memory of a database that nobody has closed. */
   private static final Cleaner CLEANER = Cleaner.create();
 
-  /** The row of {@code documents} that shows whether the key is the right one. */
+  /** The id of the {@code documents} row that is used to verify the encryption key. */
   private static final long KEY_CHECK = 0;
 
-  /** Chats, ids and authors are {@linkplain RowCipher#tag tags}, and each content is sealed. */
+  /**
+   * The schema. Chats, ids and authors are stored as {@linkplain RowCipher#tag keyed hashes}, and
+   * all content is encrypted.
+   */
   private static final String SCHEMA =
       """
       CREATE TABLE documents (
@@ -103,8 +105,8 @@ final class DeviceDatabase {
   }
 
   /**
-   * Runs work that changes all or nothing. Within another transaction it is a part of that. The
-   * work must take no other lock, since whoever holds that may be waiting for the database.
+   * Runs work in a write transaction, or joins the enclosing one. To avoid deadlocks, the work must
+   * not take any other lock.
    */
   <T> T write(Supplier<T> work) {
     return transaction("BEGIN IMMEDIATE", work);
@@ -118,7 +120,7 @@ final class DeviceDatabase {
         });
   }
 
-  /** Runs work that sees one state of the database. */
+  /** Runs work in a read transaction, which sees a consistent snapshot. */
   <T extends @Nullable Object> T read(Supplier<T> work) {
     return transaction("BEGIN", work);
   }
@@ -176,7 +178,7 @@ final class DeviceDatabase {
     return query(sql, row -> row.getLong(1), values).stream().findFirst().orElse(0L);
   }
 
-  /** The bytes that the rows take. */
+  /** Returns the size of the database in bytes, excluding free pages. */
   long size() {
     return (number("PRAGMA page_count") - number("PRAGMA freelist_count"))
         * number("PRAGMA page_size");
@@ -221,7 +223,10 @@ final class DeviceDatabase {
     }
   }
 
-  /** Only its owner can read the file, and SQLite gives the journal the same permissions. */
+  /**
+   * Creates the database file with owner-only permissions, which SQLite also applies to its
+   * journal.
+   */
   private static Path created(Path file) {
     try {
       if (Files.notExists(file)) {
@@ -235,7 +240,7 @@ final class DeviceDatabase {
     return file;
   }
 
-  /** Another process may have been faster. */
+  /** Creates the schema, unless another process has won the race. */
   private void create() {
     if (number("PRAGMA user_version") == 0) {
       Stream.of(SCHEMA.split(";")).forEach(this::update);
@@ -265,7 +270,7 @@ final class DeviceDatabase {
     }
   }
 
-  /** The driver closes a statement that fails, so it is prepared anew. */
+  /** Wraps a failure, and evicts the statement from the cache, since the driver has closed it. */
   private StorageException failed(String sql, SQLException cause) {
     statements.remove(sql);
     return switch (SQLiteErrorCode.getErrorCode(cause.getErrorCode())) {
@@ -291,7 +296,7 @@ final class DeviceDatabase {
         cause);
   }
 
-  /** Closes the file until it is needed again. A database in memory stays. */
+  /** Closes the file until it is needed again. An in-memory database stays open. */
   synchronized void release() {
     if (file != null) {
       disconnect();

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a device is with fetching all accepted chats into its history.
+ * The progress of downloading the history of all accepted chats.
  *
- * @param done how many of the chats are complete
- * @param reached earlier messages may not be fetched yet; null if all chats are complete
- * @param listed when the node last listed the chats; null if this device has never fetched. Of
- *     later messages, the history has those that the client has read or got as events.
- * @param missing the periods whose messages the nodes had deleted before the device could fetch
- *     them, the oldest first
+ * @param done the number of complete chats
+ * @param reached while chats are incomplete, the time before which messages may be missing
+ * @param listed when a download last listed the chats. Later messages are stored only if the client
+ *     has read them or received them as events.
+ * @param missing the periods whose messages expired before the device could fetch them, oldest
+ *     first
  */
 public record FetchProgress(
     int done,
@@ -21,7 +21,6 @@ public record FetchProgress(
     @Nullable Instant listed,
     List<Period> missing) {
 
-  /** The time between two instants. */
   public record Period(Instant from, Instant to) {}
 
   public FetchProgress {

@@ -24,7 +24,7 @@ final class Folder {
   private final long tag;
   private final long maxBytes;
 
-  /** A document as it was last read. */
+  /** A cache entry: a document's last read ciphertext and its plaintext. */
   private record Decrypted(byte[] sealed, Bytes content) {}
 
   /** A folder from which nothing is evicted. */
@@ -33,8 +33,8 @@ final class Folder {
   }
 
   /**
-   * @param maxBytes above it, the largest documents are deleted. So a stranger's huge one evicts no
-   *     others.
+   * @param maxBytes the size above which the largest documents are evicted, so that a stranger's
+   *     huge document displaces no others
    */
   Folder(DeviceDatabase database, String name, long maxBytes) {
     this.database = database;
@@ -43,7 +43,7 @@ final class Folder {
     this.maxBytes = maxBytes;
   }
 
-  /** Empty if there is no such document. */
+  /** Returns a document's content, which is empty if it does not exist. */
   Bytes get(Bytes key) {
     return get(key, new AtomicReference<>());
   }
@@ -120,7 +120,7 @@ final class Folder {
     }
   }
 
-  /** One document, whose children are further documents of this folder. */
+  /** Returns a document as a {@link DeviceStore}, whose children are stored in this folder too. */
   DeviceStore document(String path) {
     return new DeviceStore() {
       private final AtomicReference<Decrypted> cache = new AtomicReference<>();

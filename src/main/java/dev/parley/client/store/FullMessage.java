@@ -12,17 +12,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message with all that the device has about it.
+ * A stored message, joined with its repeats and its changes.
  *
- * @param posted the message as the rules see it. That of several attempts has the place of the
- *     earliest, and the words and the timer of the one that stays longest.
- * @param attempts the rows that it is made of, the earliest first; see {@link Repeats}
- * @param changes its reactions, edits and deletes. Each names the id of {@code posted}, whichever
- *     attempt its author has named.
+ * @param posted the input to the display rules. Merged attempts have the position of the earliest,
+ *     and the text and timer of the longest-lived.
+ * @param attempts the rows that it consists of, earliest first; see {@link Repeats}
+ * @param changes its reactions, edits and deletes, all retargeted to the id of {@code posted}
  */
 public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Posted> changes) {
 
-  /** The attempt that has its content. */
+  /** Returns the attempt that supplies this message's content. */
   public ReadMessage read() {
     return attempts.stream()
         .filter(one -> one.posted().ts() == posted.ts())
@@ -35,7 +34,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
     return attempts.get(0).position();
   }
 
-  /** The ids by which others may name it. */
+  /** Returns the ids of all attempts, any of which other messages may reference. */
   public List<Hash> ids() {
     return Stream.concat(Stream.of(posted.id()), attempts.stream().map(StoredMessage::id))
         .distinct()
@@ -47,10 +46,10 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
   }
 
   /**
-   * Joins a row with those other attempts that are the same text.
+   * Merges a row with the other attempts that have the same text.
    *
-   * @param first the id of the first attempt, which the device may lack
-   * @param candidates the rows that are that attempt or name it, also {@code row}
+   * @param first the id of the first attempt, which may not be stored
+   * @param candidates the rows that are or reference that attempt, including {@code row}
    */
   static FullMessage of(StoredMessage row, Hash first, List<StoredMessage> candidates) {
     List<StoredMessage> all =

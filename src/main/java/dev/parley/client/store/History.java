@@ -1,7 +1,5 @@
 package dev.parley.client.store;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
@@ -35,20 +33,21 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * The messages of all chats. What is stored does not depend on the order of arrival: it keeps every
- * message, whoever wrote it, and readers decide what to show.
+ * A device's local message history. The stored state is independent of arrival order: messages are
+ * stored whoever wrote them, and are filtered when they are read.
  *
- * <p>It erases a text that is deleted or whose timer runs out, with its edits and reactions, and
- * never stores it again. Only its id, author and times stay.
+ * <p>A deleted or expired text is erased with its edits and reactions. A tombstone with its id,
+ * author and times keeps it from being stored again. The methods block.
  */
 public final class History {
 
   private static final int BATCH = 500;
   private static final long MAX_AHEAD_MS = Duration.ofDays(30).toMillis();
 
-  /** Among how many of the newest messages of a kind it looks for one that counts. */
+  /** How many of the newest messages of a kind are searched for a valid one. */
   private static final int NEWEST = 64;
 
   private final DeviceDatabase database;
@@ -63,14 +62,16 @@ public final class History {
     this.maxBytes = maxBytes;
   }
 
-  /** A message that is dated far ahead would stay the newest one of its chat. */
+  /**
+   * Rejects a timestamp far in the future, since such a message would stay the newest of its chat.
+   */
   public static boolean mayKeep(long hlc, long nowMs) {
     return Hlc.physicalMs(hlc) <= nowMs + MAX_AHEAD_MS;
   }
 
   /**
-   * Adds messages of one chat in one transaction, and erases what they delete. Adding a message
-   * twice changes nothing but its stamp.
+   * Adds messages of one chat in one transaction, and applies their deletes. Idempotent, except
+   * that a message's HLC timestamp is updated.
    *
    * @return whether anything has changed
    */
@@ -85,7 +86,7 @@ public final class History {
               .filter(message -> Responses.in(message.posted().content()).isPresent())
               .forEach(this::limitResponses);
           while (hasChanged && database.size() > maxBytes && rows.evict()) {
-            // Each round frees some rows.
+            // The loop condition evicts one batch of rows per iteration.
           }
           return hasChanged;
         });
@@ -95,13 +96,14 @@ public final class History {
     StoredMessage known = rows.get(arrived.chat(), arrived.id());
     StoredMessage message = known == null ? arrived : known.mergedWith(arrived);
     if (known != null && known.posted().hlc() != message.posted().hlc()) {
-      // An event that was under way may bring back a stamp that the node has replaced.
+      // Forces another comparison, since a delayed event may carry an HLC timestamp that the node
+      // has since replaced.
       rows.removeFromInventory(known);
     }
     if (message != known) {
       rows.put(message);
       if (message.kind() == Kind.KEY_REQUEST) {
-        // A user's newest request stands.
+        // Keeps only each user's newest key request.
         rows.newest(message.chat(), Kind.KEY_REQUEST, message.posted().author(), NEWEST).stream()
             .skip(1)
             .forEach(rows::remove);
@@ -123,8 +125,8 @@ public final class History {
   }
 
   /**
-   * Drops an author's replaced and oldest responses to a target once they exceed the limit. Which
-   * ones count does not depend on the order of arrival: whatever a dropped response has replaced is
+   * Drops an author's superseded and oldest responses to a target once they exceed the limit. The
+   * result is independent of arrival order, since anything that a dropped response superseded is
    * older still.
    */
   private void limitResponses(StoredMessage response) {
@@ -138,10 +140,11 @@ public final class History {
     all.stream().filter(one -> !kept.contains(one.id())).forEach(this::remove);
   }
 
-  /** The device may never get a text that was deleted, and its edits have its words too. */
+  /** Removes the edits of a deleted text that may never arrive, since they reveal its content. */
   private void removeDeletedEdits(StoredMessage change, Hash target) {
     Address author = change.posted().author();
-    // Else each of many votes for a poll that comes later would read all the others.
+    // Skips responses: many votes that arrive before their poll would otherwise take quadratic
+    // time.
     if (change.posted().content().type().isResponse()) {
       return;
     }
@@ -158,7 +161,7 @@ public final class History {
     }
   }
 
-  /** Erases a message if the rules say so. Otherwise it notes when to look at it again. */
+  /** Erases a message if it is deleted or expired, and otherwise schedules its next check. */
   private void eraseIfDue(StoredMessage row, ChatFacts facts, long nowMs) {
     FullMessage message = load(row);
     Posted posted = message.posted();
@@ -179,7 +182,7 @@ public final class History {
       erase(message, view.erased());
       return;
     }
-    // A delete may begin to count when the ops arrive that make its author an admin.
+    // A delete may become authorized later, when the ops that make its author an admin arrive.
     long dueMs =
         LongStream.concat(
                 LongStream.of(view.eraseAt()),
@@ -216,7 +219,9 @@ public final class History {
     signed.remove(message.read().message());
   }
 
-  /** Erases the messages whose timer has run out, and whatever else needs no word from a node. */
+  /**
+   * Erases expired messages, and all other due data that needs no fresh group state from a node.
+   */
   public void eraseExpired(Address self, long nowMs) {
 
     signed.removeExpired(nowMs);
@@ -280,24 +285,24 @@ public final class History {
     remove(row);
   }
 
-  /** The message with an id, which may be that of any of its attempts. */
+  /** Finds a message by the id of any of its attempts. */
   public @Nullable FullMessage find(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::load).orElse(null));
   }
 
-  /** The same without its changes, of which there may be many. */
+  /** Like {@link #find}, but does not load the message's changes, which may be many. */
   public @Nullable FullMessage findUnchanged(Hash chat, Hash id) {
     return database.read(
         () -> Optional.ofNullable(anyAttempt(chat, id)).map(this::withAttempts).orElse(null));
   }
 
-  /** Whether the device has a message, also an unreadable or erased one. */
+  /** Whether a message is stored, even as undecryptable or as a tombstone. */
   public boolean has(Hash chat, Hash id) {
     return had(chat, id, Long.MAX_VALUE);
   }
 
-  /** Whether it had the message already at a {@link #lastArrival}. */
+  /** Whether a message was already stored as of a {@link #lastArrival} value. */
   public boolean had(Hash chat, Hash id, long arrival) {
     return rows.had(chat, id, arrival);
   }
@@ -307,7 +312,7 @@ public final class History {
     return row != null ? row : rows.repeatsOf(chat, id).stream().findFirst().orElse(null);
   }
 
-  /** The changes of a message that the device may lack. */
+  /** Returns the changes that target a message, even if that message is not stored. */
   public List<Posted> changesOf(Hash chat, Hash id) {
     return rows.hasChanges(chat, id)
         ? rows.latestChanges(chat, id).stream().map(StoredMessage::posted).toList()
@@ -315,8 +320,8 @@ public final class History {
   }
 
   /**
-   * The ids of all edits by which a message's author has changed it. The replaced ones have its
-   * words too.
+   * Returns the ids of all the author's edits of a message, including superseded ones, which also
+   * reveal its content.
    */
   public List<Hash> editsOf(Hash chat, FullMessage message) {
     return message.ids().stream()
@@ -337,7 +342,7 @@ public final class History {
     Stream.concat(repeats.stream(), Stream.of(row)).forEach(one -> candidates.put(one.id(), one));
     StoredMessage named = rows.get(row.chat(), first);
     if (named != null && (named.firstAttempt() != null || !named.posted().isText())) {
-      // Only a text that is no repeat can be a first attempt.
+      // Merges nothing, since only a text that is not itself a repeat can be a first attempt.
       return new FullMessage(row.posted(), List.of(row), List.of());
     } else if (named != null) {
       candidates.put(first, named);
@@ -384,8 +389,8 @@ public final class History {
   }
 
   /**
-   * The messages of a range that are no changes, each text once. The stream reads them in growing
-   * batches while it is consumed, and holds no lock in between.
+   * Streams the messages of a range, without changes and with repeats merged. They are read lazily
+   * in growing batches, with no lock held in between.
    *
    * @param chat null for all chats
    */
@@ -393,9 +398,7 @@ public final class History {
     return scan(chat, range, row -> true);
   }
 
-  /**
-   * The same for a search: it leaves out the unchanged messages that fail a test, which is faster.
-   */
+  /** Scans a range for a search. For speed, it skips unchanged messages that fail a prefilter. */
   public Stream<FullMessage> scan(
       @Nullable Hash chat, Range range, Predicate<StoredMessage> mayMatch) {
     Iterator<FullMessage> messages =
@@ -423,7 +426,7 @@ public final class History {
         Spliterators.spliteratorUnknownSize(messages, Spliterator.ORDERED), false);
   }
 
-  /** Returns the rest of the range; null at its end. */
+  /** Reads one batch, and returns the remaining range, if any. */
   private @Nullable Range readBatch(
       @Nullable Hash chat,
       Range range,
@@ -480,22 +483,22 @@ public final class History {
     rows.markSeen(chat);
   }
 
-  /** Whether the node has lost one of the user's messages, and refuses to take it back. */
+  /** Whether the node has lost one of the user's messages, and rejects its re-upload. */
   public boolean isUndelivered(FullMessage own) {
     return own.attempts().stream().allMatch(attempt -> signed.isRefused(attempt.read().message()));
   }
 
-  /** A number that grows with each message that is stored. */
+  /** Returns the local sequence number of the most recently stored message. */
   public long lastArrival() {
     return rows.lastArrival();
   }
 
-  /** The highest stamp of all stored messages; 0 if there are none. */
+  /** The highest HLC timestamp of all stored messages; 0 if there are none. */
   public long newestHlc() {
     return rows.newestHlc();
   }
 
-  /** The next of the messages that were stored after a {@link #lastArrival}, the oldest first. */
+  /** Returns the next batch of messages stored after a {@link #lastArrival} value, oldest first. */
   public List<StoredMessage> arrivedAfter(long arrival, Position from) {
     return rows.arrivedAfter(arrival, from, BATCH);
   }

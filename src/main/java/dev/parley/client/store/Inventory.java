@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The positions of the messages that the node has listed and this device has dealt with, whether it
- * has stored them or not. It is what the device compares with the node.
+ * The sync index: the positions of all messages that the node has listed and this device has
+ * processed, even if it did not store them. Its range digests are compared with the node's.
  */
 public final class Inventory {
 
@@ -26,7 +26,7 @@ public final class Inventory {
     this.database = database;
   }
 
-  /** The positions from one on that are before another, the newest first. */
+  /** Returns the positions in {@code [from, before)}, newest first. */
   public List<Position> between(Hash chat, Position from, Position before, int limit) {
     return database.query(
         "SELECT stamp, prefix" + IN_RANGE + " ORDER BY stamp DESC, prefix DESC LIMIT ?",
@@ -39,14 +39,14 @@ public final class Inventory {
         limit);
   }
 
-  /** The hash by which a node sums up a page with these positions, in hex. */
+  /** Computes the digest of a range of positions as a node does, in hex. */
   public static String hashOf(List<Position> newestFirst) {
     ByteBuffer input = ByteBuffer.allocate(newestFirst.size() * 2 * Long.BYTES);
     newestFirst.forEach(one -> input.putLong(one.hlc()).putLong(one.prefix()));
     return HexFormat.of().formatHex(Blake3.hash(input.array()), 0, HASH_BYTES);
   }
 
-  /** Those of some positions that it has. */
+  /** Returns those of the given positions that are in the inventory. */
   public Set<Position> among(Hash chat, Collection<Position> positions) {
     long tag = database.cipher.tag(chat);
     return database.read(
@@ -71,7 +71,8 @@ public final class Inventory {
   }
 
   /**
-   * Takes a page: the node lists nothing else in its range. Returns whether it once listed more.
+   * Replaces a range with the positions that the node lists now. Returns whether any have
+   * disappeared.
    */
   public boolean replace(Hash chat, Position from, Position before, Set<Position> listed) {
     List<Position> gone = new ArrayList<>(between(chat, from, before, Integer.MAX_VALUE));
@@ -89,7 +90,7 @@ public final class Inventory {
         position.column());
   }
 
-  /** Forgets what the node has deleted by now. */
+  /** Removes the positions before the node's retention cutoff. */
   public void removeBefore(Hash chat, Position cutoff) {
     database.update(
         "DELETE FROM inventory WHERE chat = ? AND stamp < ?",

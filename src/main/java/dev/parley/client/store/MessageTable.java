@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The rows of messages, and the queries that find them. {@link History} knows what they mean. */
+/** The SQL queries on the messages table. The logic on top of them is in {@link History}. */
 final class MessageTable {
 
   /** How many changes of one kind by one author are read for a message, the newest ones. */
@@ -50,13 +50,16 @@ final class MessageTable {
             arrival);
   }
 
-  /** The texts that name a first attempt. */
+  /** Returns the repeats that reference a first attempt. */
   List<StoredMessage> repeatsOf(Hash chat, Hash first) {
     return select(
         "WHERE first_attempt = ? ORDER BY stamp LIMIT ?", cipher.tag(chat, first), MAX_REPEATS);
   }
 
-  /** The changes that can decide how a message is shown. A flood of them costs no decryption. */
+  /**
+   * Returns a message's newest changes for each author and kind. The limit is applied in SQL, so a
+   * flood of changes is never decrypted.
+   */
   List<StoredMessage> latestChanges(Hash chat, Hash target) {
     return select(
         """
@@ -98,7 +101,7 @@ final class MessageTable {
         : List.of();
   }
 
-  /** Messages of a chat up to a kind, from one position on and before another. */
+  /** Lists a chat's messages in {@code [from, before)} whose kind is at most {@code last}. */
   List<StoredMessage> list(
       Hash chat, Kind last, Position from, Position before, boolean oldestFirst, int limit) {
     return select(
@@ -114,7 +117,9 @@ final class MessageTable {
         limit);
   }
 
-  /** The same in all chats. */
+  /**
+   * Lists the messages of all chats in {@code [from, before)} whose kind is at most {@code last}.
+   */
   List<StoredMessage> list(
       Kind last, Position from, Position before, boolean oldestFirst, int limit) {
     return select(
@@ -168,12 +173,14 @@ final class MessageTable {
     }
   }
 
-  /** The messages that have to be looked at by now, because they may have to be erased. */
+  /** Returns the messages whose erasure check is due. */
   List<StoredMessage> due(long nowMs) {
     return select("WHERE erase_at <= ?", nowMs);
   }
 
   /**
+   * Schedules the next erasure check of a message.
+   *
    * @param timeMs 0 for never
    */
   void setDue(StoredMessage message, long timeMs) {
@@ -183,7 +190,7 @@ final class MessageTable {
         tag(message));
   }
 
-  /** A number that grows with each message that is stored. */
+  /** Returns the local sequence number of the most recently stored message. */
   long lastArrival() {
     return database.number("SELECT max(arrival) FROM messages");
   }
@@ -205,7 +212,7 @@ final class MessageTable {
         limit);
   }
 
-  /** Takes a message's position out of the inventory, so a page that lists it is taken again. */
+  /** Removes a message's position from the inventory, so that the next sync fetches it again. */
   void removeFromInventory(StoredMessage message) {
     inventory.remove(cipher.tag(message.chat()), message.position());
   }
@@ -262,10 +269,7 @@ final class MessageTable {
     database.update("DELETE FROM messages WHERE id = ?", tag(message));
   }
 
-  /**
-   * Deletes the oldest messages of the chat that takes the most room. Returns false if there are
-   * none.
-   */
+  /** Evicts the oldest messages of the largest chat. Returns false if there are none. */
   boolean evict() {
     return 0
         < database.update(
@@ -287,12 +291,15 @@ final class MessageTable {
     try {
       repairs.forEach(database::change);
     } catch (StorageException e) {
-      // The next query tries again.
+      // Removing damaged rows is best-effort, and the next query tries again.
     }
     return found;
   }
 
-  /** A damaged row must not keep the user from reading the others. */
+  /**
+   * Decrypts a row. A damaged one is skipped and queued for removal, so that the others stay
+   * readable.
+   */
   private @Nullable StoredMessage open(ResultSet row, List<Runnable> repairs) throws SQLException {
     long chat = row.getLong(1);
     long id = row.getLong(2);
@@ -305,7 +312,7 @@ final class MessageTable {
     }
   }
 
-  /** Without its entry in the inventory, the next comparison fetches it again. */
+  /** Deletes a damaged row and its inventory entry, so that the next sync fetches it again. */
   private void removeDamaged(long chat, long id, Position position) {
     database.update("DELETE FROM messages WHERE id = ?", id);
     inventory.remove(chat, position);

@@ -8,9 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * The place of a message in its chat. Nodes sort in the same way, and their cursors are positions.
+ * The sort key of a message in its chat. Nodes use the same order, and their cursors encode
+ * positions.
  *
- * @param prefix the first 8 bytes of the message's id
+ * @param prefix the first 8 bytes of the message's id, which break ties
  */
 public record Position(long hlc, long prefix) implements Comparable<Position> {
 
@@ -33,7 +34,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return unixMs > Hlc.MAX_PHYSICAL_MS ? END : new Position(Hlc.of(Math.max(0, unixMs), 0), 0);
   }
 
-  /** The position just before the messages that a cursor, or an hlc alone, names. */
+  /** Returns the position just before the messages at a cursor or a bare HLC timestamp. */
   public static Position before(String cursor) {
     int dash = cursor.indexOf('-');
     try {
@@ -47,7 +48,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     }
   }
 
-  /** The position just after them. */
+  /** Returns the position just after the messages at a cursor or a bare HLC timestamp. */
   public static Position after(String cursor) {
     Position first = before(cursor);
     return new Position(first.hlc, cursor.contains("-") ? first.prefix | REST : -1).next();
@@ -73,7 +74,10 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return isBefore(other) ? other : this;
   }
 
-  /** SQLite has only signed numbers. This one keeps the order of the bytes. */
+  /**
+   * Returns the prefix with its sign bit flipped, so that SQLite's signed comparison yields the
+   * unsigned order.
+   */
   long column() {
     return prefix ^ Long.MIN_VALUE;
   }
@@ -88,7 +92,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return order == 0 ? Long.compareUnsigned(prefix, other.prefix) : order;
   }
 
-  // Not generated: a short command would spend 20 ms on linking the generated methods.
+  // Handwritten, since linking a record's generated methods would slow down short commands.
   @Override
   public boolean equals(Object other) {
     return other instanceof Position that && compareTo(that) == 0;

@@ -27,7 +27,7 @@ final class RowCipher {
     tags = new SipHash(Hkdf.derive(null, secret, "tags", SipHash.KEY_LENGTH));
   }
 
-  /** A number that stands for some values. Nobody can compute it without the key. */
+  /** Returns a keyed hash of some values, for use as a blind index. */
   long tag(Bytes... values) {
     ByteWriter input = new ByteWriter();
     Stream.of(values).forEach(input::sized);
@@ -35,7 +35,9 @@ final class RowCipher {
   }
 
   /**
-   * @param row the tag of the row, so that the content opens in no other row
+   * Encrypts a row's content.
+   *
+   * @param row the row's tag, which binds the ciphertext to that row
    */
   byte[] seal(long row, byte[] content) {
     byte[] nonce = new byte[NONCE_BYTES];
@@ -43,7 +45,7 @@ final class RowCipher {
     return join(nonce, OneTimeCipher.seal(join(key, nonce), header(row), content));
   }
 
-  /** Throws {@link Malformed} if anything differs from what was sealed. */
+  /** Decrypts a row's content; throws {@link Malformed} if authentication fails. */
   byte[] open(long row, byte @Nullable [] sealed) {
     if (sealed == null || sealed.length < NONCE_BYTES) {
       throw new Malformed("row", "is too short");

@@ -12,10 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The user's recent messages as they were signed, for a node that has lost them. */
+/**
+ * The signed records of the user's recent messages, kept for re-upload to a node that has lost
+ * them.
+ */
 public final class SignedCopies {
 
-  /** A node takes a message back for so long after it was signed. */
+  /** How long after signing a node accepts the re-upload of a message. */
   public static final long KEPT_MS = Duration.ofDays(30).toMillis();
 
   private final DeviceDatabase database;
@@ -24,7 +27,7 @@ public final class SignedCopies {
     this.database = database;
   }
 
-  /** A copy that is stored already gets the new stamp. */
+  /** Stores a signed copy, or updates the HLC timestamp of an existing one. */
   public void put(Message message) {
     long id = tag(message);
     database.update(
@@ -52,7 +55,7 @@ public final class SignedCopies {
         limit);
   }
 
-  /** A damaged copy is left out, since no node would take it. */
+  /** Decrypts a copy. A damaged one is skipped, since no node would accept it. */
   private @Nullable Message open(ResultSet row) throws SQLException {
     try {
       byte[] content = database.cipher.open(row.getLong(1), row.getBytes(2));
@@ -66,7 +69,7 @@ public final class SignedCopies {
     return 1 == database.number("SELECT 1 FROM signed WHERE id = ?", tag(message));
   }
 
-  /** Notes whether the node refuses to take a message back. */
+  /** Records whether the node has rejected a message's re-upload. */
   public void setRefused(Message message, boolean isRefused) {
     database.update(
         "UPDATE signed SET refused = ?1 WHERE id = ?2 AND refused != ?1", isRefused, tag(message));

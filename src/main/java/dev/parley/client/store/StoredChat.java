@@ -11,40 +11,40 @@ import dev.parley.protocol.codec.CborReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a device knows about a chat, beside its messages. Change it only in {@link
- * ChatTable#update}.
- */
+/** The locally stored metadata of a chat. Mutate it only within {@link ChatTable#update}. */
 public final class StoredChat {
 
   public final Recipient recipient;
   public ChatKind kind;
 
-  /** Whether the node lists it as accepted, or the user has written in it. */
+  /** Whether the node lists the chat as accepted, or the user has written in it. */
   public boolean isAccepted;
 
   /** Whether the node has said that the user has left the group, or was removed. */
   public boolean isRemoved;
 
-  /** The hlc up to which the user has read. */
+  /** The HLC timestamp up to which the user has read. */
   public long readPosition;
 
   /** How far the peer of a dialog has read. */
   public @Nullable ReadPosition peerRead;
 
-  /** The newest stamp and the count of unread messages, as the node has last listed them. */
+  /** The newest HLC timestamp and the unread count, from the node's last conversation list. */
   public long listedHlc;
 
   public int listedUnread;
   public boolean isListedUnreadCapped;
 
-  /** The {@link #listedHlc} for which the device has fetched the newest message that people see. */
+  /** The {@link #listedHlc} for which the preview was last fetched. */
   public long previewedHlc;
 
-  /** The stamp of the newest stored message that people see. */
+  /** The HLC timestamp of the newest stored user-visible message. */
   public long activity;
 
-  /** Between these stamps, the device once had all that the node listed. Both are 0 at first. */
+  /**
+   * The range of HLC timestamps that has been fully synced with the node. Both bounds are initially
+   * 0.
+   */
   public long completeFrom;
 
   public long completeTo;
@@ -52,13 +52,12 @@ public final class StoredChat {
   /** Whether the node listed nothing before {@link #completeFrom}. */
   public boolean hasBeginning;
 
-  /** A chat of which the device knows nothing yet. */
   public StoredChat(Recipient recipient) {
     this.recipient = recipient;
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
   }
 
-  /** Notes that the device has all messages between two stamps, unless that leaves a gap. */
+  /** Extends the fully synced range, unless the new range would leave a gap. */
   public void addComplete(long from, long to) {
     if (completeTo == 0 || from <= completeTo) {
       completeFrom = completeTo == 0 ? from : Math.min(from, completeFrom);
@@ -67,14 +66,18 @@ public final class StoredChat {
   }
 
   /**
-   * Whether the device would have got a message with this signed time, if the node had listed it.
+   * Whether a signed time lies within the synced range, so that such a message would have been
+   * fetched had the node listed it.
    */
   public boolean wouldHave(long ts) {
     long marginMs = hasBeginning ? 0 : Limits.MAX_HLC_DISTANCE_MS;
     return completeTo != 0 && Hlc.physicalMs(completeFrom) <= ts - marginMs;
   }
 
-  /** From its first message on, the device has to learn of all changes in the chat. */
+  /**
+   * Starts the synced range at the first stored message, since all later changes must be fetched
+   * from then on.
+   */
   public void addFirst(long hlc) {
     if (completeTo == 0) {
       addComplete(hlc, hlc);
@@ -89,7 +92,7 @@ public final class StoredChat {
             .reduce(activity, Math::max);
   }
 
-  /** Read positions only grow, also if a node has lost some. */
+  /** Advances the peer's read position. It is monotonic, even if a node has lost read marks. */
   public void addPeerRead(@Nullable ReadPosition read) {
     if (read != null && (peerRead == null || read.position() >= peerRead.position())) {
       peerRead = read;

@@ -23,8 +23,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verified message as a device keeps it: decrypted if its key is here, or with its content
- * erased.
+ * A verified message in the local store. It is decrypted if its key is available, or a tombstone if
+ * it was erased.
  */
 public final class StoredMessage {
 
@@ -33,13 +33,16 @@ public final class StoredMessage {
   private static final int SHARED = 2;
   private static final int FIRST_REASON = 3;
 
-  /** What a row is for. The database has the ordinal. */
+  /** The category of a row. The ordinals are persisted, so do not reorder the constants. */
   enum Kind {
-    /** People see it. */
+    /** A user-visible message. */
     SHOWN,
-    /** It sets the timer of a dialog, which people see too. */
+    /** A change of a dialog's timer, which is also user-visible. */
     TIMER,
-    /** A message between clients, or one that may be a change once its key is here. */
+    /**
+     * A control message between clients, or an undecryptable message that may turn out to be a
+     * change.
+     */
     CONTROL,
     CHANGE,
     KEY_REQUEST
@@ -68,7 +71,7 @@ public final class StoredMessage {
     this.isLate = isLate;
   }
 
-  /** A message that has just arrived. Its ciphertext is kept only if it is undecrypted. */
+  /** Wraps a newly arrived message. The ciphertext is kept only if it could not be decrypted. */
   public static StoredMessage of(ReadMessage read, long nowMs) {
     Message message = read.message();
     Hash first =
@@ -81,7 +84,6 @@ public final class StoredMessage {
     return read;
   }
 
-  /** The message as the rules see it. */
   public Posted posted() {
     return posted;
   }
@@ -102,17 +104,17 @@ public final class StoredMessage {
     return firstAttempt;
   }
 
-  /** Whether it came after the user had read the chat beyond its place. */
+  /** Whether the message arrived after the user had already read past its position. */
   public boolean isLate() {
     return isLate;
   }
 
-  /** Whether it is a reaction, an edit or a delete. */
+  /** Whether this message modifies another, as a reaction, an edit or a delete does. */
   public boolean isChange() {
     return kind() == Kind.CHANGE;
   }
 
-  /** Whether it is of a kind that people see. */
+  /** Whether this message is of a user-visible kind. */
   public boolean isShown() {
     return kind() == Kind.SHOWN || kind() == Kind.TIMER;
   }
@@ -124,13 +126,13 @@ public final class StoredMessage {
     } else if (type.isChange()) {
       return Kind.CHANGE;
     } else if (type == Content.Type.TIMER) {
-      // A group's timer is in its ops.
+      // Timer messages apply only in dialogs, since a group's timer is set by ops.
       return read.isSilent() || read.message().kind() != ChatKind.DM ? Kind.CONTROL : Kind.TIMER;
     }
     return read.isSilent() ? Kind.CONTROL : Kind.SHOWN;
   }
 
-  /** Whether it waits for its key, or asks for the keys of this device. */
+  /** Whether this message is waiting for its key, or is a key request. */
   boolean needsKeys() {
     return read.awaitsKey() || kind() == Kind.KEY_REQUEST;
   }
@@ -139,15 +141,15 @@ public final class StoredMessage {
     return new StoredMessage(read, posted.receivedAt(), posted.erased(), firstAttempt, true);
   }
 
-  /** The same message without its text and its control. */
+  /** Returns the tombstone of this message, without its text and control field. */
   public StoredMessage erase(Posted.Erased rest) {
     return new StoredMessage(
         read.withoutContent(), posted.receivedAt(), rest, firstAttempt, isLate);
   }
 
   /**
-   * What to store when the same message comes again: the form that says more, with the new stamp.
-   * What is erased stays so. Returns this object if nothing changes.
+   * Merges a duplicate of this message: prefers the decrypted form, adopts the new HLC timestamp,
+   * and never restores erased content. Returns this instance if nothing changes.
    */
   StoredMessage mergedWith(StoredMessage again) {
     boolean isOpened =

@@ -20,12 +20,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * One pass over a chat, from the newest message to the oldest. It skips the parts that are equal at
- * the node and on this device, and fetches the others. Each step takes one request for messages.
+ * One sync pass over a chat, from the newest message to the oldest. It compares the node's range
+ * digests with the local {@link Inventory}, fetches the ranges that differ, and passes the verified
+ * messages to {@link Ingest}. Each step makes one request for messages. Not thread-safe; the
+ * methods block.
  */
 public final class CatchUp {
 
-  /** A hostile node could send pages without a message for ever. */
+  /** Bounds the steps without progress, since a malicious node could return empty pages forever. */
   private static final int MAX_EMPTY_STEPS = 8;
 
   private final DeviceSync sync;
@@ -35,16 +37,16 @@ public final class CatchUp {
   private final long sinceMs;
   private final long connection;
 
-  /** What the node has compared, and this pass has not reached yet. The newest first. */
+  /** The node's range digests that this pass has not processed yet, newest first. */
   private final Deque<Part> parts = new ArrayDeque<>();
 
   private final List<Rejected> rejected = new ArrayList<>();
   private final Set<Address> authors = new HashSet<>();
 
-  /** Nothing before it is compared or fetched. */
+  /** The lower bound of the pass. Nothing before it is compared or fetched. */
   private Position floor;
 
-  /** The device has all that the node lists from here on. */
+  /** The position from which on the device has all messages that the node lists. */
   private Position reached = Position.END;
 
   private long newestListed;
@@ -78,12 +80,12 @@ public final class CatchUp {
     return covers(Position.START);
   }
 
-  /** The messages of its pages that have failed the verification. */
+  /** Returns the fetched messages that failed verification. */
   public List<Rejected> rejected() {
     return rejected;
   }
 
-  /** The authors of the messages that it has stored since the last call. */
+  /** Returns the authors of the messages stored since the last call. */
   public List<Address> drainAuthors() {
     List<Address> taken = List.copyOf(authors);
     authors.clear();
@@ -91,9 +93,9 @@ public final class CatchUp {
   }
 
   /**
-   * Takes a step towards a position that it does not cover yet.
+   * Advances the pass towards a position, by comparing digests or fetching a page.
    *
-   * @param limit the most messages to fetch
+   * @param limit the maximum number of messages to fetch
    */
   public void step(Position target, int limit) {
     Position before = reached;
@@ -109,7 +111,10 @@ public final class CatchUp {
     }
   }
 
-  /** A page tells why the node has refused to compare. */
+  /**
+   * Whether the next step compares digests. After a refused comparison it fetches a page instead,
+   * whose error gives the reason.
+   */
   boolean needsComparing(Position target) {
     return !isRefused
         && parts.isEmpty()
@@ -165,7 +170,7 @@ public final class CatchUp {
   }
 
   /**
-   * Fetches the next page, without comparing first. That of a dialog also has the peer's read
+   * Fetches the next page without comparing digests. A dialog's page also carries the peer's read
    * position.
    */
   public void fetch(int limit) {
@@ -218,8 +223,8 @@ public final class CatchUp {
             stored -> {
               boolean isAtBeginning = isDone() && sinceMs == 0;
               if (isAtBeginning && stored.completeTo < from.hlc()) {
-                // The node's list now begins after what the device had, so no pass can close the
-                // gap.
+                // The node's history now begins after the synced range, so the gap can never be
+                // closed.
                 stored.completeTo = 0;
               }
               stored.addComplete(from.hlc(), Math.max(1, newestListed));

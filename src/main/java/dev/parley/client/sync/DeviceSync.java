@@ -39,15 +39,19 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** Brings records into a device's store, and back to a node that has lost them. Thread-safe. */
+/**
+ * Syncs a device's store with its node in both directions. Live events, acknowledged sends and
+ * {@link CatchUp} passes are stored through {@link Ingest}. {@link Reupload} restores the records
+ * that the node has lost. Thread-safe; the methods block.
+ */
 public final class DeviceSync {
 
   private static final int MAX_CHATS = 16_384;
   private static final Backoff REUPLOAD_BACKOFF = new Backoff(2_000, 600_000);
 
   /**
-   * Behind a load balancer, the node that has confirmed a message can fail while the stream goes
-   * on.
+   * The delay before checking that a sent message is still stored. Behind a load balancer, the node
+   * that acknowledged it can fail without interrupting the event stream.
    */
   private static final long CHECK_AFTER_WRITE_MS = Duration.ofMinutes(1).toMillis();
 
@@ -61,11 +65,11 @@ public final class DeviceSync {
   private final Address self;
   private final LostJoins lostJoins;
 
-  /** The connection of the event stream during which the device had all new messages of a chat. */
+  /** For each chat, the event stream connection during which it was up to date. */
   private final Map<Recipient, Long> current =
       Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
-  /** Counts the plans to hand back. Only the latest one runs. */
+  /** A generation counter for scheduled re-uploads, so that only the latest one runs. */
   private final AtomicLong plans = new AtomicLong();
 
   private final AtomicBoolean isCheckPlanned = new AtomicBoolean();
@@ -82,17 +86,17 @@ public final class DeviceSync {
     this.lostJoins = new LostJoins(client, api, storage);
   }
 
-  /** Begins a pass over a chat. It asks for the ops of a group that the device lacks. */
+  /** Starts a sync pass over a chat, fetching the ops of an unknown group first. */
   public CatchUp catchUp(Recipient chat) {
     return catchUp(chat, 0);
   }
 
-  /** The same for the messages from a time on. */
+  /** Starts a sync pass over a chat's messages since a time. */
   public CatchUp catchUp(Recipient chat, long sinceMs) {
     return new CatchUp(this, chat, sinceMs);
   }
 
-  /** Takes the first step of many passes, with one request for up to 256 of them. */
+  /** Runs the first digest comparison of many passes, batching up to 256 in one request. */
   public void compareAll(List<CatchUp> passes, BiConsumer<CatchUp, RuntimeException> failed) {
     Deque<CatchUp> left =
         passes.stream()
@@ -116,9 +120,9 @@ public final class DeviceSync {
   }
 
   /**
-   * Where the messages begin that a node lists to the user: at its cutoff or, in a group without
-   * history, a day before the user's first join. That margin covers texts and joins that were dated
-   * by a wrong clock.
+   * Returns the lower bound for syncing a chat: the retention cutoff or, in a group without
+   * history, a day before the user's first join. That margin covers texts and joins from skewed
+   * clocks.
    */
   Position floorOf(Recipient chat) {
     Position cutoff = Position.atTime(cutoffMs());
@@ -158,8 +162,8 @@ public final class DeviceSync {
   }
 
   /**
-   * Runs a request that only members of a chat may make. If the user was removed, it notes that. If
-   * the node has lost her join, it tries to repair that first.
+   * Runs a request that requires membership. If the node has lost the user's join, tries to repair
+   * that first. If the user was removed, records that.
    */
   public <T> T inGroup(Recipient chat, Supplier<T> request) {
     try {
@@ -180,7 +184,7 @@ public final class DeviceSync {
   }
 
   /**
-   * Whether a node refuses the user in a chat only because it has lost her join of it, or of the
+   * Whether a refusal is only due to the node having lost the user's join of the chat or the
    * network.
    */
   public boolean isLostJoin(Recipient chat, ApiException refusal) {
@@ -193,8 +197,8 @@ public final class DeviceSync {
   }
 
   /**
-   * Whether a node that refuses the user has only lost her join of the network, so that it is worth
-   * asking again. If so, it tries her link.
+   * Whether a refusal is worth retrying, because the node has merely lost the user's join of the
+   * network. If so, tries the stored invite link.
    */
   public boolean mayBeAdmitted(Throwable failure) {
     Hash network = lostJoins.network().orElse(null);
@@ -210,9 +214,7 @@ public final class DeviceSync {
     return true;
   }
 
-  /**
-   * Keeps the link by which the user has joined a group or the network, in case a node loses that.
-   */
+  /** Stores the invite link by which the user has joined, in case a node loses the join. */
   public void joined(LinkPreview.Destination to, JoinLink link) {
     lostJoins.remember(to, link);
   }
@@ -228,7 +230,7 @@ public final class DeviceSync {
     current.put(chat, connection);
   }
 
-  /** Stores a message that has come as an event. */
+  /** Decrypts and stores a message from a live event. */
   public void arrived(Recipient chat, Message message) {
     long connection = client.connection();
     boolean isCurrent = connection != 0 && current.getOrDefault(chat, 0L) == connection;
@@ -244,7 +246,7 @@ public final class DeviceSync {
         });
   }
 
-  /** Stores a message that a node has just confirmed. */
+  /** Stores a sent message that a node has just acknowledged. */
   public void sent(Recipient chat, Message message) {
     ingest.ingestDecrypted(
         chat,
@@ -268,7 +270,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Stores an op that has come as an event. In an accepted group, it fetches the op's past. */
+  /** Stores an op from a live event. In an accepted group, also fetches its ancestors. */
   public void arrived(GroupChangeImpl change) {
     MemberOp op = change.op();
     Recipient group = new Recipient.Group(op.chat());
@@ -287,13 +289,14 @@ public final class DeviceSync {
     boolean isWanted =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;
     if (isWanted && !hasParents) {
-      // The device can hand an op back only with its past. What it cannot get holds up no event.
+      // Fetches the ancestors, which a re-upload of the op needs. A failure must not stall the
+      // event stream.
       await(
           (change.isOfNetwork() ? client.keyChanges() : client.readGroup(op.chat()))
               .otherwiseEmpty());
     }
     if (hasRefused) {
-      // The op may make the node take what it has refused.
+      // The new op may make the node accept a re-upload that it has rejected.
       scheduleReupload(0, 0);
     }
   }
@@ -311,7 +314,7 @@ public final class DeviceSync {
     }
   }
 
-  /** Notes a read position of the user that a node has. */
+  /** Stores a read position of the user that a node already has. */
   public void markRead(Recipient chat, long position) {
     long possible = Math.min(position, Hlc.of(plain.nowMs() + Limits.MAX_DRIFT_MS, 0));
     storage
@@ -330,7 +333,7 @@ public final class DeviceSync {
   }
 
   /**
-   * Asks the node which records it lacks, and hands them back. Returns whether it has taken all.
+   * Re-uploads the records that the node is missing. Returns whether it has accepted all of them.
    */
   public boolean reupload() {
     hasRefused = !reupload.offerAll();
@@ -338,8 +341,8 @@ public final class DeviceSync {
   }
 
   /**
-   * Does that in the background after a new connection, again and again until the node has taken
-   * all.
+   * Starts a background re-upload after a new connection, and retries with backoff until the node
+   * has accepted everything.
    */
   public void connected() {
     scheduleReupload(0, 0);
@@ -367,7 +370,7 @@ public final class DeviceSync {
             });
   }
 
-  /** The user's conversations as the node lists them, for one call. */
+  /** Starts a single-use fetch of the node's conversation list. */
   public Listing listing() {
     return new Listing(this);
   }

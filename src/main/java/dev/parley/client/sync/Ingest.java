@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one way in for messages. Whether they come from an event, from a page or from the user, they
- * are decrypted and stored here. Taking a message twice changes nothing. Thread-safe.
+ * The single entry point for messages into the local store, whether they come from a live event, a
+ * fetched page or the user's own send. It decrypts them, and updates the history, the inventory and
+ * the chat's metadata in one transaction. Idempotent and thread-safe; the methods block.
  */
 final class Ingest {
 
@@ -42,7 +43,7 @@ final class Ingest {
   }
 
   /**
-   * Stores verified messages of a chat, and enters them in its inventory.
+   * Decrypts and stores verified messages of a chat, and adds them to its inventory.
    *
    * @param inTransaction runs last in the same transaction
    * @return whether the store has changed
@@ -52,7 +53,7 @@ final class Ingest {
         chat, records.isEmpty() ? List.of() : await(client.openAll(chat, records)), inTransaction);
   }
 
-  /** The same for messages that are decrypted already. */
+  /** Like {@link #take}, for messages that are already decrypted. */
   boolean ingestDecrypted(
       Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
@@ -71,7 +72,8 @@ final class Ingest {
                   .add(
                       chat.chat(self),
                       opened.stream().map(read -> Position.of(read.record())).toList());
-              // Before the history, which erases the copy of a text with the text.
+              // Stores the signed copies first, so that the history erases them together with any
+              // deleted text.
               kept.stream()
                   .map(ReadMessage::record)
                   .filter(record -> isOwnAndRecent(record, nowMs))
@@ -138,12 +140,14 @@ final class Ingest {
         && text.hlc() < Math.min(chat.completeTo, chat.readPosition);
   }
 
-  /** Nodes drop the message that sets a dialog's timer, so the user's devices share it. */
+  /**
+   * Copies a dialog's timer into the shared settings, since its message will expire on the nodes.
+   */
   private void shareTimer(Recipient chat, List<ReadMessage> messages) {
     long nowMs = client.plain().nowMs();
     boolean hasTimer =
         messages.stream().anyMatch(read -> read.message().type() == Content.Type.TIMER.number());
-    // Strangers must not be able to fill the map.
+    // Only for accepted dialogs, so that strangers cannot fill up the shared settings.
     if (hasTimer
         && chat instanceof Recipient.Peer peer
         && storage.shared().read().isAccepted(chat, 0)) {
@@ -153,8 +157,8 @@ final class Ingest {
   }
 
   /**
-   * Decrypts the stored messages whose keys have come. That also tells the exchange of keys which
-   * ones are still missing, and who is asking for some.
+   * Decrypts the stored messages whose keys have arrived. This also reports the still missing keys
+   * and the stored key requests to the key exchange.
    *
    * @return whether the store has changed
    */
@@ -184,7 +188,10 @@ final class Ingest {
     return hasChanged;
   }
 
-  /** The key of an expired message is no longer requested, but may have come anyway. */
+  /**
+   * Whether to retry decryption. An expired message is retried only if its key has arrived, so that
+   * the key is not requested again.
+   */
   private boolean isWorthDecrypting(ReadMessage read) {
     return !hasExpired(read.record())
         || read.isKeyMissing() && !client.openOffline(read.record()).isKeyMissing();

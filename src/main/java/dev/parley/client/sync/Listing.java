@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Listing {
 
-  /** For how many chats one listing fetches pages, and how many pages for each. */
+  /** Limits the search for previews: the chats per listing, and the pages per chat. */
   private static final int MAX_SEARCHED_CHATS = 32;
 
   private static final int MAX_STEPS = 4;
@@ -70,15 +70,17 @@ public final class Listing {
   }
 
   /**
-   * Lists the requests, and then the accepted conversations. In the other order, both lists would
-   * lack a request that is accepted meanwhile. Returns false if the node has more accepted ones.
+   * Lists the message requests, and then the accepted conversations. The reverse order would miss a
+   * request that is accepted in between. Returns false if the node has more accepted conversations.
    */
   public boolean fetchBoth(int maxAccepted, int maxRequests) {
     fetch(InboxFilter.REQUESTS, maxRequests);
     return fetch(InboxFilter.ACCEPTED, maxAccepted);
   }
 
-  /** Returns whether the node has lost the user's read position. */
+  /**
+   * Stores a row of the node's list. Returns whether the node has lost the user's read position.
+   */
   private boolean store(Conversation row) {
     listed.put(row.recipient(), row);
     StoredChat before = storage.chats().get(row.recipient());
@@ -109,7 +111,7 @@ public final class Listing {
     return listed.values();
   }
 
-  /** Brings the ops of a group up to date. That finds out if the user is no longer in it. */
+  /** Fetches a group's new ops, which also detects that the user is no longer a member. */
   public void fetchOps(Recipient.Group group) {
     GroupState state = sync.inGroup(group, () -> await(sync.client.groupState(group.chat())));
     if (!has(group)
@@ -120,10 +122,9 @@ public final class Listing {
   }
 
   /**
-   * Makes sure that the store has the newest message of a listed chat that people see, with its
-   * changes.
+   * Ensures that a chat's newest user-visible message and its changes are stored.
    *
-   * @param newestShown finds its position in the store; null if there is none
+   * @param newestShown looks up that message's position in the store
    */
   public void fetchPreview(Recipient chat, Supplier<@Nullable Position> newestShown) {
     StoredChat known = storage.chats().get(chat);
@@ -148,8 +149,8 @@ public final class Listing {
   }
 
   /**
-   * The node's newest record is a change or a message between clients, or was too long for its
-   * list.
+   * Pages back to find a preview, when the newest record is a change or a control message, or was
+   * too long for the node's list.
    */
   private boolean search(Recipient chat, Supplier<@Nullable Position> newestShown) {
     if (++searchedChats > MAX_SEARCHED_CHATS) {

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Notices that a node has lost a join of the user, and tries the link again by which she came, or
- * joins a listed group again. If the link has ended, the device of an admin can hand her join back.
+ * Detects that a node has lost one of the user's joins, and rejoins by the stored invite link or
+ * the group's listing. If the link has ended, an admin's device can re-upload the join.
  * Thread-safe.
  */
 final class LostJoins {
@@ -61,7 +61,10 @@ final class LostJoins {
         .map(url -> JoinLink.parse(new String(url.view(), StandardCharsets.UTF_8)));
   }
 
-  /** The user's network, also if the node has lost her join before the device could read it. */
+  /**
+   * Returns the id of the user's network, even if the node lost the join before the device could
+   * read the roster.
+   */
   Optional<Hash> network() {
     return Optional.ofNullable(client.knownNetwork())
         .or(
@@ -71,12 +74,18 @@ final class LostJoins {
                     .map(id -> Hash.of(id.view())));
   }
 
-  /** Somebody who was removed must not come back because a later restore has forgotten that. */
+  /**
+   * Deletes the stored link, so that a removed user does not rejoin if a later restore loses the
+   * removal.
+   */
   void forget(Hash chat) {
     links.child(chat.toHex()).update(old -> Bytes.EMPTY);
   }
 
-  /** Whether the node knows of no later removal, although the user's ops say that she is in. */
+  /**
+   * Whether a refusal indicates a lost join: the local ops make the user a member, and the node
+   * knows of no later removal.
+   */
   boolean isLost(Hash chat, ApiException refusal) {
     if (ApiException.isWaiting(refusal)) {
       // The node may have lost the approval.
@@ -93,7 +102,7 @@ final class LostJoins {
         && (!knowsRemoval || refusal.code().equals("not_member") && isAddMissing(chat, adds));
   }
 
-  /** Those that hold, and those that have come as an event before their past. */
+  /** Returns the user's effective adds, and those that arrived as events before their ancestors. */
   private List<Hash> ownAdds(Hash chat, GroupState known) {
     Address self = client.plain().address();
     List<MemberOp> ops = client.knownGroupOps(chat);
@@ -109,7 +118,10 @@ final class LostJoins {
         .toList();
   }
 
-  /** A node that is behind may know an earlier removal and lack the add that followed. */
+  /**
+   * Whether the node is missing the user's add. A lagging node may have an earlier removal, but not
+   * the add that followed.
+   */
   private boolean isAddMissing(Hash group, List<Hash> adds) {
     Hash create =
         client.knownGroupOps(group).stream()
@@ -119,11 +131,11 @@ final class LostJoins {
             .key();
     Set<Hash> missing =
         api.missing("ops", Stream.concat(Stream.of(create), adds.stream()).distinct().toList());
-    // Of a purged group it lacks all ops.
+    // If even the create op is missing, the group has been purged.
     return missing.isEmpty() ? isMemberAgain(group) : !missing.contains(create);
   }
 
-  /** The add may have come back since the refusal. */
+  /** Checks the membership again, since the add may have been re-uploaded after the refusal. */
   private boolean isMemberAgain(Hash group) {
     try {
       await(client.plain().groups().members(group, 1, null));
@@ -136,7 +148,7 @@ final class LostJoins {
     }
   }
 
-  /** Returns whether the user is in again. */
+  /** Tries to rejoin a chat, and returns whether that succeeded. */
   boolean tryLink(Hash chat) {
     GroupState known = client.knownGroupState(chat);
     if (known != null && known.requireGroup().isListed()) {
@@ -150,7 +162,8 @@ final class LostJoins {
       await(LinkClient.of(client.plain()).joinAgain(link.get(), this::isStillMember));
       return true;
     } catch (LinkRefusedException e) {
-      // An unknown link may be lost too, and come back with the ops that the members hand back.
+      // Keeps a link that the node does not know: it may be lost too, and return when members
+      // re-upload their ops.
       if (e.reason() != LinkRefusedException.Reason.UNKNOWN) {
         forget(chat);
       }
@@ -158,7 +171,10 @@ final class LostJoins {
     }
   }
 
-  /** She may have left the group by whose link she came into the network. */
+  /**
+   * Whether to rejoin a link's group as well. The user may have joined the network by it, and left
+   * the group since.
+   */
   private boolean isStillMember(Hash group) {
     GroupState known = client.knownGroupState(group);
     return linkOf(group).isPresent()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Decides which ops of a group a device hands back to a node, and in which order. */
+/** Selects and orders the ops of a group that a device re-uploads to a node. */
 final class OpsToReupload {
 
   private final GroupState state;
@@ -28,11 +28,11 @@ final class OpsToReupload {
   }
 
   /**
-   * The missing ops that a node would take, each after its past. A node takes a join from a member
-   * only together with an admin's op that names it, so such ops form one unit.
+   * Returns the missing ops that a node would accept, in topological order. A node accepts a join
+   * from a member only together with an admin's op that references it, so such ops form one unit.
    *
-   * @param isAdmin whether the user is an admin of this group or of the network, who may hand back
-   *     any join
+   * @param isAdmin whether the user is an admin of this group or of the network, and so may
+   *     re-upload any join
    */
   static List<List<MemberOp>> of(GroupState state, List<MemberOp> missing, boolean isAdmin) {
     OpsToReupload plan = new OpsToReupload(state, missing);
@@ -52,7 +52,10 @@ final class OpsToReupload {
     return state.limitedOps().contains(op.key());
   }
 
-  /** Lists ops, each after its missing ancestors. A chain can be too long for a recursion. */
+  /**
+   * Sorts ops topologically, including their missing ancestors. Iterative, since a long chain would
+   * overflow the stack.
+   */
   private List<MemberOp> withAncestors(List<MemberOp> ops) {
     List<MemberOp> ordered = new ArrayList<>();
     for (Deque<MemberOp> stack = new ArrayDeque<>(ops); !stack.isEmpty(); ) {
@@ -70,7 +73,10 @@ final class OpsToReupload {
     return ordered;
   }
 
-  /** A join follows only its link's add, so it can wait for the first op that names it. */
+  /**
+   * Groups each join with the first op that references it. A join depends only on its link's add,
+   * so it can be deferred.
+   */
   private List<List<MemberOp>> inUnits(List<MemberOp> ordered) {
     Map<Hash, MemberOp> joins = new LinkedHashMap<>();
     ordered.stream().filter(this::isJoin).forEach(join -> joins.put(join.key(), join));

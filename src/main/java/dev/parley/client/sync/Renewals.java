@@ -30,11 +30,15 @@ final class Renewals {
   private static final int PAGE = 50;
 
   /**
-   * A hostile node could send pages for ever. Within the default quota, no member fills so many.
+   * Bounds the pagination against a malicious node. No member can fill this many pages within the
+   * default quota.
    */
   private static final int MAX_PAGES = 50_000;
 
-  /** The most that is kept of one pin's renewals. Only its author's records count towards this. */
+  /**
+   * The maximum size of the renewals kept for one pin. Only records by the pinned text's author
+   * count towards it.
+   */
   private static final int MAX_BYTES = 16_000_000;
 
   private static final int RECORD_BYTES = 512;
@@ -90,8 +94,8 @@ final class Renewals {
   }
 
   /**
-   * Keeps the pinned text and its edits. No node has admitted the record in a renewal, so a removed
-   * key could have signed it, for example as a delete.
+   * Keeps only the pinned text and its edits. No node has authorized the record inside a renewal,
+   * so a removed key could have signed it, for example as a delete.
    */
   static List<ReadMessage> textAndEdits(Hash pin, List<ReadMessage> renewed) {
     return renewed.stream()

@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests by which a device lists, compares and hands back records. It verifies a message only
- * when asked to, since the device has most of those that a node lists.
+ * The HTTP requests by which a device lists, compares and re-uploads records. Signatures are
+ * verified lazily, since the device already has most of the listed messages.
  */
 final class ReplicaApi {
 
@@ -45,7 +45,7 @@ final class ReplicaApi {
 
   static final int MAX_PAGE = 500;
 
-  /** More than a node has for one request. */
+  /** A sanity limit on range digests, above what a node returns for one request. */
   private static final int MAX_PARTS = 2_000;
 
   private static final int MAX_ASKED = 2_000;
@@ -58,10 +58,10 @@ final class ReplicaApi {
     this.client = client;
   }
 
-  /** A message as a node has listed it. */
+  /** An unverified message from a node's listing. */
   record Listed(JsonObject json) {
 
-    /** The position that the node claims for it. */
+    /** Returns the message's position as the node claims it. */
     @Nullable Position position() {
       try {
         return Position.of(
@@ -87,13 +87,11 @@ final class ReplicaApi {
     }
   }
 
-  /** All that a node lists from one position on and before another. */
+  /** All messages that a node lists in {@code [from, before)}. */
   record Page(
       List<Listed> messages, Position from, Position before, @Nullable ReadPosition peerRead) {}
 
-  /**
-   * @param floor the page reaches back to it at most
-   */
+  /** Fetches the newest messages in {@code [floor, before)}. */
   Page page(Recipient chat, Position floor, Position before, int limit) {
     String query = SignedRequests.page(limit, cursorOf(before)) + "&from_ts=" + floor.timeMs();
     return await(
@@ -115,7 +113,10 @@ final class ReplicaApi {
     return before.equals(Position.END) ? null : before.toString();
   }
 
-  /** Where a page or a part begins. Without {@code next}, it reaches back to the floor. */
+  /**
+   * Returns the lower bound of a page or a digest range, which is the floor if the response has no
+   * {@code next}.
+   */
   private static Position startOf(JsonObject json, Position floor, Position before) {
     Position start =
         json.getString("next") == null ? floor : Position.before(json.getString("next"));
@@ -133,15 +134,19 @@ final class ReplicaApi {
   }
 
   /**
-   * @param ops the cursor of the group's ops that the device has; null not to ask about them
+   * A request for the digests of a chat's range.
+   *
+   * @param ops the device's cursor in the group's ops, to also check for new ones
    */
   record Query(Recipient chat, Position floor, Position before, @Nullable String ops) {}
 
-  /** The messages from one position on that are before another, as the node has summed them up. */
+  /** The node's count and digest of the messages in {@code [from, before)}. */
   record Part(Position from, Position before, int count, String hash) {}
 
   /**
-   * @param parts the newest first; none if the node refuses the chat
+   * The node's digests for one chat.
+   *
+   * @param parts newest first; empty if the node denies access to the chat
    */
   record Comparison(List<Part> parts, boolean hasNewOps) {}
 
@@ -230,7 +235,7 @@ final class ReplicaApi {
   }
 
   /**
-   * Those of some records that the node lacks.
+   * Returns the ids of the records that the node is missing.
    *
    * @param kind {@code ops} or {@code messages}
    */
@@ -251,9 +256,9 @@ final class ReplicaApi {
   }
 
   /**
-   * Hands records back, and returns the code of each that the node has refused.
+   * Re-uploads records, and returns the error code of each rejected one.
    *
-   * @param units the records of each go into the same request
+   * @param units groups of records that must go into the same request
    */
   Map<Hash, String> reupload(String kind, List<List<JsonObject>> units) {
     Map<Hash, String> refused = new HashMap<>();

@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the records back that a node lacks, for example after a restore from a backup: the ops that
- * this device has, and the user's own recent messages. Thread-safe.
+ * Re-uploads records that a node is missing, for example after a restore from a backup: the ops on
+ * this device, and the user's own recent messages. Thread-safe.
  */
 final class Reupload {
 
-  /** After these answers, a record is not offered again. */
+  /** The error codes of permanent rejections, after which a record is not offered again. */
   private static final Set<String> FINAL = Set.of("purged", "erased", "expired", "malformed");
 
   private static final int BATCH = 1_000;
@@ -46,10 +46,13 @@ final class Reupload {
     this.self = client.plain().address();
   }
 
-  /** Returns false if the node has refused something for now. */
+  /**
+   * Re-uploads the missing records of all chats. Returns false if some were rejected and should be
+   * retried.
+   */
   synchronized boolean offerAll() {
     List<Hash> groups = new ArrayList<>();
-    // The roster comes first, since it says who may do what in the network.
+    // The roster comes first, since the authorization of all other records depends on it.
     Optional.ofNullable(client.knownNetwork()).ifPresent(groups::add);
     sync.storage.chats().all().stream()
         .filter(chat -> chat.kind != ChatKind.DM)
@@ -59,7 +62,8 @@ final class Reupload {
   }
 
   /**
-   * The same for one chat in which the node lists less than it did. A failure here stops no reader.
+   * Re-uploads the records of one chat in which the node has lost messages. Best-effort, so that
+   * reads still succeed.
    */
   synchronized void offer(Recipient chat) {
     try {

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words with which all forms of the terminal show what a message says. */
+/** Renders message content as text, for all terminal commands. */
 public final class ContentText {
 
   public static final String MISSING = "A message is missing here";
@@ -76,7 +76,7 @@ public final class ContentText {
     return count.own() ? '[' + label + ']' : label;
   }
 
-  /** Stands for the text of a deleted message. */
+  /** Returns the placeholder for a deleted message. */
   public static String deleted(Address author, Address by, Function<Address, String> name) {
     return by.equals(author) ? "[deleted]" : "[deleted by an admin: " + name.apply(by) + ']';
   }
@@ -99,7 +99,7 @@ public final class ContentText {
 
   /** Describes a reaction, a vote, an edit, a delete or a new timer. The result is not escaped. */
   public static String change(ChatMessage change, Function<Address, String> name) {
-    // A delete that nodes carry out is never encrypted.
+    // A delete with an erase directive is never encrypted, since nodes must read it.
     boolean erases = !ChatMessages.read(change).record().directive().erases().isEmpty();
     String remark = erases ? "" : ChatMessages.remark(change);
     return name.apply(change.author())
@@ -127,10 +127,10 @@ public final class ContentText {
   }
 
   /**
-   * Stands for texts in a row whose keys are missing.
+   * Returns one placeholder for consecutive messages whose keys are missing.
    *
-   * @param last the last of them
-   * @param hasMore whether there may be more of them, which are not loaded
+   * @param last the last of these messages
+   * @param hasMore whether more of them may exist outside the loaded page
    */
   public static String undecrypted(ChatMessage last, int count, boolean hasMore) {
     String messages =

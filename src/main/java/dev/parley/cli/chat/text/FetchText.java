@@ -7,10 +7,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says how far the device is with fetching all messages. */
+/** Describes the progress of the history download. */
 public final class FetchText {
 
-  /** A search does not mention what may have been written in this time since a fetch. */
+  /**
+   * A search does not warn about unfetched new messages if the last fetch is more recent than this.
+   */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
   private FetchText() {}
@@ -29,7 +31,7 @@ public final class FetchText {
         .formatted(TimeText.date(period.from()), TimeText.date(period.to()));
   }
 
-  /** What a search can't find, although events bring the new messages. */
+  /** Describes the gaps in the stored history, which a search cannot cover. */
   public static List<String> gaps(FetchProgress now) {
     List<String> lines = new ArrayList<>();
     if (now.reached() != null) {
@@ -43,7 +45,7 @@ public final class FetchText {
     return lines;
   }
 
-  /** What the search of a command has not seen. */
+  /** Describes the history that a search command has not covered. */
   public static List<String> notSearched(FetchProgress now, Instant time) {
     List<String> lines = gaps(now);
     String advice = "`parley chat fetch` gets the rest.";

@@ -3,10 +3,10 @@ package dev.parley.cli.chat.text;
 import dev.parley.cli.shell.Printable;
 import java.util.List;
 
-/** The words for a group's description, its history setting and its pinned messages. */
+/** Formats a group's description, history setting and pinned messages. */
 public final class GroupInfoText {
 
-  /** It stands before the time of a message, where no text can imitate it. */
+  /** The label of a pinned message. It precedes the time, where message text cannot spoof it. */
   public static final String PINNED = "[pinned] ";
 
   private GroupInfoText() {}

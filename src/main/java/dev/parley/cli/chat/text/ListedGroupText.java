@@ -20,7 +20,10 @@ public final class ListedGroupText {
     return typed.contains("#join=") || typed.contains("://");
   }
 
-  /** Anybody can choose any title, so it must be unique, and a title never stands for an id. */
+  /**
+   * Finds a listed group by id or title. Titles can be spoofed, so a match must be unique, and an
+   * id is never matched against titles.
+   */
   public static GroupListing find(List<GroupListing> all, String typed) {
     boolean isId = typed.matches("\\p{XDigit}{64}");
     List<GroupListing> found =

@@ -22,7 +22,7 @@ public record MessageLines(
     Address self, Function<Address, String> name, Function<ChatMessage, String> save) {
 
   /**
-   * The lines of several messages. One below the user's last message says that it was read.
+   * Renders messages as lines, with a read receipt below the user's last one.
    *
    * @param hasEarlier whether the chat has messages before these
    */
@@ -52,7 +52,10 @@ public record MessageLines(
     return lines;
   }
 
-  /** A quote, a gap, options and reactions have lines of their own, which a text cannot imitate. */
+  /**
+   * Renders one message. Quotes, gaps, poll options and reactions get separate lines, which message
+   * text cannot spoof.
+   */
   public List<String> of(String prefix, ChatMessage entry) {
     List<String> lines = new ArrayList<>();
     if (entry.missingBefore()) {

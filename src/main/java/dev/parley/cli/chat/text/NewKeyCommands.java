@@ -32,7 +32,10 @@ public final class NewKeyCommands {
     return client.keyChanges().offeredIn(((Recipient.Group) open).chat());
   }
 
-  /** A line for each offer in a chat, with the command that accepts it. It never fails. */
+  /**
+   * Returns a notice for each pending key change in a chat, with the command that accepts it. Never
+   * fails.
+   */
   public static Future<List<String>> notices(
       ChatClientImpl client, Recipient open, Function<NewKey, String> command) {
     return offered(client, open)

@@ -7,7 +7,7 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 
-/** The texts with which the terminal reports what has happened. */
+/** The status and error notices of the terminal chat. */
 public final class Notices {
 
   public static final String NOT_MEMBER = "You are no longer in this group.";

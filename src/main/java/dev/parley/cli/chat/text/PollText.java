@@ -19,7 +19,7 @@ public final class PollText {
 
   private PollText() {}
 
-  /** The remark after the question. */
+  /** Returns the label that follows a poll's question and describes its kind. */
   public static String kind(Poll poll, Function<Instant, String> time) {
     Poll.Event event = poll.event();
     if (event == null) {
@@ -31,8 +31,8 @@ public final class PollText {
   }
 
   /**
-   * A line for each option, and one below it with its voters. An option ends its line, so that its
-   * words cannot pass for a count or a name.
+   * Renders a line for each option, and one for its voters. The option's text comes last, so that
+   * it cannot spoof a count or a name.
    */
   public static List<String> lines(Poll poll, Votes votes, Function<Address, String> name) {
     List<String> lines = new ArrayList<>();
@@ -50,7 +50,7 @@ public final class PollText {
     return lines;
   }
 
-  /** Says what the author of a vote has done, without the subject. */
+  /** Describes a vote as a phrase that follows the voter's name. */
   public static String describe(Content.Vote vote) {
     return vote.options().isEmpty()
         ? "took a vote back"

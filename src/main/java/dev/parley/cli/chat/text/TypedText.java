@@ -24,15 +24,15 @@ public record TypedText(Markup markup, List<String> warnings) {
 
   public static final String ALL = "all";
 
-  /** A way to write a user after the at sign. */
+  /** A string that mentions a user when it follows an at sign. */
   private record Label(String text, Address user) {}
 
   /**
-   * Finds {@code @name}, {@code @address} and {@code @all}, except in code. Of two names that both
-   * fit, the longer one counts.
+   * Finds {@code @name}, {@code @address} and {@code @all}, except in code. The longest matching
+   * name wins.
    *
-   * @param members those who can be mentioned: the members of a group, or the peer of a dialog
-   * @param name the name of a member
+   * @param members the users who can be mentioned: a group's members, or a dialog's peer
+   * @param name returns the name of a member
    */
   public static TypedText of(
       String text,
@@ -66,7 +66,7 @@ public record TypedText(Markup markup, List<String> warnings) {
         warnings.stream().distinct().toList());
   }
 
-  /** Whether the members of the chat are needed for a text. */
+  /** Whether a text may contain a mention, so that the chat's members must be loaded. */
   public static boolean mayMention(String text) {
     return text.indexOf('@') >= 0;
   }
@@ -87,7 +87,7 @@ public record TypedText(Markup markup, List<String> warnings) {
     return labels;
   }
 
-  /** Whether a name would catch the mentions of everybody, or those of an address. */
+  /** Whether a name would hijack the mention of everybody, or of an address. */
   private static boolean isReserved(String name) {
     return name.matches("(?is)all(\\W.*)?|0x\\p{XDigit}{40}.*");
   }
