@@ -133,12 +133,12 @@ final class Reupload {
   private boolean offerMessages(List<Message> copies, Set<Hash> missing) {
     SignedCopies signed = sync.storage.signed();
     // The user may have deleted a text since its copy was read.
-    List<List<JsonObject>> missingOps =
+    List<List<JsonObject>> units =
         copies.stream()
             .filter(copy -> missing.contains(copy.key()) && signed.has(copy))
             .map(copy -> List.of(RecordJson.message(copy)))
             .toList();
-    Map<Hash, String> refused = sync.api.reupload("messages", missingOps);
+    Map<Hash, String> refused = sync.api.reupload("messages", units);
 
     sync.storage.write(
         () -> {
