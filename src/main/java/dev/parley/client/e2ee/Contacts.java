@@ -151,7 +151,7 @@ final class Contacts {
     return names;
   }
 
-  /** Those of the users who are marked as bots; see {@link #profiles}. */
+  /** Returns the users who are marked as bots; see {@link #profiles}. */
   Set<Address> bots(Collection<Address> users) {
     return botsAmong(profiles(users));
   }

@@ -112,7 +112,7 @@ public record ReadMessage(Message message, Message record, Protection protection
         || isForDevices();
   }
 
-  /** Whether the message is undecrypted because the device lacks its key. */
+  /** Whether the message is undecryptable because its key is missing. */
   public boolean isKeyMissing() {
     return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
   }

@@ -76,8 +76,7 @@ final class VerifiedGroups {
   }
 
   /**
-   * Stores verified ops of one group without resolving it, unless the device lacks the op that
-   * created it.
+   * Stores verified ops of one group without resolving it, provided that its create op is known.
    */
   synchronized void add(List<MemberOp> ops) {
     Hash chat = ops.get(0).chat();

@@ -105,8 +105,8 @@ final class ListReader {
   }
 
   /**
-   * Those of the candidates who are members. The list is ordered by address, so each request starts
-   * at the next candidate, and a large group costs at most one request for each of them.
+   * Returns the candidates who are members. The member list is ordered by address, so each request
+   * seeks to the next candidate, and a large group costs at most one request per candidate.
    */
   Set<Address> membersAmong(Hash chat, Collection<Address> candidates) {
     Set<Address> found = new HashSet<>();

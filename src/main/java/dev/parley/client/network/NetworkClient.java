@@ -173,7 +173,7 @@ public final class NetworkClient {
         () -> !lists.membersAmong(lists.requireNetwork().id(), Set.of(address)).isEmpty());
   }
 
-  /** Those of the keys who are people of the network; none at a local or open node. */
+  /** Returns the keys that belong to people in the network; none at a local or open node. */
   public Future<Set<Address>> peopleAmong(Collection<Address> keys) {
     List<Address> copy = List.copyOf(keys);
     return procedures.call(
