@@ -131,7 +131,8 @@ test('a colleague’s group stays among the chats when the colleague’s account
 
   const chat = await openGroup(pia, id);
   await until(() => chat.withoutAdmin.value, 'the offer to carry on');
-  assert.deepEqual(pia.requests.value, []);
+  // The device stores the removal a moment before the replacement.
+  await eventually(() => assert.deepEqual(pia.requests.value, []));
   await Promise.all([otto, pia].map(closeTabs));
 });
 
