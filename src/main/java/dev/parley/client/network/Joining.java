@@ -137,13 +137,19 @@ final class Joining {
   }
 
   private long post(@Nullable Destination network, @Nullable Destination group, Role role) {
-    try {
-      List<MemberOp> ops =
-          Stream.of(network, group).filter(Objects::nonNull).map(to -> add(to, role)).toList();
-      return await(
-          newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::hlc));
-    } catch (ApiException e) {
-      throw explained(e);
+    for (boolean isRetry = false; ; isRetry = true) {
+      try {
+        List<MemberOp> ops =
+            Stream.of(network, group).filter(Objects::nonNull).map(to -> add(to, role)).toList();
+        return await(
+            newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::hlc));
+      } catch (ApiException e) {
+        // The ops keep their signed time across transport retries, so a long delay makes them
+        // stale.
+        if (isRetry || !e.code().equals("stale_timestamp")) {
+          throw explained(e);
+        }
+      }
     }
   }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.parley.client.ClientOptions;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
@@ -15,6 +17,7 @@ import dev.parley.client.chat.GroupUpdates;
 import dev.parley.client.network.LinkRefusedException.Reason;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLinks;
+import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -24,8 +27,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +86,23 @@ class LinkClientTest {
     Recipient chat = new Recipient.Group(group);
 
     assertThat(await(mara.fromCoMembers(List.of(chat)))).containsOnly(chat);
+  }
+
+  @Test
+  void a_join_whose_signature_has_become_stale_is_signed_again() {
+    JoinLink link = groupLink(LinkOptions.GROUP);
+    AtomicLong lagMs = new AtomicLong();
+    SigningKey mara = SigningKey.random();
+    ParleyClientImpl client =
+        ParleyClientImpl.blocking(
+            ClientOptions.of(link.node(), mara)
+                .withClock(
+                    () -> Instant.ofEpochMilli(ada.encrypted().plain().nowMs() - lagMs.get())));
+
+    // The predicate runs between the preview and the signing.
+    await(LinkClient.of(client).joinAgain(link, chat -> lagMs.addAndGet(60_000) > 0));
+
+    assertThat(members()).contains(mara.address());
   }
 
   @Test
