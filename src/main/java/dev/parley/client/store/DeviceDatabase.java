@@ -1,5 +1,7 @@
 package dev.parley.client.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteErrorCode;
-import static java.util.Objects.requireNonNull;
 
 /**
  * One connection to SQLite, which is opened when it is first needed. Thread-safe, and several

@@ -1,5 +1,7 @@
 package dev.parley.client.store;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
@@ -33,7 +35,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * A device's local message history. The stored state is independent of arrival order: messages are
