@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a write. */
 @Stable

@@ -4,15 +4,21 @@ import dev.parley.libp2p.keys.PeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who becomes a peer of a host that is not open to all. Each new connection, dialled or
- * accepted, is a {@link Guest} until the reception admits it. Called on the host's loop.
+ * Access control for a private host. Each new connection, inbound or outbound, is a {@link Guest}
+ * until this policy admits it. Called on the host's event loop.
  */
 public interface AdmissionPolicy {
 
-  /** The only protocol of guests, in both directions. The host must have a handler for it. */
+  /**
+   * Returns the only protocol allowed on unadmitted connections. The host must have a handler for
+   * it.
+   */
   String protocol();
 
-  /** Whether a peer may be admitted. Other guests are few, and never take the place of this one. */
+  /**
+   * Whether a peer is eligible for admission. Ineligible guests have few slots, and never evict an
+   * eligible one.
+   */
   boolean expects(PeerId peer);
 
   /** Why the host must not dial now; null if it may. */
@@ -20,6 +26,6 @@ public interface AdmissionPolicy {
     return null;
   }
 
-  /** Called before the guest's first stream. */
+  /** Called for each new unadmitted connection, before its first stream. */
   void arrived(Guest guest);
 }

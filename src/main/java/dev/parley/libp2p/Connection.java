@@ -7,13 +7,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection to a peer with a proven identity; it carries many streams. Only for the loop's
- * thread.
- */
+/** An authenticated, multiplexed connection to a peer. Confined to the host's event loop. */
 public interface Connection {
 
-  /** The proven identity of the other side. */
+  /** Returns the authenticated id of the remote peer. */
   PeerId remotePeer();
 
   PublicKey remoteKey();
@@ -22,29 +19,29 @@ public interface Connection {
 
   Multiaddr remoteAddress();
 
-  /** Whether this host dialled. */
+  /** Whether the connection is outbound. */
   boolean isInitiator();
 
-  /** When it was opened, in the loop's {@link Loop#now()}. */
+  /** Returns when the connection was opened, by {@link Loop#now()}. */
   long openedAt();
 
   /** The round trip in milliseconds as last measured, -1 before the first measurement. */
   long roundTripMillis();
 
   /**
-   * Opens a stream in the first of the protocols that the other side speaks. With a single protocol
-   * the stream is usable at once, without waiting for the answer; a refusal resets it.
+   * Opens a stream with the first of these protocols that the peer supports. A single protocol is
+   * negotiated optimistically: the stream is usable immediately, and is reset if the peer rejects
+   * it.
    */
   Future<Stream> open(List<String> protocols);
 
-  /** The streams that are open now. */
   List<Stream> streams();
 
-  /** What the peer said of itself; null until it has. */
+  /** Returns the peer's identify information, once it has arrived. */
   @Nullable PeerInfo info();
 
   boolean isClosed();
 
-  /** Says goodbye and closes; the reason is for logs. */
+  /** Closes the connection gracefully. The reason is only logged. */
   Future<Void> close(String reason);
 }

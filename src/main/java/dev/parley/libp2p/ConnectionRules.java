@@ -20,7 +20,7 @@ public record ConnectionRules(
     List<PeerId> allowedPeers,
     List<PeerId> deniedPeers) {
 
-  /** Allows everybody. */
+  /** Rules that allow all peers and networks. */
   public static final ConnectionRules NONE =
       new ConnectionRules(List.of(), List.of(), List.of(), List.of());
 
@@ -52,7 +52,7 @@ public record ConnectionRules(
     return !deniedPeers.contains(peer) && !isUnlisted(peer);
   }
 
-  /** Whether there is a list of allowed peers, and this peer is not in it. */
+  /** Whether a non-empty allowlist excludes this peer. */
   public boolean isUnlisted(PeerId peer) {
     return !allowedPeers.isEmpty() && !allowedPeers.contains(peer);
   }

@@ -1,15 +1,14 @@
 package dev.parley.libp2p;
 
 /**
- * How a host dials.
- *
- * @param parallel how many peers are dialled at a time
- * @param queued how many more may wait in the queue
+ * The dialer's limits and timeouts.
+ * @param parallel the maximum number of concurrent dials
+ * @param queued the capacity of the dial queue
  * @param addresses how many addresses of a peer are tried
- * @param timeoutMillis how long a dial may take, the handshake and all addresses together
- * @param staggerMillis how long one address is tried before the next is tried in parallel
- * @param firstBackoffMillis the pause after a failed dial; it doubles with each failure
- * @param longestBackoffMillis the longest pause
+ * @param timeoutMillis the timeout of a dial, including all addresses and the handshake
+ * @param staggerMillis the delay before the next address is tried in parallel
+ * @param firstBackoffMillis the backoff after a failed dial, which doubles with each failure
+ * @param longestBackoffMillis the maximum backoff
  */
 public record DialOptions(
     int parallel,

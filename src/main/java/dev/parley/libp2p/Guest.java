@@ -10,15 +10,15 @@ public interface Guest {
 
   Connection connection();
 
-  /** Starts the limits of time and bytes again, for a guest that has brought something useful. */
+  /** Resets the time and byte limits of an unadmitted connection that has made progress. */
   void renew();
 
-  /** Makes the guest a peer, if the reception still expects it. */
+  /** Admits the connection as a peer, if the admission policy still allows it. */
   void admit();
 
   /**
-   * Admits the guest when it opens a stream in another protocol. One side must wait like this: a
-   * stream that it opened could arrive before the other side has admitted it.
+   * Admits the connection when the peer opens a stream in another protocol. One side must wait like
+   * this, or its streams could arrive before the other side has admitted it.
    */
   void admitOnFirstUse();
 

@@ -37,7 +37,7 @@ public interface Host {
   /** Connects to an address. If it ends in {@code /p2p/…}, only that peer is accepted. */
   Future<Connection> connect(Multiaddr address);
 
-  /** The connection that new streams to a peer use. */
+  /** Returns the connection on which new streams to a peer are opened. */
   @Nullable Connection connection(PeerId peer);
 
   /** All connections. A peer may have two for a few seconds. */
@@ -62,10 +62,7 @@ public interface Host {
 
   void removeListener(PeerListener listener);
 
-  /**
-   * Protects the connections of a peer from being closed when there are too many, until every tag
-   * is removed.
-   */
+  /** Exempts a peer's connections from trimming, until all its tags are removed. */
   void protect(PeerId peer, String tag);
 
   void unprotect(PeerId peer, String tag);
@@ -79,18 +76,19 @@ public interface Host {
   /** Replaces the allow and deny lists, and closes the connections that they exclude. */
   void rules(ConnectionRules rules);
 
-  /** Makes each later connection a {@link Guest} at first. Call it before the host listens. */
+  /**
+   * Sets the admission policy, under which each new connection starts as a {@link Guest}. Call it
+   * before the host listens.
+   */
   void reception(AdmissionPolicy reception);
 
   /**
-   * Also accepts the links of a listener that the transport did not open, with the same limits. The
-   * host announces its addresses, and closes it.
-   *
-   * @param open creates the listener, given the handler of its links
+   * Adds an external listener, whose connections are subject to the usual limits. The host
+   * announces its addresses, and closes it.
+   * @param open creates the listener, given the handler for its connections
    */
   <T extends Transport.Listener> T listen(Function<Consumer<RawConnection>, T> open);
 
-  /** Current numbers and counters. */
   HostStats stats();
 
   /** Closes all connections and stops listening. */

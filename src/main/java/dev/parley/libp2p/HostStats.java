@@ -48,7 +48,7 @@ public record HostStats(
     PENDING,
     /** The handshake failed or took too long. */
     HANDSHAKE,
-    /** The other side expected another peer and left. */
+    /** The dialer expected another peer id, and disconnected. */
     UNEXPECTED,
     /** A peer has too many open streams. */
     STREAMS,

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Creates hosts. */
+/** The factory for libp2p hosts. */
 public final class Libp2p {
 
   private Libp2p() {}
@@ -66,13 +66,13 @@ public final class Libp2p {
             });
   }
 
-  /** Starts a host on another transport. */
+  /** Starts a host on a custom transport. */
   public static Future<Host> host(
       Loop loop, Transport transport, Security security, HostOptions options) {
     return host(loop, transport, security, options, host -> {});
   }
 
-  /** Starts a host on another transport; {@code prepare} runs before it listens. */
+  /** Starts a host on a custom transport; {@code prepare} runs before it listens. */
   public static Future<Host> host(
       Loop loop,
       Transport transport,

@@ -3,22 +3,20 @@ package dev.parley.libp2p;
 import dev.parley.libp2p.keys.PeerId;
 import org.jspecify.annotations.Nullable;
 
-/** A failure between two peers, with a reason for programs and a message for people. */
+/** A libp2p failure, with a machine-readable reason and a human-readable message. */
 public final class Libp2pException extends RuntimeException {
 
-  /** The kind of failure. */
   public enum Reason {
-    /** Nobody answered, or the connection was lost. */
+    /** The peer did not respond, or the connection was lost. */
     UNREACHABLE,
-    /** The time limit was reached. */
     TIMEOUT,
-    /** The other side is another peer, or cannot prove its identity. */
+    /** The remote peer has an unexpected id, or failed authentication. */
     IDENTITY,
     /** The two sides have no protocol in common. */
     UNSUPPORTED,
-    /** The other side broke the rules of the protocol. */
+    /** The remote peer violated the protocol. */
     VIOLATION,
-    /** This host reached a limit. */
+    /** This host reached a resource limit. */
     LIMIT,
     /** This host's rules or a ban exclude the peer. */
     DENIED,
@@ -50,13 +48,13 @@ public final class Libp2pException extends RuntimeException {
     this.answered = answered;
   }
 
-  /** Another peer answered than the one that was dialled. */
+  /** Returns the failure of a dial that reached an unexpected peer id. */
   public static Libp2pException anotherPeer(PeerId answered, PeerId expected) {
     String message = answered + " is there, not " + expected;
     return new Libp2pException(Reason.IDENTITY, message, null, answered);
   }
 
-  /** The host has dialled one of its own addresses. */
+  /** Returns the failure of a dial that reached this host itself. */
   public static Libp2pException itself(PeerId self) {
     return new Libp2pException(Reason.IDENTITY, "the host reached itself", null, self);
   }
@@ -65,7 +63,7 @@ public final class Libp2pException extends RuntimeException {
     return reason;
   }
 
-  /** The peer that answered in place of the one that was dialled. */
+  /** Returns the unexpected peer id that the dial reached. */
   public @Nullable PeerId answered() {
     return answered;
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
  */
 public interface Loop extends Executor {
 
-  /** Runs a task on the loop, after what it is doing now. Safe from any thread. */
+  /** Queues a task on the event loop. Thread-safe. */
   @Override
   void execute(Runnable task);
 
@@ -20,12 +20,12 @@ public interface Loop extends Executor {
   /** Runs a task once, on the loop, after a delay. Safe from any thread. */
   Timer schedule(long delayMillis, Runnable task);
 
-  /** Runs a task again and again, the first time after one period. */
+  /** Runs a task periodically, starting after one period. */
   default Timer every(long periodMillis, Runnable task) {
     return new PeriodicTask(this, periodMillis, task);
   }
 
-  /** A task that runs only when it was asked for. Use it on the loop. */
+  /** Creates an on-demand timer for a task. Use it only on the event loop. */
   default Alarm alarm(Runnable task) {
     return new Alarm((delayMillis, ring) -> schedule(delayMillis, ring)::cancel, task);
   }
@@ -33,13 +33,13 @@ public interface Loop extends Executor {
   /** Monotonic milliseconds from an arbitrary start. */
   long now();
 
-  /** Milliseconds since 1970, as the host's clock has them. */
+  /** Returns the host's wall clock, in Unix milliseconds. */
   long wallClock();
 
   /** A secure random source; seeded in simulations. */
   Random random();
 
-  /** A scheduled task. */
+  /** A handle for cancelling a scheduled task. */
   interface Timer {
 
     void cancel();

@@ -2,7 +2,7 @@ package dev.parley.libp2p;
 
 import dev.parley.libp2p.keys.PeerId;
 
-/** Is notified on the host's loop when peers connect and disconnect. */
+/** A listener for peer connections and disconnections, called on the host's event loop. */
 public interface PeerListener {
 
   /** The first connection to a peer was opened. */
@@ -11,7 +11,7 @@ public interface PeerListener {
   /** A peer reported its protocols and addresses, or changed them. */
   default void identified(Connection connection, PeerInfo info) {}
 
-  /** A peer dialled this host and proved its id, but the rules or a ban keep it out. */
+  /** Called when the connection rules or a ban reject an authenticated inbound peer. */
   default void refused(PeerId peer) {}
 
   /** The last connection to a peer was closed. */

@@ -14,22 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
 
-  /** The protocol that both sides agreed on. */
+  /** Returns the negotiated protocol. */
   String protocol();
 
   Connection connection();
 
-  /** Whether this host opened it. */
+  /** Whether this host opened the stream. */
   boolean isInitiator();
 
-  /** Ends the writing direction; the other side may continue to write. */
+  /** Half-closes the stream; the peer may continue to write. */
   @Override
   Future<Void> end();
 
   /** Aborts both directions. */
   void reset();
 
-  /** Called once when both directions have closed; the cause is null if both ended in order. */
+  /**
+   * Sets the handler that is called once both directions have closed. The cause is null after a
+   * graceful close.
+   */
   Stream closeHandler(Handler<@Nullable Throwable> handler);
 
   @Override

@@ -29,10 +29,9 @@ public record DemosServerOptions(
     implements Extension {
 
   /**
-   * What both servers store, as in {@link MailOptions}.
-   *
-   * @param letters how long messages are kept, delivered or not
-   * @param log how long the audit log is kept; zero for ever
+   * The retention and size limits of the mail store, as in {@link MailOptions}.
+   * @param letters the retention of messages, delivered or not
+   * @param log the retention of the audit log; zero for unlimited
    */
   public record MailRetention(
       Duration letters, Duration log, int boxLimit, int conversationLimit, int nameLimit) {
@@ -50,7 +49,7 @@ public record DemosServerOptions(
     }
   }
 
-  /** Neither of the servers. */
+  /** Options with both Demos servers disabled. */
   public static final DemosServerOptions NONE =
       new DemosServerOptions(null, null, MailRetention.DEFAULT);
 
@@ -91,7 +90,7 @@ public record DemosServerOptions(
     return new DemosServers(vertx, this, options, key, meters);
   }
 
-  /** The limits of the servers that run. */
+  /** Returns the socket limits of the enabled servers. */
   private Stream<SocketLimits> limits() {
     return Stream.concat(
         Stream.ofNullable(signaling).map(server -> server.sockets().limits()),

@@ -20,7 +20,9 @@ record AddressProof(boolean listener, byte[] prover, byte[] verifier) {
     return new Proof(listener, address, key.sign(SigningString.PLAIN, text(address)));
   }
 
-  /** Verifies the signature. It may load a native library, so it is not for an event loop. */
+  /**
+   * Verifies an address proof. It may load a native library, so do not call it on an event loop.
+   */
   boolean holds(Proof proof) {
     return proof.listener() == listener
         && new Signatures(Secp256k1.load())

@@ -5,10 +5,12 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
 import io.vertx.core.buffer.Buffer;
 
-/** The control messages between two Parleys, beside text. Numbers are big endian. */
+/**
+ * The control messages that two Parley peers exchange in addition to text. Numbers are big-endian.
+ */
 sealed interface ControlMessage {
 
-  /** The first control message, sent once the other side is known to be a Parley. */
+  /** The first control message, sent once the peer is known to run Parley. */
   record Hello() implements ControlMessage {}
 
   record Proof(boolean listener, Address address, Signature signature) implements ControlMessage {}
@@ -41,7 +43,7 @@ sealed interface ControlMessage {
     }
   }
 
-  /** The encoding: a type, fixed fields, then the rest. */
+  /** The wire format of control messages: a type, fixed-size fields, and a variable-length tail. */
   final class Encoding {
 
     private static final int RESERVED_HELLO_BYTES = 9;

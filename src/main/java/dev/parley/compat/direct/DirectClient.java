@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
-/** Connects to a listening program. */
+/** Opens direct sessions to a listening p2p-chat or Parley peer. */
 public final class DirectClient {
 
   private static final int MAX_ADDRESSES = 8;
@@ -72,7 +72,7 @@ public final class DirectClient {
     return new DirectException("cannot connect to " + address + ": " + reason(failure), failure);
   }
 
-  /** The message without the address that Netty adds. */
+  /** Returns a connection error's message, without the address that Netty appends. */
   private static String reason(Throwable failure) {
     String words = DirectHandshake.words(failure);
     int address = words.indexOf(": ");

@@ -2,11 +2,14 @@ package dev.parley.compat.direct;
 
 /** How a session ended. */
 public enum DirectEnd {
-  /** This side closed it. */
+  /** This side closed the session. */
   LEFT(true, "the session was closed"),
-  /** The other side closed it. */
+  /** The peer closed the session. */
   PEER_LEFT(true, "the other side closed the connection"),
-  /** The connection ended without the goodbye that a Parley always sends. */
+  /**
+   * The connection ended without the close message that Parley always sends, so data may be
+   * truncated.
+   */
   NO_GOODBYE(false, "the connection was cut: what the other side said last may be missing"),
   CUT_OFF(false, "the connection ended in the middle of a message"),
   RESET(false, "the connection was reset"),
@@ -27,7 +30,6 @@ public enum DirectEnd {
     return orderly;
   }
 
-  /** The description for the user. */
   public String text() {
     return text;
   }

@@ -3,12 +3,12 @@ package dev.parley.compat.direct;
 import dev.parley.protocol.Address;
 
 /**
- * The events of a session. Texts and names come from the other side: remove control characters
- * before showing them on a terminal.
+ * The events of a direct session. Texts and names are untrusted: remove control characters before
+ * showing them on a terminal.
  */
 public sealed interface DirectEvent {
 
-  /** A line of text. It begins with a name that the other side chose, unproven. */
+  /** A line of text. It begins with a name that the peer chose, which is not authenticated. */
   record Line(String text) implements DirectEvent {}
 
   /**
@@ -18,10 +18,10 @@ public sealed interface DirectEvent {
    */
   record Damaged(String what, int unreported) implements DirectEvent {}
 
-  /** Frames of the other side that didn't arrive. */
+  /** A gap in the sequence numbers shows that some of the peer's frames were lost. */
   record Missing(long frames) implements DirectEvent {}
 
-  /** The other side is a Parley: it supports address proofs and the safety code. */
+  /** The peer runs Parley, and so supports address proofs and the safety code. */
   record ParleyFound() implements DirectEvent {}
 
   /** The other side has proven that it holds an address. */

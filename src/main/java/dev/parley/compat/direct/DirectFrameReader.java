@@ -39,7 +39,7 @@ final class DirectFrameReader {
     to = kept;
   }
 
-  /** The next bytes; null if there are too few. */
+  /** Consumes this many bytes; returns null if they have not all arrived. */
   byte @Nullable [] take(int count) {
     if (available() < count) {
       return null;
@@ -62,7 +62,7 @@ final class DirectFrameReader {
     return take(length);
   }
 
-  /** The size of the buffer. */
+  /** Returns the buffer's capacity. */
   int room() {
     return bytes.length;
   }

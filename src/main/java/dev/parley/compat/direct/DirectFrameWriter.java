@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
-/** Encrypts and sends frames, with a limit for what the other side hasn't read. */
+/** Encrypts and sends frames, with a limit on the bytes queued for a slow peer. */
 final class DirectFrameWriter {
 
   private final NetSocket socket;
@@ -46,7 +46,6 @@ final class DirectFrameWriter {
             + DirectSession.MAX_TEXT);
   }
 
-  /** Stops sending. */
   void end() {
     ended = true;
   }

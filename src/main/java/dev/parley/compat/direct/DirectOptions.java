@@ -5,22 +5,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Options of a session.
- *
- * @param identity a key whose address is proven to the other side, if that is a Parley
+ * The options of a direct session.
+ * @param identity the key with which to authenticate to a peer that runs Parley
  */
 public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, Limits limits) {
 
-  /** Proves no address. */
+  /** The default options, for an anonymous session. */
   public static final DirectOptions DEFAULT =
       new DirectOptions(Optional.empty(), Deadlines.DEFAULT, Limits.DEFAULT);
 
   /**
-   * Timeouts for the other side.
-   *
-   * @param keyExchange for the connection, and then for the other side's key
+   * The timeouts of a direct session.
+   * @param keyExchange for connecting, and then for receiving the peer's key
    * @param frame for a frame, from its first byte to its last
-   * @param silence after which a silent Parley counts as dead; it gets pings before
+   * @param silence the idle timeout of a Parley peer, which is pinged first
    */
   public record Deadlines(Duration keyExchange, Duration frame, Duration silence) {
     public static final Deadlines DEFAULT =
@@ -28,13 +26,12 @@ public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, 
   }
 
   /**
-   * Limits for the other side.
-   *
-   * @param damaged frames, then the session ends
-   * @param unread queued bytes for a slow reader; then sending fails
-   * @param unmarked frames without numbers; then the session ends
-   * @param sessions the most sessions of a server; further ones are refused
-   * @param keyExchanges the most key exchanges at a time; the oldest is dropped
+   * The resource limits of direct sessions.
+   * @param damaged the corrupt frames after which a session ends
+   * @param unread the bytes queued for a slow reader, beyond which sending fails
+   * @param unmarked the frames without sequence numbers after which a session ends
+   * @param sessions the concurrent sessions of a server; further ones are rejected
+   * @param keyExchanges the concurrent key exchanges; beyond it the oldest is dropped
    */
   public record Limits(int damaged, int unread, int unmarked, int sessions, int keyExchanges) {
     public static final Limits DEFAULT = new Limits(100, 1024 * 1024, 1 << 16, 64, 16);

@@ -61,8 +61,7 @@ public final class DirectServer {
       return;
     }
     if (exchanging.size() >= options.limits().keyExchanges()) {
-      // Honest clients send their key within a round trip, so the oldest is the least likely one to
-      // be honest.
+      // Evict the oldest handshake, since honest clients send their key within a round trip.
       exchanging.remove().close();
     }
     exchanging.add(socket);

@@ -24,8 +24,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encrypted session with a p2p-chat or another Parley. Reading starts when a handler is set. Any
- * thread may call; events come on the session's context.
+ * An encrypted direct session with a p2p-chat or Parley peer. Reading starts when a handler is set.
+ * Thread-safe; events are delivered on the session's context.
  */
 public final class DirectSession {
 
@@ -107,7 +107,7 @@ public final class DirectSession {
     return onContext(() -> writer.write(NonceSequence.TEXT, text));
   }
 
-  /** Stops the events; backpressure then stops the other side. */
+  /** Pauses event delivery, which applies backpressure to the peer. */
   public void pause() {
     onContext(this::pauseReading);
   }
@@ -153,7 +153,7 @@ public final class DirectSession {
     }
     control(new Goodbye());
     writer.end();
-    // A timeout, in case the other side doesn't read.
+    // Force the close after a timeout, in case the peer has stopped reading.
     long timeoutTimer = vertx.setTimer(CLOSE_TIMEOUT_MILLIS, id -> shut(DirectEnd.LEFT));
     closed.future().onComplete(end -> vertx.cancelTimer(timeoutTimer));
     socket.end().onComplete(end -> finish(DirectEnd.LEFT));
@@ -283,7 +283,7 @@ public final class DirectSession {
       return;
     }
     if (control instanceof Ping ping) {
-      // Pings of a slow reader aren't answered.
+      // Skip the pong while the write queue is full.
       if (!writer.isFull()) {
         control(new Pong(ping.number()));
       }
@@ -294,7 +294,7 @@ public final class DirectSession {
     }
   }
 
-  /** Sends a control message; fails if the other side is not a Parley. */
+  /** Sends a control message; fails unless the peer runs Parley. */
   Future<Void> control(ControlMessage control) {
     return classifier.isMarked()
         ? writer.write(NonceSequence.CONTROL, control.encode())
@@ -311,7 +311,7 @@ public final class DirectSession {
     return vertx;
   }
 
-  /** Closes the session at once. */
+  /** Closes the session immediately, without waiting for pending writes. */
   void shut(DirectEnd end) {
     if (!closed.future().isComplete()) {
       finish(end);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Detects damaged, replayed and reflected frames. */
 final class FrameClassifier {
 
-  /** What is wrong with a frame. */
+  /** Why a frame is rejected. */
   enum Flaw {
     TOO_SHORT("too short to be one"),
     UNREADABLE("damaged, or not by the other side"),
@@ -43,7 +43,7 @@ final class FrameClassifier {
   private final NonceSequence theirs;
   private final int remembered;
 
-  /** The first 8 bytes of nonces, for programs that don't number their frames. */
+  /** The replay cache for peers without sequence numbers: the first 8 bytes of each nonce. */
   private final Set<Long> seen = new HashSet<>();
 
   private boolean marked;
@@ -57,7 +57,7 @@ final class FrameClassifier {
     this.remembered = remembered;
   }
 
-  /** Whether the other side has shown that it is a Parley. */
+  /** Whether the peer's nonces show that it runs Parley. */
   boolean isMarked() {
     return marked;
   }

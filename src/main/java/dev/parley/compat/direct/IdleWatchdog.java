@@ -3,8 +3,8 @@ package dev.parley.compat.direct;
 import dev.parley.compat.direct.DirectOptions.Deadlines;
 
 /**
- * Detects a peer that stops in the middle of a frame, and a dead Parley. It has no clock: callers
- * pass the time in nanoseconds.
+ * Detects a peer that stalls mid-frame, and a Parley peer that has gone silent. Callers pass the
+ * time in nanoseconds.
  */
 final class IdleWatchdog {
 
@@ -13,7 +13,7 @@ final class IdleWatchdog {
 
   private static final int SILENCES = 3;
 
-  /** What the caller must do. */
+  /** The outcome of a timeout check. */
   enum Result {
     NOTHING,
     ASK,
@@ -36,7 +36,7 @@ final class IdleWatchdog {
     askedAt = now;
   }
 
-  /** Starts to watch for silence; false if it already does. */
+  /** Enables the idle timeout; returns false if it was already enabled. */
   boolean begin() {
     boolean first = !marked;
     marked = true;

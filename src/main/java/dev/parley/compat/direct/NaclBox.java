@@ -73,7 +73,7 @@ final class NaclBox {
     return output;
   }
 
-  /** A whole frame: the length, the nonce, the tag and the sealed text. */
+  /** Encrypts a text into a frame: length, nonce, authentication tag and ciphertext. */
   byte[] frame(byte[] nonce, byte[] text) {
     int length = OVERHEAD + text.length;
     byte[] frame = new byte[DirectFrameReader.HEADER_LENGTH + length];
@@ -113,7 +113,7 @@ final class NaclBox {
     return Hmac.sha256(key, label.getBytes(StandardCharsets.US_ASCII), first, second);
   }
 
-  /** For test vectors. */
+  /** Exposes the shared key, for checks against test vectors. */
   byte[] sharedKey() {
     return key.clone();
   }

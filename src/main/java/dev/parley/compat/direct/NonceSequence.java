@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NonceSequence {
 
-  /** A text frame, for any p2p-chat. */
+  /** The frame kind for text, which any p2p-chat peer understands. */
   static final int TEXT = 0;
 
-  /** A control frame between two Parleys. */
+  /** The frame kind for control messages between Parley peers. */
   static final int CONTROL = 1;
 
   private static final String LABEL = "parley direct 1 marks";
@@ -30,7 +30,7 @@ final class NonceSequence {
 
   private final Mac mac;
 
-  /** The content of a nonce. */
+  /** The frame kind and sequence number hidden in a nonce. */
   record Mark(int kind, long number) {}
 
   NonceSequence(NaclBox box, byte[] sender, byte[] receiver) {

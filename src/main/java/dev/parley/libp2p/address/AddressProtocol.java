@@ -92,12 +92,12 @@ public enum AddressProtocol {
     return fixedLength;
   }
 
-  /** Whether its value is an IP address or a name. */
+  /** Whether this protocol's value is an IP address or a DNS name. */
   public boolean isHost() {
     return this == IP4 || this == IP6 || this == DNS || this == DNS4 || this == DNS6;
   }
 
-  /** The binary form of a value. */
+  /** Converts a multiaddress component's value from text to binary. */
   byte[] write(String value) {
     return switch (this) {
       case IP4 -> IpText.readIp4(value);
@@ -111,7 +111,7 @@ public enum AddressProtocol {
     };
   }
 
-  /** The written form of a binary value. */
+  /** Converts a multiaddress component's value from binary to text. */
   String read(byte[] value) {
     return switch (this) {
       case IP4, IP6 -> NetUtil.bytesToIpAddress(value);
@@ -179,7 +179,7 @@ public enum AddressProtocol {
     return value.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Accepts valid UTF-8 only, since the value must be written as it was read. */
+  /** Decodes strict UTF-8, so that the value round-trips unchanged. */
   private static String text(byte[] value) {
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString();

@@ -5,8 +5,8 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of IP addresses, such as {@code 10.0.0.0/8}; a single address is a block of one. IPv4
- * addresses are kept in their IPv4-mapped IPv6 form, so both notations are equal.
+ * A CIDR block, such as {@code 10.0.0.0/8}, or a single IP address. IPv4 addresses are stored as
+ * IPv4-mapped IPv6, so both notations are equal.
  */
 public record IpNetwork(long high, long low, int prefix) {
 
@@ -78,7 +78,10 @@ public record IpNetwork(long high, long low, int prefix) {
     return prefix >= IP4_PREFIX && high == 0 && (low & 0xffff_ffff_0000_0000L) == IP4_MARK;
   }
 
-  /** The block that one customer usually has: a single IPv4 address, or an IPv6 /64. */
+  /**
+   * Returns the block that an ISP usually assigns to one subscriber: an IPv4 address, or an IPv6
+   * /64.
+   */
   public IpNetwork ofOneCustomer() {
     return isIp4() ? this : new IpNetwork(high, low, Math.min(prefix, 64));
   }

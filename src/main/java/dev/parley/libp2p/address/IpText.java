@@ -22,13 +22,14 @@ final class IpText {
     return read(text, IP4);
   }
 
-  /** Any of the forms of RFC 4291, section 2.2. */
+  /** Parses an IPv6 address in any form of RFC 4291, section 2.2. */
   static byte[] readIp6(String text) {
     Matcher mixed = IP6_WITH_IP4.matcher(text);
     if (!mixed.matches()) {
       return read(text, IP6);
     }
-    // Netty would turn every such address into an IPv4-mapped one, or refuse it.
+    // Parse an embedded IPv4 suffix separately, since Netty would treat the address as IPv4-mapped,
+    // or reject it.
     byte[] address = read(mixed.group(1) + "0:0", IP6);
     byte[] end = readIp4(mixed.group(2));
     System.arraycopy(end, 0, address, address.length - end.length, end.length);

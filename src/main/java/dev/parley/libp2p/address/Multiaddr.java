@@ -23,21 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Multiaddr {
 
-  /** Enough for a DNS name of 255 characters and a few protocols. */
+  /** The maximum encoded length, enough for a 255-character DNS name and a few protocols. */
   public static final int MAX_LENGTH = 512;
 
   private static final int MAX_PARTS = 16;
 
   /**
-   * The parts of a short address. A long one is decoded at each use: its parts would take several
-   * times its length, and peers can make a host keep thousands of addresses.
+   * The cached components of a short address. A long one is decoded at each use to save memory,
+   * since peers can make a host store thousands.
    */
   private final @Nullable List<Part> shortParts;
 
-  /** The canonical form, used for equality. */
+  /** The canonical binary encoding, which defines equality. */
   private final byte[] encoded;
 
-  /** One protocol of an address, and its value; an empty value if it takes none. */
+  /** A multiaddress component: a protocol and its value, which may be empty. */
   public record Part(AddressProtocol protocol, String value) {
 
     @Override
@@ -57,7 +57,7 @@ public final class Multiaddr {
     }
   }
 
-  /** Reads the written form. */
+  /** Parses a multiaddress from text. */
   public static Multiaddr parse(String text) {
     if (text.length() > 3 * MAX_LENGTH || !text.startsWith("/")) {
       throw new Malformed("an address looks like /ip4/127.0.0.1/tcp/4001");
@@ -77,7 +77,7 @@ public final class Multiaddr {
     return new Multiaddr(parts);
   }
 
-  /** Reads the written form, or a URL as {@link #ofUrl} does. */
+  /** Parses a multiaddress from text, or converts a URL as {@link #ofUrl} does. */
   public static Multiaddr parseOrUrl(String text) {
     if (text.startsWith("/")) {
       return parse(text);
@@ -89,7 +89,7 @@ public final class Multiaddr {
     }
   }
 
-  /** Reads the binary form. */
+  /** Decodes a binary multiaddress. */
   public static Multiaddr decode(byte[] encoded) {
     if (encoded.length > MAX_LENGTH) {
       throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");
@@ -121,7 +121,6 @@ public final class Multiaddr {
     return number;
   }
 
-  /** The address of a socket. */
   public static Multiaddr of(InetSocketAddress socket) {
     InetAddress ip = socket.getAddress();
     AddressProtocol family =
@@ -152,7 +151,6 @@ public final class Multiaddr {
     return WebSocketAddress.of(url).multiaddr();
   }
 
-  /** The binary form. */
   public byte[] encoded() {
     return encoded.clone();
   }
@@ -176,7 +174,7 @@ public final class Multiaddr {
     return shortParts != null ? shortParts : List.copyOf(decodeParts(encoded));
   }
 
-  /** The value of the first part in a protocol. */
+  /** Returns the value of the first component with this protocol. */
   public @Nullable String value(AddressProtocol protocol) {
     for (Part part : parts()) {
       if (part.protocol() == protocol) {
@@ -186,14 +184,14 @@ public final class Multiaddr {
     return null;
   }
 
-  /** The peer at the end of the address. */
+  /** Returns the peer id of a trailing {@code /p2p/…} component. */
   public @Nullable PeerId peer() {
     List<Part> parts = parts();
     Part last = parts.get(parts.size() - 1);
     return last.protocol() == AddressProtocol.P2P ? PeerId.parse(last.value()) : null;
   }
 
-  /** The address without the peer at its end. */
+  /** Returns the address without a trailing {@code /p2p/…} component. */
   public Multiaddr withoutPeer() {
     List<Part> parts = parts();
     boolean named =
@@ -201,7 +199,7 @@ public final class Multiaddr {
     return named ? new Multiaddr(parts.subList(0, parts.size() - 1)) : this;
   }
 
-  /** The address with a peer at its end, instead of another. */
+  /** Returns the address with this peer id appended, replacing any existing one. */
   public Multiaddr withPeer(PeerId peer) {
     List<Part> named = new ArrayList<>(withoutPeer().parts());
     named.add(new Part(AddressProtocol.P2P, peer.toString()));
@@ -216,12 +214,12 @@ public final class Multiaddr {
         && bare.get(1).protocol() == AddressProtocol.TCP;
   }
 
-  /** Whether the address is one of WebSocket, with or without TLS, and at most a peer id. */
+  /** Whether this is a WebSocket address, with optional TLS and peer id. */
   public boolean isWebSocket() {
     return WebSocketAddress.of(this) != null;
   }
 
-  /** The IP address or DNS name at the beginning. */
+  /** Returns the IP address or DNS name of the first component. */
   public @Nullable String host() {
     Part first = parts().get(0);
     return first.protocol().isHost() ? first.value() : null;

@@ -22,10 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record WebSocketAddress(Multiaddr socket, boolean tls, String name, String path) {
 
-  /** The protocols after the TCP port. */
+  /** The valid protocol sequences after the TCP port of a WebSocket address. */
   private static final Pattern LAYERS = Pattern.compile("(ws|wss|tls ws|tls sni ws)( http-path)?");
 
-  /** Names come from peers and go into HTTP requests. */
+  /**
+   * The allowed host names. They are restricted because they come from peers, and go into HTTP
+   * requests.
+   */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
   /** Reads a multiaddress; null if it is not one of WebSocket. A peer id is ignored. */
@@ -82,7 +85,7 @@ public record WebSocketAddress(Multiaddr socket, boolean tls, String name, Strin
     return tls ? 443 : 80;
   }
 
-  /** The same server at another TCP address, such as the one that its name was resolved to. */
+  /** Returns a copy with another TCP address, such as the result of DNS resolution. */
   public WebSocketAddress at(Multiaddr other) {
     return new WebSocketAddress(other, tls, name, path);
   }

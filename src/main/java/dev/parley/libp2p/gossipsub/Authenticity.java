@@ -30,13 +30,14 @@ final class Authenticity {
     this.loop = loop;
   }
 
-  /** Creates a message of this host. */
+  /** Creates a message to publish, signed if the policy requires it. */
   EncodedMessage create(JoinedTopic topic, byte[] data) {
     PeerId self = key.peerId();
     if (!signed) {
       return new EncodedMessage(topic, Parts.unsigned(data), self);
     }
-    // Strictly increasing, also over a restart: some implementations drop other numbers.
+    // Sequence numbers must increase strictly, even across restarts, or some implementations drop
+    // the message.
     lastSequence = Math.max(lastSequence + 1, loop.wallClock() * NANOS_PER_MILLI);
     byte[] sequence = ByteBuffer.allocate(SEQUENCE_LENGTH).putLong(lastSequence).array();
     // No key field: this host's peer id contains its key.
@@ -47,7 +48,10 @@ final class Authenticity {
     return message;
   }
 
-  /** Whether the message has exactly the fields of the policy; a cheap check. */
+  /**
+   * Whether a message has exactly the fields that the signing policy requires. This does not verify
+   * its signature.
+   */
   boolean hasRightFields(EncodedMessage message) {
     Parts parts = message.parts();
     if (!signed) {

@@ -10,10 +10,10 @@ import java.util.Map;
  */
 final class Backoffs {
 
-  /** Peers could send a backoff of up to 2^64 seconds; more than an hour is cut. */
+  /** The cap on a PRUNE backoff, since a peer could request up to 2^64 seconds. */
   static final long MAX_SECONDS = 3_600;
 
-  /** The oldest is removed beyond this number. */
+  /** The maximum number of tracked backoffs; beyond it the oldest is evicted. */
   static final int MAX_PEERS = 4_096;
 
   private final Map<PeerId, Long> until = new BoundedMap<>(MAX_PEERS);
@@ -30,7 +30,7 @@ final class Backoffs {
     return (large ? MAX_SECONDS : unsignedSeconds) * 1_000;
   }
 
-  /** Rounds up, since 0 would mean the default. */
+  /** Rounds a backoff up to whole seconds, since 0 on the wire means the default. */
   static long wholeSeconds(long millis) {
     return (millis + 999) / 1_000 * 1_000;
   }
@@ -39,7 +39,7 @@ final class Backoffs {
     return remaining(peer, now) > 0;
   }
 
-  /** The remaining time; 0 if there is no backoff. */
+  /** Returns a peer's remaining backoff, or 0. */
   long remaining(PeerId peer, long now) {
     Long end = until.get(peer);
     return end == null ? 0 : Math.max(0, end - now);

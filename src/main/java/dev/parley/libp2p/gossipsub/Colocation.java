@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * P6: counts peers with the same IP address; for IPv6 with the same /64, since that is what one
- * customer usually has.
+ * The IP colocation factor (P6) of GossipSub peer scoring: counts the peers that share an IPv4
+ * address or an IPv6 /64.
  */
 final class Colocation {
 
@@ -23,7 +23,7 @@ final class Colocation {
     this.options = options;
   }
 
-  /** The key of an IP address; null if the text isn't one. */
+  /** Returns the colocation key of an IP address; null if the text is not one. */
   static @Nullable String group(@Nullable String host) {
     if (host == null || !host.contains(":")) {
       return host;
@@ -36,7 +36,9 @@ final class Colocation {
     }
   }
 
-  /** Counts a peer; returns null if its address isn't counted. */
+  /**
+   * Registers a peer's IP address, and returns its colocation key; null if the address is exempt.
+   */
   @Nullable String enter(@Nullable String host) {
     if (host == null || options.colocationWeight() == 0 || isAllowed(host)) {
       return null;

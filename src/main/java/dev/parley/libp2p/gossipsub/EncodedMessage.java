@@ -38,7 +38,7 @@ final class EncodedMessage implements PubSubMessage {
   private @Nullable MessageId id;
   private Predicate<PeerId> alreadySent = peer -> false;
 
-  /** How often it is queued; for {@link OutboxBudget}. */
+  /** The reference count of outboxes that hold this message, for {@link OutboxBudget}. */
   int outboxes;
 
   /**
@@ -131,7 +131,7 @@ final class EncodedMessage implements PubSubMessage {
     return next;
   }
 
-  /** The field of the RPC, with tag and length. */
+  /** Returns the message as a protobuf field of an RPC, with tag and length. */
   byte[] field() {
     return field;
   }
@@ -167,7 +167,7 @@ final class EncodedMessage implements PubSubMessage {
     alreadySent = to;
   }
 
-  /** Whether the application knows that the publisher has sent it to a peer. */
+  /** Whether the application knows that the publisher has sent this message directly to a peer. */
   boolean wasSentTo(PeerId peer) {
     return alreadySent.test(peer);
   }

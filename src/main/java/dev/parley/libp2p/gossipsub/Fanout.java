@@ -22,7 +22,7 @@ final class Fanout {
     return peers;
   }
 
-  /** Returns the peers for a message, and chooses new ones if necessary. */
+  /** Returns the fanout peers for a publish, and tops them up if necessary. */
   Set<Peer> used() {
     lastPublished = context.loop().now();
     fill();

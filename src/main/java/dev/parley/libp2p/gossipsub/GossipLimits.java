@@ -1,20 +1,19 @@
 package dev.parley.libp2p.gossipsub;
 
 /**
- * Memory limits of a router, and what happens when they are reached.
- *
- * @param maxRpcSize the most bytes of an RPC; a longer one is skipped
- * @param outboxBytes the most queued bytes for a peer; further messages are dropped and counted
- * @param outboxMessages the most queued messages for a peer; further ones are dropped and counted
- * @param pendingPerPeer the most pending validations of one peer; at half of it the peer isn't read
- *     any more, beyond it messages are dropped
- * @param pendingTotal the most pending validations of all peers
+ * The memory limits of a GossipSub router.
+ * @param maxRpcSize the maximum size of an RPC; a larger one is skipped
+ * @param outboxBytes the maximum queued bytes per peer; further messages are dropped and counted
+ * @param outboxMessages the maximum queued messages per peer; further ones are dropped and counted
+ * @param pendingPerPeer the maximum pending validations per peer; reading pauses at half of it, and
+ * messages are dropped beyond it
+ * @param pendingTotal the maximum pending validations of all peers
  * @param budgetBytes the size of each of three budgets that all peers share: for partially received
- *     RPCs, for pending validations and for outboxes. They are separate so that filling one, which
- *     may be cheap, takes nothing from the others.
- * @param seenIds the most ids in the seen cache; the oldest are removed early
- * @param cacheMessages the most cached messages; the oldest are removed
- * @param cacheBytes the most bytes of cached messages
+ * RPCs, for pending validations and for outboxes. They are separate, so that exhausting one does
+ * not starve the others
+ * @param seenIds the capacity of the seen cache; the oldest ids are evicted early
+ * @param cacheMessages the capacity of the message cache; the oldest messages are evicted
+ * @param cacheBytes the byte limit of the message cache
  * @param idontwantThreshold the message size from which IDONTWANT is sent to mesh peers
  */
 public record GossipLimits(
@@ -29,10 +28,10 @@ public record GossipLimits(
     int cacheBytes,
     int idontwantThreshold) {
 
-  /** The same limit as in js-libp2p. */
+  /** The upper bound on the RPC size limit, as in js-libp2p. */
   public static final int LARGEST_RPC = 4 << 20;
 
-  /** Accepted by every known implementation; larger RPCs are split if possible. */
+  /** The RPC size that every known implementation accepts. Larger RPCs are split if possible. */
   static final int COMMON_RPC = 65_536;
 
   public static final GossipLimits DEFAULT =

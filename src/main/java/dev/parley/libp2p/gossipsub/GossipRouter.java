@@ -99,7 +99,7 @@ final class GossipRouter {
     this.heartbeat = new Heartbeat(this, loop, options);
   }
 
-  /** A peer with pubsub has connected; messages for it are queued until its stream is open. */
+  /** Registers a connected pubsub peer. Messages for it are queued until its stream is open. */
   Peer connected(PeerId id, @Nullable String host, boolean outbound, PeerLink link) {
     PeerStats stats = scores.connected(id, host);
     PeerOutbox outbox =
@@ -118,7 +118,7 @@ final class GossipRouter {
     return peer;
   }
 
-  /** The stream to a peer was opened or reopened: the subscriptions are sent first. */
+  /** Handles a new outbound stream to a peer, on which the subscriptions are sent first. */
   void opened(Peer peer, Protocol protocol) {
     peer.protocol = protocol;
     topics.introduce(peer);
@@ -126,17 +126,21 @@ final class GossipRouter {
     drained(peer);
   }
 
-  /** The stream to a connected peer was lost. */
+  /** Handles the loss of the outbound stream to a peer that is still connected. */
   void interrupted(Peer peer) {
     peer.outbox.interrupted(loop.now());
   }
 
-  /** A peer has reopened its stream, and may have lost its state. */
+  /**
+   * Resends the subscriptions to a peer that has reopened its stream, and may have lost its state.
+   */
   void onStreamReopened(Peer peer) {
     topics.repeat(peer);
   }
 
-  /** Until the own stream is negotiated, the protocol version of the peer's stream is assumed. */
+  /**
+   * Assumes the protocol version of a peer's inbound stream until the outbound one is negotiated.
+   */
   void onInboundProtocol(Peer peer, Protocol protocol) {
     if (peer.link.isFull()) {
       peer.protocol = protocol;
@@ -156,7 +160,7 @@ final class GossipRouter {
     scores.disconnected(peer.stats);
   }
 
-  /** The stream to a peer has room again. */
+  /** Flushes a peer's outbox when its stream is writable again. */
   void drained(Peer peer) {
     sender.flush(peer);
   }
@@ -165,7 +169,7 @@ final class GossipRouter {
   void received(Peer peer, byte[] encoded) {
     incoming.received(peer, encoded);
     if (outboxes.isExceeded()) {
-      // At once, since the RPCs of all peers may arrive in one turn of the loop.
+      // Flush immediately, since the RPCs of all peers may arrive in one event loop turn.
       sender.flush();
     }
   }
@@ -222,7 +226,7 @@ final class GossipRouter {
     return Future.failedFuture(new Libp2pException(reason, message));
   }
 
-  /** Leaves all topics, and notifies the peers whose streams have room. */
+  /** Leaves all topics, and notifies the peers whose streams are writable. */
   void close() {
     heartbeat.stop();
     List.copyOf(topics.all()).forEach(JoinedTopic::leave);

@@ -12,7 +12,7 @@ final class Heartbeat {
   /** The specification's period for reconnecting direct peers. */
   private static final long DIRECT_MILLIS = 300_000;
 
-  /** Without peers and messages there is only something to forget, once in so many beats. */
+  /** The heartbeat slowdown factor of an idle router, which only has old state to expire. */
   private static final int IDLE_BEATS = 30;
 
   private final GossipRouter router;
@@ -35,7 +35,7 @@ final class Heartbeat {
     alarm.close();
   }
 
-  /** Call it when a peer has come. */
+  /** Restores the normal heartbeat interval. Call it when a peer connects. */
   void wake() {
     if (isIdle) {
       alarm.within(options.timing().heartbeat());

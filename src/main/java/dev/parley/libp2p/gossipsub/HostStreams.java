@@ -23,16 +23,19 @@ final class HostStreams implements PeerListener, RouterHost {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostStreams.class);
 
-  /** Inbound: one for each connection of a peer, plus a replacement. */
+  /**
+   * The pubsub stream limits. Inbound, they allow one stream per connection of a peer, plus a
+   * replacement.
+   */
   private static final StreamLimits LIMITS = new StreamLimits(8, 4);
 
-  /** If identify hasn't finished by then, opening a stream tells whether the peer has pubsub. */
+  /** How long to wait for identify before probing a peer's pubsub support by opening a stream. */
   private static final long IDENTIFY_MILLIS = 5_000;
 
-  /** The most parallel dials to peers from peer exchange. */
+  /** The maximum number of concurrent dials to peers learned from peer exchange. */
   private static final int MAX_DIALS = 8;
 
-  /** How long the addresses of unknown peers are kept. */
+  /** The time to live of addresses learned from peer exchange. */
   private static final long RECORD_MILLIS = 600_000;
 
   private final Host host;

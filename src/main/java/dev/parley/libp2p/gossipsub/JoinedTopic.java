@@ -64,7 +64,7 @@ final class JoinedTopic implements Topic {
     return nameBytes;
   }
 
-  /** The keyed hash of the name. */
+  /** Returns the keyed hash of the topic's name. */
   long hash() {
     return hash;
   }
@@ -174,7 +174,7 @@ final class JoinedTopic implements Topic {
     }
   }
 
-  /** Deterministic, unlike the identity hash, so that simulations are reproducible. */
+  /** Returns a deterministic hash code, so that simulations are reproducible. */
   @Override
   public int hashCode() {
     return index;

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 final class LazyPush {
 
   /**
-   * The specification's max_ihave_messages: the most IHAVEs of a peer that are read in a heartbeat.
+   * The specification's max_ihave_messages: how many IHAVEs are processed per peer and heartbeat.
    */
   static final int MAX_ANNOUNCEMENTS = 10;
 
   private final MeshOptions options;
   private final double threshold;
 
-  /** The longest time from a promise until it is found broken. */
+  /** The maximum time from an IWANT until its IHAVE promise is detected as broken. */
   private final long excuseMillis;
 
   private final MessageCache cache;
@@ -88,7 +88,7 @@ final class LazyPush {
     wake.accept(peer);
   }
 
-  /** Handles an IWANT. */
+  /** Handles an IWANT by sending the requested messages from the cache. */
   void wanted(Peer peer, List<MessageId> ids) {
     if (ids.isEmpty()) {
       return;
@@ -110,7 +110,7 @@ final class LazyPush {
     return scores.score(peer.stats) < threshold;
   }
 
-  /** A message has arrived: fulfils the promises of its announcers. */
+  /** Fulfils the IHAVE promises for a message that has arrived. */
   void arrived(MessageId id) {
     promises.fulfilled(id);
   }

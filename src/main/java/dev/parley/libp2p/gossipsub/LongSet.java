@@ -2,7 +2,7 @@ package dev.parley.libp2p.gossipsub;
 
 import java.util.Arrays;
 
-/** A hash set of longs that are hashes themselves; about 13 bytes for each. */
+/** An open-addressing set of 64-bit hashes, using about 13 bytes per entry. */
 final class LongSet {
 
   private static final int SMALLEST = 16;
@@ -11,7 +11,6 @@ final class LongSet {
   private int size;
   private boolean hasZero;
 
-  /** Adds a number; false if it is there already. */
   boolean add(long value) {
     if (value == 0) {
       boolean added = !hasZero;

@@ -47,7 +47,10 @@ final class Mesh {
     return backoffs;
   }
 
-  /** Notes that a peer gets an IHAVE instead of a message; false if it has too many already. */
+  /**
+   * Schedules an IHAVE for a mesh peer instead of the full message; returns false if too many are
+   * pending.
+   */
   boolean withhold(Peer peer, MessageId id) {
     List<MessageId> ids = withheld.computeIfAbsent(peer, first -> new ArrayList<>());
     return ids.size() < RpcReader.MAX_IDS && ids.add(id);
@@ -60,7 +63,7 @@ final class Mesh {
     return taken;
   }
 
-  /** Called when the topic is joined. */
+  /** Grafts the initial mesh peers when the topic is joined. */
   void open() {
     graftSome(options.degree(), peer -> true);
   }
@@ -73,14 +76,14 @@ final class Mesh {
     }
   }
 
-  /** A peer has subscribed: it is grafted at once if the mesh is too small. */
+  /** Grafts a newly subscribed peer immediately if the mesh is too small. */
   void subscribed(Peer peer) {
     if (topic.isSubscribed() && peers.size() < options.low() && isCandidate(peer)) {
       graft(peer);
     }
   }
 
-  /** A peer has unsubscribed or disconnected. */
+  /** Removes a peer that has unsubscribed or disconnected from the mesh. */
   void remove(Peer peer) {
     if (peers.remove(peer)) {
       scores.pruned(peer.stats, topic);
@@ -88,14 +91,14 @@ final class Mesh {
     }
   }
 
-  /** Prunes a peer that is of no use. */
+  /** Prunes an unresponsive peer from the mesh. */
   void drop(Peer peer) {
     if (peers.contains(peer)) {
       refuse(peer, false);
     }
   }
 
-  /** Handles a GRAFT. */
+  /** Handles a peer's GRAFT, its request to join the mesh. */
   void grafted(Peer peer) {
     if (!topic.isSubscribed() || peers.contains(peer)) {
       return;
@@ -130,10 +133,11 @@ final class Mesh {
     prune(peer, context.timing().pruneBackoff(), tellOthers ? others(peer) : List.of());
   }
 
-  /** Handles a PRUNE. */
+  /** Handles a peer's PRUNE: removes it from the mesh, and starts a backoff. */
   void pruned(Peer peer, Prune prune) {
     remove(peer);
-    // The same RPC may have had the peer's subscription. The peer would punish the GRAFT.
+    // Cancel a GRAFT that a subscription in the same RPC may have queued; the peer would penalize
+    // it during the backoff.
     peer.outbox.cancelGraft(topic);
     peer.parted.set(topic.index());
     long backoff =
@@ -171,7 +175,10 @@ final class Mesh {
     }
   }
 
-  /** Keeps the best peers and random others, with enough outbound ones. */
+  /**
+   * Prunes an oversized mesh. It keeps the best-scoring peers and random others, with enough
+   * outbound ones.
+   */
   private void dropSurplus() {
     List<Peer> ranked = RandomChoice.shuffled(new ArrayList<>(peers), context.loop().random());
     ranked.sort(Comparator.comparingDouble((Peer peer) -> scores.score(peer.stats)).reversed());
@@ -241,7 +248,7 @@ final class Mesh {
         && scores.score(peer.stats) >= 0;
   }
 
-  /** Waits a little longer than the backoff, since the other side started its timer later. */
+  /** Returns the margin added to a backoff, since the peer started its timer later. */
   private long slack() {
     return context.timing().heartbeat();
   }

@@ -11,42 +11,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects mesh peers that don't receive or don't send any more, although they are connected. Each
- * peer is asked (IWANT) for recent messages that it must have, which every implementation answers.
- * After some requests without an answer this host connects again, or if it has just done so, takes
- * others into its meshes.
+ * A liveness probe for mesh peers that are connected but no longer send or receive. Each peer is
+ * sent an IWANT for recent messages that it must have. After several unanswered probes the host
+ * reconnects, or prunes the peer if it has just done so.
  *
- * <p>Without messages nothing is asked, so a quiet network stays quiet.
+ * <p>Probes need recent messages, so an idle network stays idle.
  */
 final class MeshCheck {
 
   static final long INTERVAL_MILLIS = 10_000;
 
-  /** A peer may have refused a message that this host accepted, but not this often. */
+  /**
+   * The number of unanswered probes after which a peer is considered dead. It tolerates a peer that
+   * rejected an occasional message.
+   */
   static final int MAX_UNANSWERED = 3;
 
-  /** After a reconnect, the same peer isn't reconnected for this time. */
+  /** The minimum interval between reconnects to the same peer. */
   static final long RECONNECT_MILLIS = 600_000;
 
-  /** The most reconnects within that time, so that many false peers can't cause many dials. */
+  /**
+   * The maximum number of reconnects per {@link #RECONNECT_MILLIS}, so that Sybil peers cannot
+   * trigger many dials.
+   */
   static final int MAX_RECONNECTS = 8;
 
-  /** One valid message is enough for an answer; an attacker can't choose all of several. */
+  /**
+   * The message ids per probe. One response suffices, and an attacker cannot choose all of them.
+   */
   private static final int IDS = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(MeshCheck.class);
 
-  /** What is known about a peer. */
+  /** The liveness probe state of one peer. */
   static final class State {
     private final List<MessageId> asked = new ArrayList<>(0);
     private long askedAt;
     private long dueAt = Long.MIN_VALUE;
     private int unanswered;
 
-    /** Whether it sent a message that was not asked for here. */
+    /** Whether the peer has sent a message that no probe requested. */
     private boolean pushes;
 
-    /** A message has arrived from the peer. */
+    /** Records a message from the peer, which may be the response to a probe. */
     void arrived(PeerStats stats, MessageId id) {
       if (asked.contains(id)) {
         reset(stats);
@@ -55,7 +62,7 @@ final class MeshCheck {
       }
     }
 
-    /** The peer has answered, or has left a mesh and so may not be asked again. */
+    /** Clears the probe state, after the peer has responded or has left a mesh. */
     void reset(PeerStats stats) {
       asked.clear();
       unanswered = 0;
@@ -72,8 +79,8 @@ final class MeshCheck {
   private final Map<PeerId, Long> reconnected = new HashMap<>();
 
   /**
-   * @param maxLength longer messages are not asked for: peers were told not to send them
-   *     (IDONTWANT)
+   * @param maxLength the largest message to probe for, since peers were sent IDONTWANT for larger
+   * ones
    */
   MeshCheck(
       MessageCache cache,
@@ -123,7 +130,7 @@ final class MeshCheck {
       return;
     }
     if (!state.pushes) {
-      // It has nothing to send, or has forgotten that this host wants messages.
+      // Resend the subscriptions: the peer either has nothing to send, or has lost them.
       topics.repeat(peer);
     }
     state.pushes = false;
@@ -134,7 +141,7 @@ final class MeshCheck {
     context.wake().accept(peer);
   }
 
-  /** Counts an unanswered request; true if the peer is given up. */
+  /** Counts an unanswered probe; returns true if the peer is now considered dead. */
   private boolean isSilent(Peer peer, long now) {
     if (peer.stats.silentSince == PeerStats.NOT_SILENT) {
       peer.stats.silentSince = peer.check.askedAt;

@@ -5,9 +5,8 @@ import dev.parley.libp2p.gossipsub.Rpc.PeerHint;
 import java.util.function.Consumer;
 
 /**
- * What all meshes of a router share.
- *
- * @param wake schedules a peer's outbox to be sent at the end of this loop turn
+ * The dependencies that all meshes of a router share.
+ * @param wake schedules a flush of a peer's outbox at the end of this event loop turn
  * @param discovered called with peers from peer exchange
  */
 record MeshContext(

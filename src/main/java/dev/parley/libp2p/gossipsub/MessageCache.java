@@ -17,7 +17,10 @@ final class MessageCache {
   /** The specification's gossip_retransmission: how often a peer can request the same message. */
   static final int MAX_RETRANSMISSIONS = 3;
 
-  /** Counted requests of all peers. The oldest is forgotten, so that peer may ask again. */
+  /**
+   * The number of IWANT counters for all peers. Evicting the oldest lets its peer request that
+   * message again.
+   */
   static final int MAX_REQUESTS = 16_384;
 
   private static final int MAX_SETTLED = 32;
@@ -65,7 +68,7 @@ final class MessageCache {
     return times > MAX_RETRANSMISSIONS ? null : cached;
   }
 
-  /** Whether a message is cached and short enough for a peer. */
+  /** Whether a message is cached, and within a peer's size limit. */
   boolean has(MessageId id, Peer peer) {
     EncodedMessage cached = byId.get(id);
     return cached != null && peer.outbox.takes(cached);
@@ -100,8 +103,8 @@ final class MessageCache {
   }
 
   /**
-   * The last messages before the latest heartbeat: every peer that was sent one has it now, and
-   * still caches it.
+   * Returns the last messages before the latest heartbeat, which their recipients have received and
+   * still cache.
    */
   List<EncodedMessage> settled() {
     Iterator<EncodedMessage> latest = inOrder.descendingIterator();

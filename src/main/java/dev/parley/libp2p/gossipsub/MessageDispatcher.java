@@ -7,7 +7,10 @@ import java.util.List;
 /** Queues messages in the outboxes of peers, and flushes these once in a loop turn. */
 final class MessageDispatcher {
 
-  /** How many mesh peers get a message although its publisher has sent it to them. */
+  /**
+   * The number of mesh peers that are forwarded a redundant copy of a message that its publisher
+   * has already sent them.
+   */
   private static final int SPARE_COPIES = 2;
 
   private final GossipOptions options;
@@ -43,7 +46,10 @@ final class MessageDispatcher {
     }
   }
 
-  /** Sends what the streams have room for, so that only slow peers lose messages to the budget. */
+  /**
+   * Flushes the outboxes as far as their streams are writable, so that only slow peers lose
+   * messages to the memory budget.
+   */
   void flush() {
     List<Peer> flushed = awake;
     awake = new ArrayList<>();
@@ -86,7 +92,7 @@ final class MessageDispatcher {
     return publish(message, message.joinedTopic().outsideMesh(), true);
   }
 
-  /** Other subscribers, while the mesh is too small. */
+  /** Selects subscribers outside the mesh, to publish to while the mesh is too small. */
   private List<Peer> strangers(JoinedTopic topic, int count) {
     List<Peer> strangers = new ArrayList<>();
     for (Peer peer : topic.subscribers()) {
@@ -116,7 +122,7 @@ final class MessageDispatcher {
       }
     }
     forwardToSome(message, served);
-    // There are few peers beside the mesh, usually none.
+    // Direct and FloodSub peers are few, and usually absent.
     for (Peer peer : topic.outsideMesh()) {
       if (isTrusted(peer) && !has(peer, message, source, others)) {
         forward(message, peer);
@@ -132,8 +138,8 @@ final class MessageDispatcher {
   }
 
   /**
-   * The publisher's copy to a peer may be late or lost. So some of these peers get a second copy,
-   * and the others get an IHAVE.
+   * Sends a redundant copy to some of the peers that the publisher has served, and an IHAVE to the
+   * rest, in case the publisher's copy is late or lost.
    */
   private void forwardToSome(EncodedMessage message, List<Peer> served) {
     RandomChoice.shuffled(served, loop.random());

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** A message id with its keyed hash. */
 record MessageId(byte[] bytes, long hash) {
 
-  /** The longest one in use has 72 bytes. */
+  /** The maximum length of a message id. The longest in use has 72 bytes. */
   static final int MAX_LENGTH = 256;
 
   @Override

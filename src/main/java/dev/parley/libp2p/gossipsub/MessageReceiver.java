@@ -15,7 +15,10 @@ final class MessageReceiver {
 
   private static final Logger LOG = LoggerFactory.getLogger(MessageReceiver.class);
 
-  /** The ids of invalid messages are remembered, so that copies cost their senders too. */
+  /**
+   * The size of the cache of invalid message ids, by which the senders of duplicates are penalized
+   * too.
+   */
   private static final int INVALID_IDS = 20_000;
 
   private final PeerId self;
@@ -132,7 +135,8 @@ final class MessageReceiver {
   private void unknown(Peer peer, EncodedMessage message) {
     JoinedTopic topic = message.joinedTopic();
     if (!validations.hasRoom(peer, message) && topic.validator() != null) {
-      // Not added to the seen cache, so another copy or an IHAVE can bring it again.
+      // Leave a throttled message out of the seen cache, so that a duplicate or an IHAVE can
+      // deliver it later.
       counters.throttled++;
       return;
     }

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class OutboxBudget {
 
-  /** The memory of a message beside its bytes, with its id. */
+  /** The memory overhead of a queued message, including its id. */
   private static final int MESSAGE_OVERHEAD = 256;
 
   private final long limit;
@@ -53,7 +53,10 @@ final class OutboxBudget {
     return bytes > limit;
   }
 
-  /** Drops what is above the budget. No score falls, since other peers may have filled it. */
+  /**
+   * Drops queued data until the budget is met. No peer is penalized, since others may have
+   * exhausted it.
+   */
   void enforce(long now) {
     if (!isExceeded()) {
       return;

@@ -6,15 +6,20 @@ import java.util.BitSet;
 /** A connected peer with pubsub. */
 final class Peer {
 
-  /** The most stored subscriptions to topics that this host hasn't joined. */
+  /**
+   * The maximum number of a peer's tracked subscriptions to topics that this host has not joined.
+   */
   static final int MAX_OTHER_TOPICS = 256;
 
   final PeerId id;
 
-  /** Whether this host dialled: an attacker cannot choose such peers. */
+  /** Whether this host dialled the peer. An attacker cannot choose outbound peers. */
   final boolean outbound;
 
-  /** A direct peer: outside of meshes, and trusted whatever its score. */
+  /**
+   * Whether this is a direct peer, which stays outside the meshes and is trusted whatever its
+   * score.
+   */
   final boolean direct;
 
   final PeerLink link;
@@ -24,7 +29,7 @@ final class Peer {
   final LongSet otherTopics = new LongSet();
   final MeshCheck.State check = new MeshCheck.State();
 
-  /** The topics (by index) with a PRUNE in either direction since it connected. */
+  /** The indexes of the topics with a PRUNE in either direction since the peer connected. */
   final BitSet parted = new BitSet();
 
   Protocol protocol = Protocol.MESHSUB_1_0;
@@ -34,16 +39,16 @@ final class Peer {
 
   int asked;
 
-  /** Until then its announcements are ignored. */
+  /** The time until which the peer's IHAVEs are ignored. */
   long askedAgainAt = Long.MIN_VALUE;
 
-  /** Its last violation, for the log. */
+  /** The peer's last protocol violation, for the log. */
   String fault = "its gossip breaks the rules";
 
-  /** The number of its pending validations. */
+  /** The number of the peer's messages that await validation. */
   int pending;
 
-  /** The bytes of these messages. */
+  /** The total size of the peer's messages that await validation. */
   int pendingBytes;
 
   /** When this host last dropped an RPC of the peer, or an IWANT for it, for lack of memory. */
@@ -70,7 +75,7 @@ final class Peer {
     this.outbox = outbox;
   }
 
-  /** Pauses reading until {@link #release} was called as often as this. */
+  /** Pauses reading from the peer. Calls nest: each needs a matching {@link #release}. */
   void hold() {
     if (holds++ == 0) {
       link.pause(true);
@@ -83,17 +88,20 @@ final class Peer {
     }
   }
 
-  /** Whether it gets all messages outside of the mesh. */
+  /**
+   * Whether the peer receives all messages without being in a mesh, as direct and FloodSub peers
+   * do.
+   */
   boolean isBesideMeshes() {
     return direct || !protocol.hasMesh();
   }
 
-  /** Whether it comes first when memory is short. */
+  /** Whether the peer has priority under memory pressure, as direct and mesh peers do. */
   boolean isPreferredIn(JoinedTopic topic) {
     return direct || topic.mesh().peers().contains(this);
   }
 
-  /** Deterministic, unlike the identity hash, so that simulations are reproducible. */
+  /** Returns a deterministic hash code, so that simulations are reproducible. */
   @Override
   public int hashCode() {
     return number;

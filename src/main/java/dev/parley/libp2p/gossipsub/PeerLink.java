@@ -11,7 +11,7 @@ interface PeerLink {
   /** Sends RPCs with their length prefixes. */
   void write(ByteBuf frames);
 
-  /** Stops and resumes reading what the peer sends. */
+  /** Pauses or resumes reading from the peer. */
   void pause(boolean paused);
 
   /** Resets the peer's streams after a malformed RPC. */

@@ -15,20 +15,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerOutbox {
 
-  /** The size of one write. */
+  /** The target size of one write to the peer's stream. */
   private static final int WRITE_LENGTH = 256 * 1024;
 
-  /** The memory of a queued message beside its bytes. */
+  /** The memory overhead of a queued message. */
   private static final int OVERHEAD = 32;
 
-  /** The memory of a queued id beside its bytes. */
+  /** The memory overhead of a queued message id. */
   private static final int ID_OVERHEAD = 48;
 
   /** This host's messages may wait longer by this factor, since no other peer has them. */
   private static final int OWN_EXPIRY_FACTOR = 6;
 
   /**
-   * If a peer ends the stream within this time after a long message, that is taken as the reason.
+   * If a peer closes the stream within this time after a large message, it is assumed to reject
+   * large messages.
    */
   private static final long REFUSAL_MILLIS = 10_000;
 
@@ -50,7 +51,7 @@ final class PeerOutbox {
   private int idBytes;
   private boolean scheduled;
 
-  /** When the last message was sent that some implementations refuse. */
+  /** When the last message was sent that exceeds some implementations' size limit. */
   private long longSentAt = NEVER;
 
   private boolean refusesLong;
@@ -142,8 +143,8 @@ final class PeerOutbox {
   }
 
   /**
-   * Removes a message; false if there is none. The old ones stay, so a peer that never reads still
-   * loses score when they expire.
+   * Drops the newest queued message; returns false if there is none. Old ones stay, so that a peer
+   * that never reads is still penalized when they expire.
    */
   boolean dropNewest() {
     MessageQueue queue = forwarded.size() > 0 ? forwarded : own;
@@ -173,9 +174,9 @@ final class PeerOutbox {
   }
 
   /**
-   * The stream was lost. rust-libp2p ends it after a message of more than 64 KiB, and permanently
-   * after a few times. So such a peer gets no more long messages; they reach it in other ways, such
-   * as sync.
+   * Handles a lost stream. rust-libp2p closes it after a message above 64 KiB, and permanently
+   * after a few. Such a peer is sent no more large messages, and must get them otherwise, for
+   * example by sync.
    */
   void interrupted(long now) {
     refusesLong |= now - longSentAt < REFUSAL_MILLIS;
@@ -231,7 +232,7 @@ final class PeerOutbox {
     return own.size() + forwarded.size();
   }
 
-  /** Sends queued messages while the stream has room. */
+  /** Sends queued messages while the stream is writable. */
   void flush(PeerLink link, UnwantedIds unwantedByPeer, long now) {
     scheduled = false;
     while (!link.isFull()) {

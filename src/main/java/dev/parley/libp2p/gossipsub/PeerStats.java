@@ -18,16 +18,16 @@ final class PeerStats {
   double behaviour;
   double slowness;
 
-  /** Since when requests of {@link MeshCheck} are unanswered. */
+  /** Since when the peer has not responded to the liveness probes of {@link MeshCheck}. */
   long silentSince = NOT_SILENT;
 
-  /** The cached score, with the state for which it was computed. */
+  /** The cached score, with the version of the scoring state for which it is valid. */
   double score;
 
   double scoreWithoutColocation;
   long scoredIn = -1;
 
-  /** By the index of the topic; null if nothing was counted. */
+  /** The peer's score counters by topic index, created lazily. */
   @Nullable TopicCounters[] topics = NONE;
 
   PeerStats(PeerId peer) {

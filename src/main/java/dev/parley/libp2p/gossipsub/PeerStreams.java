@@ -41,13 +41,16 @@ final class PeerStreams implements PeerLink {
   /** After this many failures in a row, the next attempt waits for a new identify message. */
   private static final int MAX_FAILURES = 6;
 
-  /** A peer that half-closes the stream within this time only says that it won't write on it. */
+  /**
+   * A half-close within this time after opening is taken to mean only that the peer will not write
+   * on the stream.
+   */
   private static final long HALF_CLOSE_MILLIS = 1_000;
 
   /** The stream is reopened this many times even after an early half-close. */
   private static final int MAX_EARLY_ENDS = 3;
 
-  /** After this time a lost stream doesn't count as a failure. */
+  /** The minimum lifetime of a stream whose loss is not treated as a failure. */
   private static final long SUCCESS_MILLIS = 30_000;
 
   private final Host host;
@@ -86,7 +89,7 @@ final class PeerStreams implements PeerLink {
         router.connected(id, connection.remoteAddress().host(), connection.isInitiator(), this);
   }
 
-  /** Identify has reported pubsub for this peer. */
+  /** Resets the backoff and opens the stream, after identify has reported pubsub support. */
   void identified() {
     failures = 0;
     open();
@@ -123,7 +126,7 @@ final class PeerStreams implements PeerLink {
     stream.exceptionHandler(failure -> LOG.debug("the stream to {} failed", id, failure));
     stream.closeHandler(cause -> lost(stream));
     stream.drainHandler(drained -> router.drained(peer));
-    // The other side doesn't write on this stream.
+    // Discard input: the outbound pubsub stream is one-way.
     stream.handler(ignored -> {});
     stream.endHandler(end -> ended(stream));
     router.opened(peer, Protocol.of(stream.protocol()));
@@ -166,7 +169,7 @@ final class PeerStreams implements PeerLink {
     if (!unsupported) {
       retry();
     } else if (connection == spokenOn) {
-      // It has given up on this connection, as rust-libp2p does after five streams.
+      // The peer has disabled gossip on this connection, as rust-libp2p does after five streams.
       LOG.info("{} takes no more gossip on this connection: connecting again", id);
       reconnect();
     }
@@ -201,7 +204,8 @@ final class PeerStreams implements PeerLink {
       last.stream().reset();
     }
     framed.failureHandler(failure -> unreadable(framed, failure));
-    // No reset: after a few of them, an honest peer would not open its stream again.
+    // Skip the RPC instead of resetting the stream, which an honest peer would stop reopening after
+    // a few resets.
     framed.dropHandler(() -> router.rpcDropped(peer));
     framed.skipLonger(GossipLimits.LARGEST_RPC, length -> router.tooLong(peer, length));
     stream.exceptionHandler(failure -> LOG.debug("the stream from {} failed", id, failure));
@@ -263,7 +267,7 @@ final class PeerStreams implements PeerLink {
   @Override
   public void pause(boolean pause) {
     paused = pause;
-    // A copy, since resuming delivers at once and may change the map.
+    // Iterate over a copy, since resuming delivers synchronously and may modify the map.
     List.copyOf(inbound.values()).forEach(pause ? FramedStream::pause : FramedStream::resume);
   }
 

@@ -22,12 +22,15 @@ final class PendingValidations {
 
   private static final Logger LOG = LoggerFactory.getLogger(PendingValidations.class);
 
-  /** Further peers that send a copy are not noted: they get it again, and no penalty for it. */
+  /**
+   * The maximum number of duplicate senders tracked per pending message. Further ones may be sent
+   * the message again, and are not penalized if it is invalid.
+   */
   private static final int MAX_COPIES = 32;
 
   private final GossipLimits limits;
 
-  /** A peer with this many pending bytes is not read. */
+  /** The pending bytes per peer at which reading from that peer pauses. */
   private final int peerBytes;
 
   private final long timeoutMillis;
@@ -37,7 +40,7 @@ final class PendingValidations {
   private final Set<Peer> paused = new LinkedHashSet<>();
   private long bytes;
 
-  /** Gets the result, and the other peers that sent the message in the meantime. */
+  /** Receives a message's validation result, with the other peers that sent it meanwhile. */
   interface Verdict {
     void on(EncodedMessage message, Peer peer, List<Peer> others, Validation validation);
   }
@@ -64,8 +67,8 @@ final class PendingValidations {
   }
 
   /**
-   * Half of the bytes are reserved for mesh peers that have little pending. So a flood from other
-   * peers doesn't get their messages dropped.
+   * Whether the validation queue can accept a message. Half of its bytes are reserved for mesh
+   * peers with little pending, so that a flood from others cannot displace them.
    */
   boolean hasRoom(Peer peer, EncodedMessage message) {
     int length = message.field().length;
@@ -173,7 +176,7 @@ final class PendingValidations {
     }
   }
 
-  /** Resumes reading well below the limit, to avoid switching back and forth. */
+  /** Resumes paused peers only well below the limit (hysteresis). */
   private void resumeSome() {
     if (paused.isEmpty() || pending.size() > limits.pendingTotal() / 2) {
       return;

@@ -7,13 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Tracks whether peers deliver what they announced: a random id of each IWANT must arrive in time,
- * from any peer.
- */
+/** Tracks IHAVE promises: one random message of each IWANT must arrive in time, from any peer. */
 final class Promises {
 
-  /** Further ones aren't tracked. */
+  /** The maximum number of tracked IHAVE promises. */
   static final int MAX_PROMISES = 10_000;
 
   private final long timeoutMillis;

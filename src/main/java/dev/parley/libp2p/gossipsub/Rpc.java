@@ -29,7 +29,7 @@ final class Rpc {
    */
   record Subscription(@Nullable JoinedTopic topic, long hash, boolean subscribe) {}
 
-  /** An IHAVE. */
+  /** An IHAVE: the ids of a topic's messages that a peer offers. */
   record Announcement(JoinedTopic topic, List<MessageId> ids) {}
 
   /**

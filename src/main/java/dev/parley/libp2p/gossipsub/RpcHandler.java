@@ -13,16 +13,27 @@ import org.slf4j.LoggerFactory;
  */
 final class RpcHandler {
 
-  /** Honest peers never send malformed RPCs, so two within seconds cause a ban. */
+  /**
+   * The behaviour penalty for a malformed RPC. Honest peers send none, so two within seconds cause
+   * a ban.
+   */
   static final double MALFORMED_POINTS = 4;
 
-  /** A graylisted peer that sends a few dozen RPCs in a minute is banned. */
+  /**
+   * The behaviour penalty for each RPC of a graylisted peer. A few dozen in a minute cause a ban.
+   */
   static final double IGNORED_POINTS = 0.25;
 
-  /** Longer than GossipSub's implementations announce a message. */
+  /**
+   * How long a peer's IHAVEs are ignored after an oversized RPC: longer than implementations
+   * advertise a message.
+   */
   private static final long TOO_LONG_MILLIS = 10_000;
 
-  /** The messages handled in one loop turn; a signature costs 50 µs. */
+  /**
+   * The maximum number of messages per event loop turn, which bounds the time spent verifying
+   * signatures.
+   */
   static final int MESSAGES_IN_A_TURN = 200;
 
   private static final Logger LOG = LoggerFactory.getLogger(RpcHandler.class);
@@ -93,7 +104,10 @@ final class RpcHandler {
     take(peer, rpc, 0);
   }
 
-  /** A peer ignored for misbehaviour loses more score with each RPC, until it is banned. */
+  /**
+   * Drops a graylisted peer's RPC. A peer graylisted for its own behaviour is penalized further,
+   * until it is banned.
+   */
   private void ignored(Peer peer) {
     counters.refused++;
     if (scores.scoreWithoutColocation(peer.stats) < thresholds.graylist()) {
@@ -171,7 +185,7 @@ final class RpcHandler {
     banIfHostile(peer);
   }
 
-  /** A malformed RPC was received. */
+  /** Penalizes a peer for a malformed RPC. */
   void malformed(Peer peer, Malformed reason) {
     LOG.debug("{} sent an unreadable RPC: {}", peer, reason.getMessage());
     peer.fault = "its gossip cannot be read";

@@ -30,13 +30,16 @@ final class RpcReader {
   static final int PRUNE = 4;
   static final int IDONTWANT = 5;
 
-  /** An RPC with more is malformed. */
+  /** The maximum number of subscriptions per RPC; more make it malformed. */
   static final int MAX_SUBSCRIPTIONS = 5_000;
 
-  /** The number of the smallest real messages in the largest RPC; one with more is malformed. */
+  /**
+   * The maximum number of messages per RPC: as many minimal ones as fit in the largest RPC. More
+   * make it malformed.
+   */
   static final int MAX_MESSAGES = 16_384;
 
-  /** For GRAFT and PRUNE each; an RPC with more is malformed. */
+  /** The maximum number of GRAFTs, and of PRUNEs, per RPC; more make it malformed. */
   static final int MAX_MESH_CHANGES = 5_000;
 
   /**
@@ -47,13 +50,16 @@ final class RpcReader {
   /** The specification's number of peers in a PRUNE; more are ignored. */
   static final int MAX_HINTS = 16;
 
-  /** For all PRUNEs of an RPC, with up to 8 KiB each; more are ignored. */
+  /**
+   * The maximum number of peer exchange entries in all PRUNEs of an RPC, at up to 8 KiB each; more
+   * are ignored.
+   */
   static final int MAX_ALL_HINTS = 64;
 
   private static final int MAX_SIGNED_RECORD = 8_192;
   private static final int MAX_TOPIC = 1_024;
 
-  /** Enough for RSA keys and signatures. */
+  /** The maximum length of a message's key or signature, which fits RSA. */
   private static final int MAX_PROOF = 2_048;
 
   private static final int ANY = Integer.MAX_VALUE;
@@ -146,7 +152,10 @@ final class RpcReader {
     rpc.messages.add(new EncodedMessage(topic, parts, sender));
   }
 
-  /** Treats an empty field as absent: implementations differ. */
+  /**
+   * Reads an optional field. An empty one is treated as absent, since implementations encode
+   * absence differently.
+   */
   private static byte @Nullable [] part(ProtoReader reader) {
     byte[] part = reader.bytes(MAX_PROOF);
     return part.length == 0 ? null : part;

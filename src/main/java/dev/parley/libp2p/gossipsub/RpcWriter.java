@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RpcWriter {
 
-  /** The most bytes of ids in one control message. */
+  /** The maximum total size of the message ids in one control message. */
   private static final int IDS_LENGTH = 24_000;
 
   private static final int CONTROL_LENGTH = GossipLimits.COMMON_RPC - 2_048;
@@ -30,7 +30,7 @@ final class RpcWriter {
     target = Unpooled.buffer(expectedLength);
   }
 
-  /** The number of bytes so far. */
+  /** Returns the number of bytes encoded so far. */
   int length() {
     return target.writerIndex() + length;
   }
@@ -133,7 +133,8 @@ final class RpcWriter {
     }
     int needed = target.writerIndex() + Varint.length(length) + length;
     if (length > GossipLimits.COMMON_RPC && needed > target.capacity()) {
-      // The buffer would double, and it may wait long for a slow reader.
+      // Grow to the exact size instead of doubling, since the buffer may wait long for a slow
+      // reader.
       target.capacity(needed);
     }
     Varint.write(target, length);

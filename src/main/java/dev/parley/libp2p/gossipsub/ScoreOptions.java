@@ -94,7 +94,7 @@ public record ScoreOptions(
     }
   }
 
-  /** Switches P6 off, for networks whose peers share one IP address. */
+  /** Disables the IP colocation penalty (P6), for networks whose peers share one IP address. */
   public ScoreOptions withoutColocation() {
     return new ScoreOptions(
         topicCap,
@@ -111,7 +111,7 @@ public record ScoreOptions(
         thresholds);
   }
 
-  /** Exempts some networks from P6. */
+  /** Exempts these networks from the IP colocation penalty (P6). */
   public ScoreOptions withColocationAllowed(List<IpNetwork> colocationAllowed) {
     return new ScoreOptions(
         topicCap,

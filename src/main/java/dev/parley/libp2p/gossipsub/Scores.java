@@ -16,13 +16,15 @@ import org.slf4j.LoggerFactory;
 /** Computes the scores of peers: P1 to P7 of GossipSub 1.1, and a penalty for slow reading. */
 final class Scores {
 
-  /** The most stored scores of disconnected peers; the oldest is removed. */
+  /** The maximum number of retained scores of disconnected peers; the oldest is evicted. */
   static final int MAX_RETAINED = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(Scores.class);
   private static final long DECAY_MILLIS = 1_000;
 
-  /** Limits the penalty: a slow peer leaves the mesh, but isn't banned. */
+  /**
+   * The cap on the slow-reader counter, so that a slow peer is pruned from the mesh but not banned.
+   */
   private static final double MAX_SLOWNESS = 200;
 
   private final ScoreOptions options;
@@ -33,7 +35,7 @@ final class Scores {
   private final Map<PeerId, PeerStats> retained = new BoundedMap<>(MAX_RETAINED);
   private long lastDecay;
 
-  /** Incremented whenever scores may have changed by time. */
+  /** A version that invalidates cached scores, incremented when time may have changed them. */
   private long state;
 
   Scores(ScoreOptions options, TopicTable topics, Loop loop) {
@@ -44,7 +46,7 @@ final class Scores {
     this.lastDecay = loop.now();
   }
 
-  /** A peer has connected or reconnected. */
+  /** Returns the score counters of a newly connected peer, restoring any retained ones. */
   PeerStats connected(PeerId peer, @Nullable String host) {
     PeerStats stats = retained.remove(peer);
     if (stats == null) {
@@ -58,7 +60,7 @@ final class Scores {
     return stats;
   }
 
-  /** A peer has disconnected: only its penalties are kept. */
+  /** Retains a disconnected peer's penalties, and clears its positive counters. */
   void disconnected(PeerStats stats) {
     connected.remove(stats.peer);
     stats.connected = false;
@@ -108,7 +110,7 @@ final class Scores {
     touch(stats);
   }
 
-  /** P7. */
+  /** Adds to a peer's behaviour penalty (P7). */
   void penalize(PeerStats stats, double points) {
     stats.behaviour += points;
     touch(stats);
@@ -141,7 +143,9 @@ final class Scores {
     return stats.score;
   }
 
-  /** The score without P6: only what the peer itself has done. */
+  /**
+   * Returns a peer's score without the IP colocation penalty (P6), which depends on other peers.
+   */
   double scoreWithoutColocation(PeerStats stats) {
     compute(stats);
     return stats.scoreWithoutColocation;
@@ -189,7 +193,7 @@ final class Scores {
     return stats.silentSince == PeerStats.NOT_SILENT ? 0 : loop.now() - stats.silentSince;
   }
 
-  /** Applies the decay once a second. */
+  /** Decays the score counters once a second. */
   void heartbeat() {
     long now = loop.now();
     state++;

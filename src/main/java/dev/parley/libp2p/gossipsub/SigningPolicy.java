@@ -6,6 +6,6 @@ package dev.parley.libp2p.gossipsub;
 public enum SigningPolicy {
   /** StrictSign: publisher, sequence number and signature are required. */
   STRICT_SIGN,
-  /** StrictNoSign: they must be absent. */
+  /** StrictNoSign: publisher, sequence number and signature must be absent. */
   STRICT_NO_SIGN
 }

@@ -4,10 +4,10 @@ import dev.parley.libp2p.pubsub.TopicScoring;
 import dev.parley.libp2p.pubsub.TopicScoring.Counter;
 import dev.parley.libp2p.pubsub.TopicScoring.MeshDeliveries;
 
-/** The counters of P1 to P4 for one peer in one topic. */
+/** One peer's score counters in one topic: P1 to P4 of GossipSub 1.1. */
 final class TopicCounters {
 
-  /** Smaller counters are set to 0. */
+  /** The threshold below which a decayed counter is reset to zero. */
   static final double NEARLY_ZERO = 0.01;
 
   private boolean inMesh;

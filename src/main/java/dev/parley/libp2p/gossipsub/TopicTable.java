@@ -52,7 +52,7 @@ final class TopicTable {
     return Arrays.equals(name, 0, name.length, source, from, from + length) ? topic : null;
   }
 
-  /** In the order of joining. */
+  /** Returns the topics in the order in which they were joined. */
   Collection<JoinedTopic> all() {
     return byName.values();
   }

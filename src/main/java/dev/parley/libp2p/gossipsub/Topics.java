@@ -10,7 +10,7 @@ import java.util.Map;
 /** The joined topics and their subscribers. */
 final class Topics {
 
-  /** The backoffs of this many left topics are kept. */
+  /** The number of left topics whose PRUNE backoffs are retained. */
   static final int MAX_LEFT = 64;
 
   private static final int MAX_NAME = 1_024;
@@ -136,7 +136,7 @@ final class Topics {
     }
   }
 
-  /** The protocol version of a peer has changed. */
+  /** Reclassifies a peer in its topics after its protocol version has changed. */
   void moved(Peer peer) {
     for (JoinedTopic topic : table.all()) {
       if (topic.subscribers().contains(peer)) {

@@ -6,10 +6,13 @@ package dev.parley.libp2p.gossipsub;
  */
 final class UnwantedIds {
 
-  /** For each generation; further ones are ignored, so the peer may get duplicates. */
+  /**
+   * The maximum number of IDONTWANT ids per peer and generation. Further ones are ignored, so the
+   * peer may receive duplicates.
+   */
   static final int MAX_IDS = 4_096;
 
-  /** For each generation of all peers together; each peer gets an equal share. */
+  /** The limit on the IDONTWANT ids of all peers per generation, divided equally among them. */
   static final int MAX_ALL_IDS = 65_536;
 
   private static final int HEARTBEATS = 2;

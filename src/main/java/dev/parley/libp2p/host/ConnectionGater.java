@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Accepts or refuses inbound connections by rules, limits and bans, before any cryptography. */
 final class ConnectionGater {
 
-  /** When there are more bans, the oldest one ends. */
+  /** The maximum number of bans; beyond it the oldest is lifted. */
   private static final int MAX_BANS = 10_000;
 
-  /** Evicting a machine resets its rate limit, which allows it a few extra connects. */
+  /**
+   * The number of IP addresses that the connect rate limiter tracks. Evicting one resets its limit.
+   */
   private static final int MAX_MACHINES = 4_096;
 
-  /** In this time the token bucket refills by a machine's connection limit. */
+  /** The time in which an IP address's token bucket refills by its connection limit. */
   private static final int REFILL_SECONDS = 4;
 
   private final Loop loop;
@@ -55,7 +57,10 @@ final class ConnectionGater {
     return rules.allows(connection.remotePeer()) && rules.allows(connection.remoteAddress());
   }
 
-  /** Returns why a link is refused; null if it is accepted: then {@link #leave} must follow. */
+  /**
+   * Admits an inbound connection, or returns why not. An admitted one must later be released with
+   * {@link #leave}.
+   */
   @Nullable Refusal enter(Multiaddr remote, int links) {
     Refusal refusal = refusalOf(remote, links);
     if (refusal != null) {
@@ -84,7 +89,7 @@ final class ConnectionGater {
     return connects.tryTake(customer, loop.now()) ? null : Refusal.TOO_OFTEN;
   }
 
-  /** Counts a link to a machine. */
+  /** Counts a connection towards its IP address's limit. */
   void hold(Multiaddr remote) {
     IpNetwork ip = IpNetwork.of(remote);
     if (ip != null) {

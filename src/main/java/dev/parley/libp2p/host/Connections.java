@@ -13,25 +13,31 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The open connections of a host by peer. When there are too many, the least used are closed. */
+/**
+ * The connection manager: tracks a host's open connections by peer, and trims the least used when
+ * there are too many.
+ */
 final class Connections {
 
-  /** A new connection isn't closed for being unused before this time. */
+  /** The grace period in which a new connection is not trimmed. */
   static final long GRACE_MILLIS = 20_000;
 
-  /** By then both sides know both connections and use the same one. */
+  /**
+   * The delay before a redundant connection is closed, by which both sides have chosen the same
+   * primary one.
+   */
   static final long REDUNDANT_MILLIS = 10_000;
 
-  /** Connections opened within the time of a dial were dialled at the same time. */
+  /** The window within which two connections to a peer are treated as a simultaneous dial. */
   private static final long SIMULTANEOUS_MILLIS = 10_000;
 
   /**
-   * Two sides that dial at once make two connections, and a restart leaves a dead one behind; more
-   * are a fault or an attack.
+   * The maximum number of connections per peer. It allows for a simultaneous dial, and for dead
+   * connections after a restart.
    */
   private static final int MAX_PER_PEER = 4;
 
-  /** Is notified of opened and closed connections. */
+  /** A listener for opened and closed connections. */
   interface Watcher {
 
     void opened(PeerConnection connection, boolean first);
@@ -54,7 +60,7 @@ final class Connections {
     this.watcher = watcher;
   }
 
-  /** Whether there is room for one more connection, if need be by closing others. */
+  /** Whether one more connection fits within the hard limit, after trimming others if necessary. */
   boolean makeRoom() {
     return count < context.limits().hardLimit() || trim() > 0;
   }
@@ -182,7 +188,10 @@ final class Connections {
     }
   }
 
-  /** Only the dialling side closes a redundant connection, or each side could close another one. */
+  /**
+   * Whether to close a duplicate connection. Only its dialer does, or each side could close a
+   * different one.
+   */
   private boolean isRedundant(PeerConnection connection) {
     PeerConnection primary = primary(connection.remotePeer());
     long settled = context.loop().now() - REDUNDANT_MILLIS;

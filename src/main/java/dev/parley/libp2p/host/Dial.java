@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dial {
 
-  /** One for IPv4, one for IPv6, one more. */
+  /** The maximum number of concurrent attempts per dial: IPv4, IPv6, and one more. */
   private static final int MAX_AT_ONCE = 3;
 
-  /** Opens and upgrades links, and is notified of the results. */
+  /** Opens and upgrades the connections of a dial, and is notified of the results. */
   interface Attempts {
 
     Future<RawConnection> link(Multiaddr address, long timeoutMillis);
@@ -67,7 +67,7 @@ final class Dial {
     this.lastFailure = new Libp2pException(Reason.UNREACHABLE, "no address to dial");
   }
 
-  /** Starts; the future has the first upgraded link. All others are closed then. */
+  /** Starts dialling. The first connection to be upgraded wins, and all others are closed. */
   Future<Upgraded> start(long timeoutMillis) {
     deadline = loop.now() + timeoutMillis;
     timeout =
@@ -122,7 +122,7 @@ final class Dial {
       link.close(null);
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "another address was faster"));
     }
-    // The address answers, so it gets more time before the next one is tried.
+    // The transport has connected, so wait longer before trying the next address.
     nextAfter(8 * staggerMillis);
     upgrading.add(link);
     return attempts
@@ -144,7 +144,7 @@ final class Dial {
   private void failed(Multiaddr address, Throwable failure) {
     running--;
     if (!promise.future().isComplete()) {
-      // "Another peer answered" is a better explanation than "nobody answered".
+      // Prefer reporting a peer id mismatch, which is more informative than an unreachable address.
       boolean explained = lastFailure instanceof Libp2pException known && known.answered() != null;
       lastFailure = explained ? lastFailure : failure;
       attempts.failed(expected, address, failure);

@@ -5,10 +5,10 @@ import dev.parley.base.BoundedMap;
 import dev.parley.libp2p.Loop;
 import java.util.Map;
 
-/** The peers or addresses that are not dialled for a while, because their last dials failed. */
+/** The exponential dial backoff of peers or addresses whose last dials failed. */
 final class DialBackoff<K> {
 
-  /** The oldest failure is evicted first; its backoff then ends early. */
+  /** The maximum number of tracked backoffs. The oldest is evicted, which ends it early. */
   private static final int MAX_REMEMBERED = 4_096;
 
   private record Failures(int count, long until) {}
@@ -39,7 +39,7 @@ final class DialBackoff<K> {
     failures.remove(what);
   }
 
-  /** Removes entries whose pause ended long ago. */
+  /** Removes entries whose backoff ended long ago. */
   void sweep() {
     long longAgo = loop.now() - backoff.maxMillis();
     failures.values().removeIf(each -> each.until < longAgo);

@@ -39,7 +39,7 @@ final class Dialer implements Dial.Attempts {
   private final FailedDials failures;
   private final Map<Object, Wanted> running = new LinkedHashMap<>();
 
-  /** Dials to addresses that the user named go first. */
+  /** The queued dials to explicitly requested addresses, which have priority. */
   private final Map<Object, Wanted> named = new LinkedHashMap<>();
 
   private final Map<Object, Wanted> waiting = new LinkedHashMap<>();
@@ -88,7 +88,7 @@ final class Dialer implements Dial.Attempts {
     return enqueue(waiting, peer, peer, usable);
   }
 
-  /** Dials an address that the user named, without backoff. */
+  /** Dials an explicitly requested address, bypassing the backoff. */
   Future<Connection> dial(Multiaddr address) {
     PeerId peer = address.peer();
     Multiaddr bare = address.withoutPeer();
@@ -185,7 +185,7 @@ final class Dialer implements Dial.Attempts {
     startNext();
   }
 
-  /** Ends the dials to a peer that has connected by itself. */
+  /** Ends the pending dials to a peer that has connected inbound meanwhile. */
   void connected(PeerConnection connection) {
     PeerId peer = connection.remotePeer();
     failures.succeeded(peer);

@@ -15,12 +15,15 @@ import java.util.Map;
  */
 final class FailedDials {
 
-  /** Allows for this many offline peers that share one IP address. */
+  /**
+   * The number of failed dials after which an IP address is backed off. It tolerates many offline
+   * peers behind one address.
+   */
   private static final int FAILURES_BEFORE_SPARING = 32;
 
   private static final long SPARED_MILLIS = 60_000;
 
-  /** The oldest is evicted first; its machine may then be dialled a few more times. */
+  /** The maximum number of tracked IP addresses. Evicting the oldest resets its failure count. */
   private static final int MAX_MACHINES = 4_096;
 
   private record Failures(int count, long last) {}

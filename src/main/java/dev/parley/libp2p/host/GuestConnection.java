@@ -12,19 +12,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import org.jspecify.annotations.Nullable;
 
-/** One guest with its limits. */
+/** A connection that awaits admission, with its limits on time, bytes and streams. */
 final class GuestConnection implements Guest {
 
-  /** How long a guest may stay, unless it is renewed. */
+  /** The time limit of an unadmitted connection, unless it is renewed. */
   static final long STAY_MILLIS = 10_000;
 
-  /** A guest that dialled must open its first stream in this time. */
+  /** The time in which an unadmitted inbound connection must open its first stream. */
   static final long SILENT_MILLIS = 3_000;
 
-  /** How much a guest may send, unless it is renewed. */
+  /** The limit on the bytes received from an unadmitted connection, unless it is renewed. */
   static final int MAX_BYTES = 256 << 10;
 
-  /** Open streams of a guest; it may also have this many refused. */
+  /** The limit on an unadmitted connection's open streams, and on its rejected ones. */
   static final int MAX_STREAMS = 8;
 
   private final Guests guests;
@@ -62,7 +62,7 @@ final class GuestConnection implements Guest {
     return connection;
   }
 
-  /** The guest's machine. */
+  /** Returns the IP network by which unadmitted connections are grouped. */
   @Nullable IpNetwork machine() {
     IpNetwork ip = IpNetwork.of(connection.remoteAddress());
     return ip == null ? null : ip.ofOneCustomer();
@@ -134,7 +134,7 @@ final class GuestConnection implements Guest {
     }
   }
 
-  /** Notes that the connection has ended. */
+  /** Fails the pending admission when the connection has closed. */
   void closed() {
     endLimits();
     admitted.tryFail(new Libp2pException(Reason.RESET, "the peer closed the connection"));

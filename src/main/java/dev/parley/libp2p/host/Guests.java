@@ -18,23 +18,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns upgraded links into connections: at once, or as guests if the host has a {@link
- * AdmissionPolicy}. Guests count against no limit of the peers, and a new one replaces the oldest
- * of its kind.
+ * Registers upgraded connections: immediately, or as unadmitted guests if the host has an {@link
+ * AdmissionPolicy}. Guests have limits separate from those of peers, and a new one evicts the
+ * oldest of its kind.
  */
 final class Guests {
 
-  /** Guests that have dialled this host and that the reception does not expect. */
+  /**
+   * The maximum number of unadmitted inbound connections that the admission policy does not expect.
+   */
   static final int MAX_STRANGERS = 32;
 
-  /** Such guests from one machine, and any guests with one peer id. */
+  /** The maximum number of unexpected guests per IP address, and of any guests per peer id. */
   static final int MAX_ALIKE = 4;
 
   private final HostContext context;
   private final Connections connections;
   private final ConnectionGater gater;
 
-  /** The oldest comes first. */
+  /** The unadmitted connections, oldest first. */
   private final Set<GuestConnection> guests = new LinkedHashSet<>();
 
   private @Nullable AdmissionPolicy reception;
@@ -55,7 +57,10 @@ final class Guests {
     return reason == null ? null : new Libp2pException(Reason.DENIED, reason);
   }
 
-  /** Takes a link that the gater counts; the future succeeds when its peer is connected. */
+  /**
+   * Registers an upgraded connection that the gater has counted. The future succeeds when its peer
+   * is admitted.
+   */
   Future<Connection> add(Upgraded upgraded) {
     PeerConnection connection = new PeerConnection(upgraded, context);
     if (reception != null) {

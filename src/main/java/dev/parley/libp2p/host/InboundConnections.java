@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens, and turns accepted links into connections. */
+/** Listens for inbound connections, and upgrades them. */
 final class InboundConnections {
 
   private static final Logger LOG = LoggerFactory.getLogger(InboundConnections.class);
 
-  /** The same as in js-libp2p. */
+  /** The timeout of an inbound handshake, as in js-libp2p. */
   private static final long UPGRADE_MILLIS = 10_000;
 
   /**
-   * While others wait, a handshake has only this much time, plus a random part: so an attacker
-   * cannot predict when places become free.
+   * The handshake timeout while other connections wait. Jitter is added, so that an attacker cannot
+   * predict when slots become free.
    */
   private static final int HURRIED_MILLIS = 1_000;
 
@@ -45,7 +45,7 @@ final class InboundConnections {
   private final HostContext context;
   private final List<Listener> listeners = new ArrayList<>();
 
-  /** Links in their handshake, with the end of the time that they always have. */
+  /** The connections in their handshake, each with the end of its guaranteed time. */
   private final Map<RawConnection, Long> upgrading = new LinkedHashMap<>();
 
   private Loop.@Nullable Timer hurry;
@@ -66,7 +66,7 @@ final class InboundConnections {
     this.context = context;
   }
 
-  /** Listens on all addresses, or on none. */
+  /** Listens on all addresses, or on none if one fails. */
   Future<Void> listen(List<Multiaddr> addresses) {
     List<Future<Listener>> starting = new ArrayList<>();
     for (Multiaddr address : addresses) {
@@ -158,7 +158,10 @@ final class InboundConnections {
     return upgrading.size() >= context.limits().pendingInbound();
   }
 
-  /** Stops accepting until a handshake ends; new links wait in the kernel's queue. */
+  /**
+   * Pauses accepting while all handshake slots are in use. New connections wait in the kernel's
+   * backlog.
+   */
   private void pauseIfFull() {
     if (hurry == null && isFull()) {
       listeners.forEach(Listener::pause);
@@ -181,7 +184,7 @@ final class InboundConnections {
     return Collections.min(upgrading.entrySet(), Map.Entry.comparingByValue());
   }
 
-  /** Ends the oldest handshake if its time is over. */
+  /** Aborts the oldest handshake if its guaranteed time is over. */
   private boolean dropSlowest() {
     Map.Entry<RawConnection, Long> slowest = slowest();
     if (slowest.getValue() > context.loop().now()) {

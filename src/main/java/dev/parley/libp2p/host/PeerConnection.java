@@ -30,20 +30,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection to a peer over an upgraded link. */
+/** An authenticated, multiplexed connection to a peer. */
 final class PeerConnection implements Connection {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
-  /** The same as in js-libp2p. */
+  /** The timeout of a stream's protocol negotiation, as in js-libp2p. */
   private static final long NEGOTIATION_MILLIS = 10_000;
 
-  /** A refused stream costs the peer nothing; too many of them end the connection. */
+  /**
+   * The rate limit on rejected streams, which cost the peer nothing. Exceeding it closes the
+   * connection.
+   */
   private static final int REFUSED_AT_ONCE = 500;
 
   private static final int REFUSED_PER_SECOND = 50;
 
-  /** Streams of these protocols don't count as use: the hosts open them by themselves. */
+  /** The background protocols, whose streams do not mark a connection as in use. */
   private static final Set<String> UPKEEP =
       Set.of("/ipfs/id/1.0.0", "/ipfs/id/push/1.0.0", "/ipfs/ping/1.0.0");
 
@@ -77,12 +80,12 @@ final class PeerConnection implements Connection {
     this.refusals = new TokenBucket(REFUSED_PER_SECOND, REFUSED_AT_ONCE, openedAt);
   }
 
-  /** Counts later streams together with those of the peer's other connections. */
+  /** Shares the per-protocol stream counts with the peer's other connections. */
   void countIn(StreamCounts ofPeer) {
     counts = ofPeer;
   }
 
-  /** Allows only the streams of a guest; null allows all again. */
+  /** Restricts the connection to the admission protocol; null lifts the restriction. */
   void restrictTo(@Nullable GuestConnection guest) {
     this.guest = guest;
   }
@@ -155,7 +158,7 @@ final class PeerConnection implements Connection {
     this.info = info;
   }
 
-  /** The number of open streams that count as use. */
+  /** Returns the number of open streams, excluding those of background protocols. */
   int streamsInUse() {
     return streamsInUse;
   }
@@ -164,7 +167,7 @@ final class PeerConnection implements Connection {
     return streams.size();
   }
 
-  /** When the last stream in use was opened or closed. */
+  /** Returns when the last application stream was opened or closed. */
   long lastUsedAt() {
     return lastUsedAt;
   }
@@ -247,7 +250,6 @@ final class PeerConnection implements Connection {
     }
   }
 
-  /** Closes because of a failure. */
   void abort(Throwable cause) {
     closing = true;
     session.close(cause);
@@ -295,7 +297,7 @@ final class PeerConnection implements Connection {
     return (isInitiator() ? "to " : "from ") + remotePeer + " at " + remoteAddress();
   }
 
-  /** Counts one stream from its first byte until it has ended. */
+  /** Accounts for one stream in the connection's limits, from its first byte until it ends. */
   private final class Slot {
 
     private final boolean initiator;

@@ -48,7 +48,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   /** How often idle connections and expired entries are removed. */
   private static final long SWEEP_MILLIS = 5_000;
 
-  /** How long a close waits for peers that don't read. */
+  /** The graceful shutdown timeout, for peers that do not read. */
   private static final long GOODBYE_MILLIS = 5_000;
 
   private final Loop loop;
@@ -135,7 +135,10 @@ public final class PeerHost implements Host, Connections.Watcher {
     }
   }
 
-  /** Adds the address that others see: behind a router it is on no interface of this machine. */
+  /**
+   * Returns the listen addresses plus the observed public ones, which behind NAT are on no local
+   * interface.
+   */
   private List<Multiaddr> ownAddresses() {
     Set<Multiaddr> own = new LinkedHashSet<>(inbound.addresses());
     if (!own.isEmpty()) {
@@ -250,7 +253,10 @@ public final class PeerHost implements Host, Connections.Watcher {
     protocolsChanged();
   }
 
-  /** Identify and ping register before this host is complete. */
+  /**
+   * Triggers an identify push. The null check is needed because identify and ping register during
+   * construction.
+   */
   private void protocolsChanged() {
     if (identify != null && !closing) {
       identify.changed();

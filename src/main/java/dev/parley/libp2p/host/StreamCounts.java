@@ -9,7 +9,7 @@ final class StreamCounts {
   private final Map<String, Integer> inbound = new HashMap<>();
   private final Map<String, Integer> outbound = new HashMap<>();
 
-  /** Counts one stream more; false if the limit is reached. */
+  /** Reserves a stream slot; returns false at the limit. */
   boolean take(String protocol, boolean initiator, int limit) {
     Map<String, Integer> counts = initiator ? outbound : inbound;
     int open = counts.getOrDefault(protocol, 0);

@@ -19,12 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Upgrades a link to a connection: negotiates the security, does the handshake, negotiates the
- * muxer.
+ * Upgrades a raw connection: negotiates the security protocol, runs its handshake, and negotiates
+ * the stream multiplexer.
  */
 final class Upgrader {
 
-  /** Refuses peers by their proven identity. */
+  /** Accepts or rejects peers by their authenticated id. */
   @FunctionalInterface
   interface Admission {
 
@@ -32,7 +32,7 @@ final class Upgrader {
     @Nullable Libp2pException refusal(PeerId peer);
   }
 
-  /** A link with a proven peer and a muxer. */
+  /** An authenticated, multiplexed connection. */
   record Upgraded(CountedLink link, boolean initiator, PublicKey remoteKey, YamuxSession session) {}
 
   private final Loop loop;
@@ -50,7 +50,7 @@ final class Upgrader {
     this.admission = admission;
   }
 
-  /** Upgrades a link; closes it on failure or timeout. */
+  /** Upgrades a raw connection, and closes it on failure or timeout. */
   Future<Upgraded> upgrade(
       CountedLink link, boolean initiator, @Nullable PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
  */
 public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[] signature) {
 
-  /** The same as for a whole identify message. */
+  /** The maximum size of an envelope, which is that of an identify frame. */
   static final int MAX_LENGTH = 8_192;
 
   private static final int MAX_TYPE = 32;
@@ -68,7 +68,7 @@ public record Envelope(PublicKey key, byte[] payloadType, byte[] payload, byte[]
         .toBytes();
   }
 
-  /** Whether the holder of the key signed the payload for this purpose and no other. */
+  /** Verifies the envelope's signature for this domain separation string. */
   public boolean isSignedFor(String domain) {
     return key.verify(signedBytes(domain, payloadType, payload), signature);
   }

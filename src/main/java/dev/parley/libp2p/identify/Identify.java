@@ -25,9 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The identify protocol: asks the peer of each new connection for its addresses and protocols,
- * answers the same question, and pushes changes. The host calls {@link #opened} and {@link
- * #closed}.
+ * The libp2p identify protocol: exchanges addresses and supported protocols with the peer of each
+ * new connection, and pushes changes. The host calls {@link #opened} and {@link #closed}.
  */
 public final class Identify {
 
@@ -36,15 +35,18 @@ public final class Identify {
 
   private static final Logger LOG = LoggerFactory.getLogger(Identify.class);
 
-  /** One for each connection; after a simultaneous dial there are two. */
+  /** Allows one identify stream per connection, of which a simultaneous dial creates two. */
   private static final StreamLimits LIMITS = new StreamLimits(2, 2);
 
   private static final StreamLimits PUSH_LIMITS = new StreamLimits(1, 2);
 
-  /** The first request may fail while the peer is still in its handshake. */
+  /**
+   * The number of identify attempts, since the first may fail while the peer is still in its
+   * handshake.
+   */
   private static final int MAX_ATTEMPTS = 3;
 
-  /** Addresses of connected peers are renewed several times before they expire. */
+  /** How often a connected peer's addresses are refreshed within their time to live. */
   private static final int RENEWALS = 4;
 
   private final Host host;
@@ -78,7 +80,7 @@ public final class Identify {
     host.handle(PUSH_PROTOCOL, PUSH_LIMITS, this::pushed);
   }
 
-  /** Asks the peer of a new connection. */
+  /** Sends an identify request on a new connection. */
   public void opened(Connection connection) {
     ask(exchangeOf(connection));
   }
@@ -99,7 +101,7 @@ public final class Identify {
     return observed;
   }
 
-  /** Stops timers and answers. */
+  /** Cancels the timers, and unregisters the protocol handlers. */
   public void close() {
     closed = true;
     renewal.cancel();
@@ -252,7 +254,9 @@ public final class Identify {
     pushIfStale(peer);
   }
 
-  /** Retries with the next push: some peers accept only one at a time. */
+  /**
+   * Retries a failed identify push with the next one, since some peers accept only one at a time.
+   */
   private void pushFailed(IdentifyExchange peer, Throwable failure) {
     LOG.debug("{} took no push: {}", peer.connection.remotePeer(), failure.toString());
     peer.pushing = false;

@@ -7,23 +7,26 @@ import org.jspecify.annotations.Nullable;
 /** The state of identify on one connection, in both directions. */
 final class IdentifyExchange {
 
-  /** More pushes than this in one period are ignored. */
+  /** The rate limit on a peer's identify streams per period. */
   private static final int MAX_HEARD = 10;
 
   private static final long PERIOD_MILLIS = 10_000;
 
-  /** Never equal to the current version. */
+  /** A sentinel version that marks the peer's copy of this host's information as outdated. */
   static final int STALE = -1;
 
   final Connection connection;
 
-  /** What the peer said; null until it has. */
+  /** The peer's identify information, once it has arrived. */
   @Nullable PeerInfo info;
 
-  /** How often it was asked. */
+  /** The number of identify requests sent to the peer. */
   int asked;
 
-  /** Whether it answered. Pushes may be partial, so they don't count. */
+  /**
+   * Whether the peer has responded to an identify request. A push does not qualify, since it may be
+   * partial.
+   */
   boolean answered;
 
   /** The version of this host's info that the peer has; 0 for none. */
@@ -32,7 +35,7 @@ final class IdentifyExchange {
   /** Whether a push to the peer is under way. */
   boolean pushing;
 
-  /** How often in a row a push to it failed. */
+  /** The number of consecutive failed pushes to the peer. */
   int pushFailures;
 
   private long periodStart;
@@ -43,7 +46,7 @@ final class IdentifyExchange {
     this.periodStart = now;
   }
 
-  /** Whether the peer may open one more stream to ask or to push. */
+  /** Whether the rate limit allows the peer one more identify request or push. */
   boolean mayTalk(long now) {
     if (now - periodStart >= PERIOD_MILLIS) {
       periodStart = now;

@@ -20,18 +20,28 @@ final class IdentifyMessage {
 
   static final int MAX_FRAME = 8_192;
 
-  /** The most that other implementations send. */
+  /**
+   * The maximum number of frames per identify message, which other implementations do not exceed.
+   */
   static final int MAX_FRAMES = 10;
 
   static final int MAX_ADDRESSES = PeerRecord.MAX_ADDRESSES;
 
-  /** Large public nodes have about fifty; more are ignored. */
+  /**
+   * The maximum number of a peer's protocols that are kept. Large public nodes have about fifty.
+   */
   static final int MAX_PROTOCOLS = 128;
 
-  /** The negotiation allows longer names, but nobody uses any. */
+  /**
+   * The maximum length of a protocol id. Multistream-select allows longer ones, but none are in
+   * use.
+   */
   static final int MAX_PROTOCOL = 128;
 
-  /** For all names together, since they are kept as long as the connection; more are ignored. */
+  /**
+   * The limit on the total size of a peer's protocol ids, which stay in memory as long as the
+   * connection.
+   */
   static final int MAX_PROTOCOLS_BYTES = 4_096;
 
   private static final int MAX_VERSION = 128;
@@ -60,7 +70,7 @@ final class IdentifyMessage {
     return message;
   }
 
-  /** Takes one frame. */
+  /** Merges one received frame into the message. */
   void merge(byte[] frame) {
     if (frame.length > MAX_FRAME) {
       throw new Malformed("a frame of identify has at most " + MAX_FRAME + " bytes");
@@ -98,11 +108,11 @@ final class IdentifyMessage {
         protocols.add(name);
       }
     } catch (CharacterCodingException e) {
-      // A name that isn't UTF-8 can't be opened here.
+      // Skip a protocol id that is not UTF-8, since this host could not negotiate it.
     }
   }
 
-  /** Cleans a version text for logs: short, on one line. */
+  /** Sanitizes a peer's version string for logs: truncated, and on one line. */
   private static String version(byte[] utf8) {
     int length = Math.min(utf8.length, MAX_VERSION * MAX_BYTES_PER_LETTER);
     String text = new String(utf8, 0, length, StandardCharsets.UTF_8);

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks identify messages against the proven identity of their sender. */
+/** Validates identify messages against their sender's authenticated identity. */
 final class IdentifyVerifier {
 
-  /** Records are kept for peers that return later. */
+  /** The size of the cache of signed peer records, which outlive a connection. */
   private static final int MAX_RECORDS = 512;
 
-  /** Tolerated clock difference. */
+  /** The tolerated clock skew of a signed peer record. */
   private static final long AHEAD_MILLIS = 60_000;
 
   private final LongSupplier wallClock;
@@ -31,7 +31,7 @@ final class IdentifyVerifier {
     this.wallClock = wallClock;
   }
 
-  /** Checks an answer: it is complete, so it must contain the key. */
+  /** Validates an identify response, which unlike a push must contain the public key. */
   PeerInfo answer(Connection connection, IdentifyMessage message) {
     if (message.publicKey == null) {
       throw new Malformed("identify has no public key");

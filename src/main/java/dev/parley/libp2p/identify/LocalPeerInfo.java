@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalPeerInfo {
 
-  /** Some peers read no more than 4096 bytes; the observed address comes on top of this. */
+  /**
+   * The size limit of this host's identify message. Some peers read only 4096 bytes, including the
+   * observed address.
+   */
   private static final int MAX_LENGTH = 4_096 - Multiaddr.MAX_LENGTH - 32;
 
-  /** Few enough for every other implementation. */
+  /** The maximum number of announced addresses, which other implementations all accept. */
   private static final int MAX_ADDRESSES = 16;
 
   private final Host host;
@@ -34,7 +37,7 @@ final class LocalPeerInfo {
     this.options = options;
   }
 
-  /** Counts up with every change. */
+  /** Returns a version that increments whenever the host's addresses or protocols change. */
   int version() {
     refresh();
     return version;
@@ -58,7 +61,9 @@ final class LocalPeerInfo {
     message = fitting();
   }
 
-  /** Takes as many addresses and then protocols as fit, the first ones first. */
+  /**
+   * Builds the identify message with as many addresses, and then protocols, as fit its size limit.
+   */
   private IdentifyMessage fitting() {
     List<Multiaddr> told =
         new ArrayList<>(

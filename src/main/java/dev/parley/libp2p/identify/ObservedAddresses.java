@@ -26,19 +26,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObservedAddresses {
 
-  /** Fewer networks could belong to one operator. */
+  /**
+   * The quorum of IP groups that must report an address. Fewer could all belong to one operator.
+   */
   static final int MIN_GROUPS = 4;
 
   static final int MAX_OBSERVERS = 256;
 
-  /** How long the report of a disconnected peer counts. */
+  /** How long a disconnected peer's observation stays valid. */
   private static final long LIFETIME_MILLIS = 3_600_000;
 
   private final Loop loop;
   private final Predicate<PeerId> isConnected;
   private final Map<PeerId, Observation> observations = new BoundedMap<>(MAX_OBSERVERS);
 
-  /** A peer's report; the port is 0 if this host dialled, since it is then a random one. */
+  /**
+   * This host's address as a peer has observed it. The port is 0 for an outbound connection, whose
+   * port is ephemeral.
+   */
   private record Observation(AddressProtocol family, String ip, int port, IpGroup by, long at) {}
 
   ObservedAddresses(Loop loop, Predicate<PeerId> isConnected) {
@@ -46,9 +51,9 @@ public final class ObservedAddresses {
     this.isConnected = isConnected;
   }
 
-  /** Stores the last report of each peer. */
+  /** Records the address at which a peer sees this host, replacing its earlier observation. */
   void observed(Connection connection, @Nullable Multiaddr seen) {
-    // Over WebSocket a peer may see a proxy, and sees the port of HTTP.
+    // Use only TCP observations: over WebSocket, a peer sees the HTTP port and possibly a proxy.
     if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
       return;
     }

@@ -17,12 +17,12 @@ import java.util.List;
  */
 public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
 
-  /** More addresses are ignored. */
+  /** The maximum number of addresses read from a peer record. */
   static final int MAX_ADDRESSES = 32;
 
   private static final String DOMAIN = "libp2p-peer-record";
 
-  /** What the multicodec table calls libp2p-peer-record. */
+  /** The multicodec code libp2p-peer-record. */
   private static final byte[] PAYLOAD_TYPE = {0x03, 0x01};
 
   private static final int PEER = 1;

@@ -23,7 +23,10 @@ public final class Ping {
 
   static final long TIMEOUT_MILLIS = 10_000;
 
-  /** The same as other implementations; one more outbound while the first one closes. */
+  /**
+   * The ping stream limits: those of other implementations, plus one outbound while its predecessor
+   * closes.
+   */
   private static final StreamLimits LIMITS = new StreamLimits(2, 2);
 
   private final Host host;
@@ -48,7 +51,7 @@ public final class Ping {
     pingers.remove(pinger.peer(), pinger);
   }
 
-  /** Stops answering and closes what is open. */
+  /** Unregisters the ping handler, and closes the open pingers. */
   public void close() {
     closed = true;
     host.unhandle(PROTOCOL);

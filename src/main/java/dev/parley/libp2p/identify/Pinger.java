@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Pings one peer, one ping after the other, on one stream. */
 final class Pinger {
 
-  /** More waiting callers get a failure. */
+  /** The maximum number of queued pings; further calls fail. */
   static final int MAX_WAITING = 64;
 
   /** An unused stream is closed after this time. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BootstrapDialer {
 
-  /** More bootstrap addresses are ignored. */
+  /** The maximum number of bootstrap addresses; more are ignored. */
   private static final int MAX_SEEDS = 64;
 
   /** How many peers of the address book are tried in each round. */
@@ -53,7 +53,7 @@ final class BootstrapDialer {
     }
   }
 
-  /** Starts to dial, unless it has started already. */
+  /** Starts dialling bootstrap peers, unless that is already running. */
   void open() {
     if (next == null && !closed) {
       rounds = 0;
@@ -61,7 +61,7 @@ final class BootstrapDialer {
     }
   }
 
-  /** Stops: the table is no longer empty. */
+  /** Stops dialling bootstrap peers, once the routing table has a contact. */
   void entered() {
     if (next != null) {
       next.cancel();
@@ -81,10 +81,7 @@ final class BootstrapDialer {
     remembered().forEach(peer -> host.connect(peer).onSuccess(connected::accept));
   }
 
-  /**
-   * Dials a bootstrap peer that isn't in the table, so that the two parts of a split network meet
-   * again.
-   */
+  /** Dials a bootstrap peer that is not in the routing table, to heal a network partition. */
   void retryOneSeed() {
     List<Multiaddr> missing = new ArrayList<>();
     for (Multiaddr seed : seeds) {

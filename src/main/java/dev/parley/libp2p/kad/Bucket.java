@@ -11,16 +11,18 @@ import org.jspecify.annotations.Nullable;
 /** A k-bucket: the contacts at one distance from this node, and the replacement candidates. */
 final class Bucket {
 
-  /** Candidates are unproven, so more aren't worth the memory. */
+  /**
+   * The size of a bucket's replacement cache, which is small because its candidates are unverified.
+   */
   static final int MAX_SPARES = 8;
 
   private final int size;
   private final int perNeighbourhood;
 
-  /** Sorted by the time of the last answer, the oldest first. */
+  /** The bucket's contacts, least recently seen first. */
   private final List<TableEntry> contacts = new ArrayList<>();
 
-  /** Sorted by arrival. */
+  /** The replacement cache, in order of arrival. */
   private final List<TableEntry> spares = new ArrayList<>();
 
   /** When a key in this bucket was last looked up. */
@@ -69,7 +71,7 @@ final class Bucket {
     contacts.remove(contact);
   }
 
-  /** Moves a contact to the end, since it answered last. */
+  /** Marks a contact as the most recently seen. */
   void answered(TableEntry contact) {
     contacts.remove(contact);
     contacts.add(contact);
@@ -87,7 +89,7 @@ final class Bucket {
     return worst;
   }
 
-  /** The contact that answered longest ago. */
+  /** Returns the least recently seen contact. */
   TableEntry oldest() {
     return contacts.get(0);
   }

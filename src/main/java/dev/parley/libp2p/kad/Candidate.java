@@ -7,18 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A peer in a lookup. */
+/** A candidate peer in a Kademlia lookup. */
 final class Candidate {
 
   /**
-   * After a failure, addresses from other peers are tried too, so wrong ones cannot hide a peer.
+   * The maximum number of queries to one candidate. Retries use addresses from other sources, so
+   * that false ones cannot hide a peer.
    */
   private static final int MAX_ATTEMPTS = 3;
 
-  /** More sources aren't stored. */
+  /** The maximum number of tracked peers that have reported this candidate. */
   private static final int MAX_TELLERS = 4;
 
-  /** A source is distrusted after this many of its peers have failed and none has answered. */
+  /**
+   * A source is distrusted once this many peers that it reported have failed, and none has
+   * responded.
+   */
   private static final int MIN_FAILED_REPORTS = 4;
 
   final PeerId peer;
@@ -27,7 +31,9 @@ final class Candidate {
   /** The disjoint path: the initial peer through which this one was found. */
   final int path;
 
-  /** Whether it is in this node's own table, so no source is needed. */
+  /**
+   * Whether the candidate comes from this node's own routing table, and so needs no trusted source.
+   */
   private final boolean known;
 
   State state = State.HEARD_OF;
@@ -82,7 +88,10 @@ final class Candidate {
     sources.forEach(source -> source.reportedAndFailed++);
   }
 
-  /** Adds a source. If the peer had failed, it is tried again at the new addresses. */
+  /**
+   * Records a peer that has reported this candidate. A failed candidate is retried at any new
+   * addresses.
+   */
   void addSource(PeerAddresses reported, Candidate source) {
     if (sources.contains(source)) {
       return;

@@ -19,7 +19,7 @@ final class ClosestPeers {
     this.k = k;
   }
 
-  /** The table has changed. */
+  /** Recomputes the protected peers after a routing table change. */
   void update(RoutingTable table, KademliaKey self) {
     Set<PeerId> nearest = new LinkedHashSet<>();
     table.closest(self, k, contact -> !contact.isSuspect()).forEach(c -> nearest.add(c.peer));

@@ -23,7 +23,10 @@ public record IpLimits(
     int perLookup,
     List<IpNetwork> exempt) {
 
-  /** Loopback, private and link-local networks: a remote attacker has no address there. */
+  /**
+   * The loopback, private and link-local networks, which are exempt because a remote attacker has
+   * no address there.
+   */
   private static final List<IpNetwork> LOCAL =
       networks(
           "127.0.0.0/8",
@@ -36,8 +39,8 @@ public record IpLimits(
           "fe80::/10");
 
   /**
-   * Two of the twenty peers in a bucket, ten of the few hundred in a table: the owner of one
-   * network stays a small minority.
+   * The default subnet limits: two of a bucket's twenty peers, and ten in the table, which keeps
+   * any one subnet a small minority.
    */
   public static final IpLimits DEFAULT = new IpLimits(24, 48, 2, 10, 5, LOCAL);
 

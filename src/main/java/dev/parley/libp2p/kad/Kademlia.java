@@ -12,10 +12,13 @@ import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** A Kademlia node (DHT) on a libp2p host. Its methods are for the host's loop. */
+/** A Kademlia DHT node on a libp2p host. Confined to the host's event loop. */
 public final class Kademlia {
 
-  /** js-libp2p sends up to ten requests in parallel, each on its own stream. */
+  /**
+   * The Kademlia stream limits. js-libp2p sends up to ten concurrent requests, each on its own
+   * stream.
+   */
   private static final StreamLimits STREAMS = new StreamLimits(32, 64);
 
   private final Host host;
@@ -53,7 +56,6 @@ public final class Kademlia {
     maintenance = new TableMaintenance(host, options, table, lookups, bootstrapDialer, admission);
   }
 
-  /** Starts the node. */
   public static Kademlia start(Host host, KademliaOptions options) {
     Kademlia kademlia = new Kademlia(host, options);
     kademlia.mode(options.mode());
@@ -113,7 +115,7 @@ public final class Kademlia {
     return mode;
   }
 
-  /** Switches between server (answers others) and client. */
+  /** Switches between server mode, which serves queries, and client mode. */
   public void mode(KademliaMode mode) {
     if (this.mode == mode || closed) {
       return;

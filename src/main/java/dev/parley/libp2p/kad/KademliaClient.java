@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** Sends requests to other peers, each on its own stream. */
 final class KademliaClient {
 
-  /** Reported addresses are kept long enough for a dial; a connected peer reports its own. */
+  /**
+   * The time to live of addresses reported by third parties: enough for a dial, after which the
+   * peer reports its own.
+   */
   private static final long HEARSAY_LIFETIME_MILLIS = 120_000;
 
-  /** How long the other side may keep the stream open after its answer. */
+  /** How long a peer may keep the stream open after its response. */
   private static final long FAREWELL_MILLIS = 5_000;
 
   private final Host host;
@@ -123,7 +126,7 @@ final class KademliaClient {
       byte[] request = KademliaMessage.findNode(name).encode();
       counters.sentBytes += request.length;
       frames.write(Buffer.buffer(request));
-      // Half-closes the stream; the other side ends it after its answer.
+      // Half-close the stream; the peer closes it after its response.
       stream.end();
     }
 

@@ -15,19 +15,28 @@ import org.jspecify.annotations.Nullable;
  */
 record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
 
-  /** The smallest limit of other implementations: that of rust-libp2p. */
+  /**
+   * The maximum size of a sent message: the smallest limit of other implementations, that of
+   * rust-libp2p.
+   */
   static final int MAX_WRITTEN = 16 << 10;
 
   /** The longest response that is read: k peers with 200 addresses each, as go-libp2p may send. */
   static final int MAX_READ = 256 << 10;
 
-  /** The most addresses of a peer that are sent and read. */
+  /** The maximum number of addresses per peer that are sent or read. */
   static final int MAX_ADDRESSES = 16;
 
-  /** Twice the usual k, since js-libp2p may list a peer twice. More are ignored. */
+  /**
+   * The maximum number of peers read from a response: twice the usual k, since js-libp2p may list a
+   * peer twice.
+   */
   static final int MAX_PEERS = 40;
 
-  /** Peer ids have at most 42 bytes; keys of records, which are ignored, may be longer. */
+  /**
+   * The maximum key length. Peer ids have at most 42 bytes, but the keys of DHT records may be
+   * longer.
+   */
   private static final int MAX_KEY = 1_024;
 
   private static final int TYPE = 1;
@@ -38,7 +47,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
   private static final int PEER_CONNECTION = 3;
   private static final byte[] NO_KEY = {};
 
-  /** In the order of their numbers on the wire. */
+  /** The Kademlia message types. The ordinal is the number on the wire. */
   enum Type {
     PUT_VALUE,
     GET_VALUE,
@@ -139,7 +148,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
     }
   }
 
-  /** Skips addresses of unknown protocols. */
+  /** Decodes and adds an address, unless it has an unknown protocol. */
   private static void addKnown(byte[] encoded, List<Multiaddr> addresses) {
     try {
       Multiaddr address = Multiaddr.decode(encoded);
@@ -147,7 +156,7 @@ record KademliaMessage(Type type, byte[] key, List<Peer> closer) {
         addresses.add(address);
       }
     } catch (Malformed e) {
-      // The next one may be known.
+      // Skip this address; the peer's others may be usable.
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.parley.libp2p.kad;
 
-/** Servers answer queries and are in others' routing tables; clients only ask. */
+/**
+ * A node's DHT role. Servers serve queries and appear in routing tables; clients only send queries.
+ */
 public enum KademliaMode {
   CLIENT,
   SERVER

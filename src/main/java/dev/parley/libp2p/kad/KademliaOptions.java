@@ -22,7 +22,7 @@ public record KademliaOptions(
     long refreshMillis,
     boolean shareLocalAddresses) {
 
-  /** k is the value of the specification. */
+  /** The default options, with the specification's bucket size k. */
   public static final KademliaOptions DEFAULT =
       new KademliaOptions(
           "/p2p-mes/kad/1.0.0",

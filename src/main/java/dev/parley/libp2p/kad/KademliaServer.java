@@ -10,20 +10,21 @@ import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.MessageBudget;
 import io.vertx.core.buffer.Buffer;
 
-/**
- * Answers the requests of peers, within a rate limit. A peer above the limit has its stream reset.
- */
+/** Serves Kademlia requests within a rate limit. A peer that exceeds it has its stream reset. */
 final class KademliaServer {
 
-  /** No valid request is longer. */
+  /** The maximum size of a Kademlia request. */
   private static final int MAX_REQUEST = 16 << 10;
 
   private static final int MAX_STREAMS = 1_000;
 
-  /** The same as in js-libp2p. */
+  /** The idle timeout of a Kademlia stream, as in js-libp2p. */
   private static final long IDLE_MILLIS = 10_000;
 
-  /** More than the number of peers that are ever connected. */
+  /**
+   * The number of peers that the rate limiter tracks, which exceeds the usual number of
+   * connections.
+   */
   private static final int MAX_ACCOUNTS = 4_096;
 
   private final Loop loop;
@@ -32,7 +33,10 @@ final class KademliaServer {
   private final TokenBucket total;
   private final TokenBuckets<PeerId> accounts;
 
-  /** Honest requests are short, and arrive in one piece. */
+  /**
+   * The memory budget for partially received requests. It is small, since honest requests are short
+   * and arrive whole.
+   */
   private final MessageBudget partialRequests = new MessageBudget(512 << 10);
 
   private int streams;
@@ -131,7 +135,10 @@ final class KademliaServer {
       }
     }
 
-    /** A peer that doesn't read its responses counts as idle too. */
+    /**
+     * Enforces the stream's idle timeout, which also applies to a peer that does not read its
+     * responses.
+     */
     private void checkIdle() {
       long left = activeAt + IDLE_MILLIS - loop.now();
       if (left <= 0) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Lookup {
 
-  /** After this time another peer is asked in parallel to a slow one. */
+  /** The delay after which a slow query is hedged with a query to another peer. */
   private static final long SLOW_MILLIS = 1_500;
 
   /** The parallelism may grow to this multiple of α while peers are slow. */
@@ -59,7 +59,7 @@ final class Lookup {
     this.deadline = loop.schedule(limits.totalMillis(), this::finish);
   }
 
-  /** Starts with peers of this node's own table. */
+  /** Runs the lookup, seeded with contacts from this node's routing table. */
   Future<List<Candidate>> run(List<TableEntry> known) {
     int path = 0;
     for (TableEntry contact : known) {
@@ -167,7 +167,8 @@ final class Lookup {
       } else {
         candidate.failed();
       }
-      // Deferred, since the query may fail at once, inside the loop over the candidates.
+      // Continue in a later turn, since the query may fail synchronously while the candidates are
+      // being iterated.
       loop.execute(Lookup.this::proceed);
     }
   }

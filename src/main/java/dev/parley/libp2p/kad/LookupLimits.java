@@ -12,8 +12,8 @@ public record LookupLimits(
     int parallelism, long queryTimeoutMillis, long totalMillis, int maxQueries) {
 
   /**
-   * α is the value of the specification. A lookup among a million nodes needs about 40 queries; 120
-   * leave room for many failures.
+   * The default limits, with the specification's concurrency α. A lookup among a million nodes
+   * needs about 40 queries, so 120 tolerate many failures.
    */
   public static final LookupLimits DEFAULT = new LookupLimits(3, 10_000, 60_000, 120);
 

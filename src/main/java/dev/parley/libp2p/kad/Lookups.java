@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Lookups {
 
   /**
-   * A lookup stores at most 280 peers with 16 addresses each: up to 2 MiB if peers are hostile,
-   * about 100 KiB otherwise.
+   * The maximum number of concurrent lookups. Each stores up to 280 peers with 16 addresses: about
+   * 100 KiB, or 2 MiB with hostile peers.
    */
   private static final int PARALLELISM = 8;
 
@@ -126,7 +126,10 @@ final class Lookups {
     }
   }
 
-  /** The closest contacts; failing ones only if there are few others. */
+  /**
+   * Returns a lookup's seed contacts: the closest ones, including failing ones only if there are
+   * few others.
+   */
   private List<TableEntry> beginning(KademliaKey target) {
     table.bucket(target, host.loop().now()).lookedUp(host.loop().now());
     int enough = SPARE_BEGINNINGS * options.k();

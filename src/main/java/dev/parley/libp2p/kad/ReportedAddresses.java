@@ -34,7 +34,7 @@ final class ReportedAddresses {
         counters.ignoredPeers++;
         continue;
       }
-      // Of duplicates the first one counts.
+      // Of duplicate entries, the first wins.
       usable.putIfAbsent(peer.id(), new PeerAddresses(peer.id(), addresses));
     }
     return List.copyOf(usable.values());

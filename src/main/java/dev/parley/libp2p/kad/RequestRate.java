@@ -9,7 +9,10 @@ package dev.parley.libp2p.kad;
  */
 public record RequestRate(int perSecond, int burst, int totalPerSecond) {
 
-  /** A lookup asks each peer once, so 100 at once are enough for a very busy peer. */
+  /**
+   * The default rate limits. A lookup queries each peer once, so a burst of 100 suffices for a very
+   * busy peer.
+   */
   public static final RequestRate DEFAULT = new RequestRate(20, 100, 2_000);
 
   public RequestRate {

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers requests from the routing table. */
+/** Builds the responses to Kademlia requests from the routing table. */
 final class Responder {
 
-  /** The most bytes of the type and length fields. */
+  /** The maximum size of a response's type and length fields. */
   private static final int MESSAGE_OVERHEAD = 8;
 
   private static final int PEER_OVERHEAD = 4 + 2 + PeerId.MAX_LENGTH + 2;
 
-  /** The tag and the length in front of an address. */
+  /** The protobuf overhead of an address: its tag and length. */
   private static final int ADDRESS_OVERHEAD = 3;
 
   private final Host host;
@@ -37,8 +37,8 @@ final class Responder {
   }
 
   /**
-   * Answers with closer peers. This node stores no values and providers; requests for them get
-   * closer peers too.
+   * Responds with closer peers, also to requests for values and providers, which this node does not
+   * store.
    */
   KademliaMessage answer(KademliaMessage request, Connection asker) {
     List<KademliaMessage.Peer> closer =

@@ -29,17 +29,17 @@ final class RoutingTable {
   private final Map<PeerId, TableEntry> contacts = new LinkedHashMap<>();
   private final Map<IpNetwork, Integer> perSubnet = new LinkedHashMap<>();
 
-  /** The result of adding a peer. */
+  /** Whether the routing table has room for a peer. */
   enum Place {
-    /** It is in the table already. */
+    /** The peer is already in the routing table. */
     TAKEN,
-    /** There is a free place, or one of a failing contact. */
+    /** The peer's bucket has a free slot, or a failing contact to replace. */
     FREE,
-    /** Its bucket is full. */
+    /** The peer's bucket is full. */
     FULL,
-    /** The limit of its subnet is reached. */
+    /** The peer's subnet has reached its limit. */
     CROWDED,
-    /** It is this node. */
+    /** The peer is this node itself. */
     NONE
   }
 

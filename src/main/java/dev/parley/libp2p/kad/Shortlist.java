@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The candidates of a lookup, the closest first. Its front are the k closest eligible ones: not
- * failed, not only from distrusted sources, and not too many from one subnet.
+ * The candidates of a lookup, closest first. Its front is the k closest eligible ones, which
+ * excludes failed candidates, those from distrusted sources only, and those beyond the subnet
+ * limit.
  */
 final class Shortlist {
 
@@ -88,7 +89,7 @@ final class Shortlist {
     return asked;
   }
 
-  /** Whether all candidates in the front have answered. */
+  /** Whether the k closest eligible candidates have all responded. */
   boolean isComplete() {
     for (Candidate candidate : front()) {
       if (candidate.state != State.ANSWERED) {

@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides which peers enter the routing table: only connected servers that have answered a query.
- * Reports of others don't count.
+ * Decides which peers enter the routing table: only connected servers that have responded to a
+ * query, and never on a third party's report.
  */
 final class TableAdmission {
 
-  /** Enough to fill the table of a large network step by step. */
+  /** The maximum number of peers queued for a liveness check. */
   private static final int MAX_WAITING = 64;
 
   private static final int PARALLELISM = 4;
 
-  /** Peers that answered before identify had finished. */
+  /** The maximum number of tracked peers that responded before identify had finished. */
   private static final int MAX_UNIDENTIFIED = 256;
 
-  /** A contact that answered within this time isn't checked again. */
+  /** How long after its last response a contact needs no liveness check. */
   static final long FRESH_MILLIS = 60_000;
 
   private final Host host;
@@ -62,7 +62,7 @@ final class TableAdmission {
     this.changed = changed;
   }
 
-  /** A connected peer reported its protocols. */
+  /** Reconsiders a peer for the routing table when identify reports its protocols. */
   void identified(Connection connection, PeerInfo info) {
     PeerId peer = connection.remotePeer();
     if (!info.protocols().contains(options.protocol())) {
@@ -90,7 +90,7 @@ final class TableAdmission {
     }
   }
 
-  /** A peer answered a query: it stays in the table, or is added. */
+  /** Refreshes or adds the routing table entry of a peer that has responded to a query. */
   void answered(PeerId peer) {
     Connection connection = host.connection(peer);
     PeerInfo info = connection == null ? null : connection.info();
@@ -103,7 +103,7 @@ final class TableAdmission {
     }
     TableEntry contact = table.get(peer);
     if (contact != null && hasMoved(contact, connection)) {
-      // Its subnet has changed, so the limits are checked again.
+      // Re-add a contact whose subnet has changed, so that the subnet limits apply again.
       leave(peer);
       contact = null;
     }
@@ -137,7 +137,7 @@ final class TableAdmission {
 
   private void enter(TableEntry newcomer) {
     if (newcomer.addresses().isEmpty()) {
-      // Without a dialable address it is useless, for others and for this node.
+      // Skip a peer without a dialable address.
       return;
     }
     switch (place(newcomer)) {
@@ -151,7 +151,7 @@ final class TableAdmission {
     }
   }
 
-  /** A query to a peer failed. */
+  /** Updates the routing table after a failed query to a peer. */
   void failed(PeerId peer) {
     TableEntry contact = table.get(peer);
     Bucket bucket = bucketOf(peer);
@@ -177,7 +177,7 @@ final class TableAdmission {
     }
   }
 
-  /** Checks the newest candidate; if it answers, it replaces a failing contact. */
+  /** Probes the newest replacement candidate, which replaces a failing contact if it responds. */
   private void checkLastSpare(Bucket bucket) {
     List<TableEntry> spares = bucket.spares();
     if (!spares.isEmpty()) {
@@ -186,7 +186,10 @@ final class TableAdmission {
     }
   }
 
-  /** The bucket is full: checks whether the oldest contact still answers. */
+  /**
+   * Handles a newcomer to a full bucket, by probing whether its least recently seen contact is
+   * alive.
+   */
   private void waitForPlace(TableEntry newcomer) {
     Bucket bucket = table.bucket(newcomer.key, now());
     bucket.addSpare(newcomer);
@@ -196,7 +199,7 @@ final class TableAdmission {
     }
   }
 
-  /** Checks a peer by a query for this node's own id, which is useful anyway. */
+  /** Probes a peer's liveness with a query for this node's own id. */
   void check(PeerId peer, List<Multiaddr> addresses) {
     if (queued.contains(peer) || waiting.size() >= MAX_WAITING) {
       return;

@@ -12,13 +12,13 @@ final class TableEntry {
   final PeerId peer;
   final KademliaKey key;
 
-  /** The subnet of its connection; null if that isn't limited. */
+  /** The subnet of the peer's connection; null if it is exempt from the limits. */
   final @Nullable IpNetwork subnet;
 
   /** The addresses that the peer itself reported. */
   private List<Multiaddr> addresses;
 
-  /** The address at which this node reached it. */
+  /** The address at which this node has dialled the peer successfully. */
   private @Nullable Multiaddr reachedAt;
 
   private long seenAt;
@@ -48,17 +48,17 @@ final class TableEntry {
     reachedAt = address;
   }
 
-  /** When it last answered. */
+  /** Returns when the peer last responded. */
   long seenAt() {
     return seenAt;
   }
 
-  /** Whether its last query failed. */
+  /** Whether the last query to the peer failed. */
   boolean isSuspect() {
     return suspectSince >= 0;
   }
 
-  /** When its queries began to fail. */
+  /** Returns when queries to the peer began to fail. */
   long suspectSince() {
     return suspectSince;
   }

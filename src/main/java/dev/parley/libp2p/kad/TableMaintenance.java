@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Fills the table and keeps it fresh: kad-dht, section "Bootstrap process". */
 final class TableMaintenance {
 
-  /** Peers that arrive within this time cause one lookup only. */
+  /** The debounce delay: peers that arrive within it trigger only one lookup. */
   private static final long SETTLE_MILLIS = 200;
 
   /**
@@ -25,8 +25,8 @@ final class TableMaintenance {
   private static final int DEEPEST_BY_CHANCE = 10;
 
   /**
-   * A contact is removed after failing during this many refreshes: not earlier, so that the two
-   * parts of a split network find each other again.
+   * The number of refreshes for which a failing contact is retained, so that a network partition
+   * can heal.
    */
   private static final int MAX_SUSPECT_REFRESHES = 12;
 
@@ -64,7 +64,7 @@ final class TableMaintenance {
 
   void start() {
     long period = options.refreshMillis();
-    // A random part, so that nodes started together don't refresh together.
+    // Add jitter, so that nodes that started together do not refresh together.
     long chance = (long) (host.loop().random().nextDouble() * period / 2);
     nextRefresh =
         host.loop()
@@ -92,7 +92,7 @@ final class TableMaintenance {
     return entered.future();
   }
 
-  /** A contact was added or removed, or has failed. */
+  /** Called when a contact was added or removed, or has failed. */
   void tableChanged() {
     if (closed) {
       return;
@@ -195,7 +195,7 @@ final class TableMaintenance {
     return isSmall ? 1 : 1 + self.sharedPrefix(nearest.get(nearest.size() - 1).key);
   }
 
-  /** Runs a lookup only to meet new peers. */
+  /** Runs a lookup whose only purpose is to populate the routing table. */
   private Future<List<PeerAddresses>> lookUp(byte[] name) {
     return lookups.closest(name).otherwise(List.of());
   }

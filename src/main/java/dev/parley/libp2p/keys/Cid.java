@@ -15,7 +15,7 @@ final class Cid {
 
   private Cid() {}
 
-  /** The multihash inside; the caller has bounded the length of the text. */
+  /** Extracts a CID's multihash. The caller must bound the text's length. */
   static byte[] multihash(String text) {
     byte[] cid = bytes(text);
     if (cid.length < 2 || cid[0] != VERSION || cid[1] != LIBP2P_KEY) {

@@ -14,10 +14,13 @@ final class DerKeys {
   private static final int MIN_RSA_BITS = 2_048;
   private static final int MAX_RSA_BITS = 8_192;
 
-  /** A long exponent makes each verification expensive; everybody uses 65537. */
+  /**
+   * The limit on an RSA public exponent, since a long one makes verification expensive. Real keys
+   * use 65537.
+   */
   private static final int MAX_RSA_EXPONENT_BITS = 32;
 
-  /** Curves by the length of their field: P-256, P-384, P-521. */
+  /** The minimum ECDSA field size, which admits P-256, P-384 and P-521. */
   private static final int MIN_CURVE_BITS = 256;
 
   private DerKeys() {}

@@ -22,7 +22,10 @@ final class DerSignature {
 
   private static final int NUMBER_LENGTH = 32;
 
-  /** Two numbers of at most 33 bytes, which bounds the work of the ASN.1 parser. */
+  /**
+   * The maximum length of a DER signature, two integers of up to 33 bytes, which bounds the ASN.1
+   * parser's work.
+   */
   private static final int MAX_LENGTH = 2 + 2 * (2 + NUMBER_LENGTH + 1);
 
   private DerSignature() {}

@@ -19,7 +19,10 @@ public final class HostKeyFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(HostKeyFile.class);
 
-  /** Enough for an RSA key, so that the error message can name its type. */
+  /**
+   * The maximum size of a key file. It fits an RSA key, so that the error message can name that
+   * unsupported type.
+   */
   private static final int MAX_LENGTH = 4 << 10;
 
   private HostKeyFile() {}
@@ -54,9 +57,8 @@ public final class HostKeyFile {
   }
 
   /**
-   * Reads a key of either type.
-   *
-   * @throws Malformed if the file holds something else; the message names the file
+   * Reads an Ed25519 or secp256k1 private key.
+   * @throws Malformed if the file holds anything else; the message names the file
    */
   public static PrivateKey load(Path file) throws IOException {
     byte[] content = SecretFile.read(file, MAX_LENGTH);

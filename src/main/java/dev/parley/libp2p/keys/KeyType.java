@@ -7,11 +7,11 @@ import dev.parley.base.Malformed;
  * Ed25519 or secp256k1, and verify the others.
  */
 public enum KeyType {
-  /** 2048 to 8192 bits, as a SubjectPublicKeyInfo in DER. */
+  /** An RSA key of 2048 to 8192 bits, as a DER SubjectPublicKeyInfo. */
   RSA(0, 290, 1_100),
   ED25519(1, 32, 32),
   SECP256K1(2, 33, 33),
-  /** On P-256, P-384 or P-521, as a SubjectPublicKeyInfo in DER. */
+  /** An ECDSA key on P-256, P-384 or P-521, as a DER SubjectPublicKeyInfo. */
   ECDSA(3, 59, 158);
 
   /** The longest public key in libp2p's protobuf form. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerId implements Comparable<PeerId> {
 
-  /** A SHA-256 id has 34 bytes, a secp256k1 id 39. */
+  /** The maximum length of a peer id. A SHA-256 id has 34 bytes, and a secp256k1 id 39. */
   public static final int MAX_LENGTH = 42;
 
   private static final byte IDENTITY = 0x00;
@@ -27,7 +27,7 @@ public final class PeerId implements Comparable<PeerId> {
     this.hash = Arrays.hashCode(value);
   }
 
-  /** Reads a multihash. */
+  /** Parses a peer id from its binary multihash. */
   public static PeerId of(byte[] multihash) {
     if (multihash.length < 2
         || multihash.length > MAX_LENGTH
@@ -67,7 +67,7 @@ public final class PeerId implements Comparable<PeerId> {
     return of(bare ? Base58.decode(text, MAX_LENGTH) : Cid.multihash(text));
   }
 
-  /** The key in the id; null if the id is a hash. */
+  /** Returns the public key inlined in the peer id; null if the id is a hash. */
   public @Nullable PublicKey publicKey() {
     return value[0] == IDENTITY
         ? PublicKey.decode(Arrays.copyOfRange(value, 2, value.length))

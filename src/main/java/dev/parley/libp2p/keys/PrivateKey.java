@@ -42,12 +42,12 @@ public final class PrivateKey {
       try {
         return of(type, secret);
       } catch (Malformed outsideTheCurve) {
-        // Happens once in 2^127 draws.
+        // Retry: the random bytes were not a valid key, which happens about once in 2^127 draws.
       }
     }
   }
 
-  /** Reads libp2p's protobuf form. */
+  /** Decodes a private key from libp2p's protobuf encoding. */
   public static PrivateKey decode(byte[] encoded) {
     KeyType type = null;
     byte[] data = null;
@@ -75,7 +75,7 @@ public final class PrivateKey {
     return key;
   }
 
-  /** libp2p's protobuf form. */
+  /** Returns the private key in libp2p's protobuf encoding. */
   public byte[] encoded() {
     byte[] data = secret;
     if (type() == KeyType.ED25519) {
@@ -107,7 +107,7 @@ public final class PrivateKey {
     return PeerSignatures.sign(type(), secret, publicKey.data(), message);
   }
 
-  /** The peer id, so that a log never contains the key. */
+  /** Shows only the peer id, so that the private key is never logged. */
   @Override
   public String toString() {
     return "PrivateKey[" + peerId + "]";

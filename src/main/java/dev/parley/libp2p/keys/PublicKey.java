@@ -30,7 +30,7 @@ public final class PublicKey {
     return new PublicKey(type, data.clone());
   }
 
-  /** Reads libp2p's protobuf form. */
+  /** Decodes a public key from libp2p's protobuf encoding. */
   public static PublicKey decode(byte[] encoded) {
     KeyType type = null;
     byte[] data = null;
@@ -48,7 +48,7 @@ public final class PublicKey {
     return of(type, data);
   }
 
-  /** libp2p's protobuf form. */
+  /** Returns the public key in libp2p's protobuf encoding. */
   public byte[] encoded() {
     return new ProtoWriter().number(TYPE, type.code()).bytes(DATA, data).toBytes();
   }
@@ -61,7 +61,7 @@ public final class PublicKey {
     return data.clone();
   }
 
-  /** The key itself, for reading only. */
+  /** Returns the raw key bytes, which the caller must not modify. */
   byte[] data() {
     return data;
   }

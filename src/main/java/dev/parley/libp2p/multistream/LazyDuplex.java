@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Optimistic negotiation: the duplex is usable while the answer to its single proposal is still on
- * the way. A refusal closes it.
+ * Optimistic protocol negotiation: the duplex is usable before the peer has confirmed its single
+ * proposal. A rejection closes it.
  */
 final class LazyDuplex implements ForwardingDuplex {
 
@@ -95,7 +95,9 @@ final class LazyDuplex implements ForwardingDuplex {
     }
   }
 
-  /** The answer is read even while the user has paused, so that a refusal is noticed. */
+  /**
+   * Pauses reading, but only after the negotiation response, so that a rejection is still noticed.
+   */
   @Override
   public void pause() {
     paused = true;

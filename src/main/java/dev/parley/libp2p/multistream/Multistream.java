@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Negotiates the protocol of a duplex. A failure closes the duplex. The caller must set the next
- * reader and handlers inside the completion of the future: bytes that arrived after the negotiation
- * are offered to that reader.
+ * The multistream-select protocol, which negotiates the protocol of a duplex. A failure closes the
+ * duplex. The caller must set the next reader and handlers in the future's completion callback,
+ * since bytes after the negotiation are offered to that reader.
  */
 public final class Multistream {
 
@@ -26,8 +26,8 @@ public final class Multistream {
   }
 
   /**
-   * Proposes a single protocol without waiting for the answer: the returned duplex is usable at
-   * once. A refusal closes it.
+   * Proposes a single protocol optimistically: the returned duplex is usable immediately, and is
+   * closed if the peer rejects it.
    */
   public static Duplex proposeLazily(Duplex duplex, String protocol) {
     LazyDuplex lazy = new LazyDuplex(duplex, protocol);
@@ -35,13 +35,13 @@ public final class Multistream {
     return lazy;
   }
 
-  /** Answers proposals until one is supported; doesn't list the supported ones. */
+  /** Negotiates as the responder, without listing the supported protocols. */
   public static Future<String> answer(
       Duplex duplex, Predicate<String> speaks, Loop loop, long timeoutMillis) {
     return answer(duplex, speaks, List::of, loop, timeoutMillis);
   }
 
-  /** Answers proposals until one is supported; lists the known protocols on request. */
+  /** Negotiates as the responder, and lists the supported protocols on request. */
   public static Future<String> answer(
       Duplex duplex,
       Predicate<String> speaks,

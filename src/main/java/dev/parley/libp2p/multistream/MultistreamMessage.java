@@ -14,7 +14,7 @@ final class MultistreamMessage {
   static final String NOT_AVAILABLE = "na";
   static final String LIST = "ls";
 
-  /** The same as in js-libp2p. */
+  /** The maximum length of a multistream-select message, as in js-libp2p. */
   static final int MAX_LENGTH = 1024;
 
   private static final int MAX_LENGTH_BYTES = 2;
@@ -54,7 +54,7 @@ final class MultistreamMessage {
     target.writeBytes(line).writeByte('\n');
   }
 
-  /** Writes a list as one message, as much of it as fits. */
+  /** Writes as many protocol ids as fit into one message. */
   static void writeList(ByteBuf target, List<String> protocols) {
     ByteBuf list = target.alloc().heapBuffer(MAX_LENGTH);
     for (String protocol : protocols) {

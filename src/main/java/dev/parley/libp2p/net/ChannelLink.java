@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A channel of Netty as a link. The channel runs on the event loop of the host. */
+/** Adapts a Netty channel to a {@link RawConnection}. The channel runs on the host's event loop. */
 abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
 
-  /** The upper layers read at most one Noise message (64 KiB and 2 bytes) at once. */
+  /**
+   * The limit on unread bytes. The upper layers need at most one Noise message (64 KiB and 2 bytes)
+   * at a time.
+   */
   private static final int MAX_UNREAD = 256 << 10;
 
   /** How long a close waits until the last bytes are sent. */
@@ -40,8 +43,8 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   private static final int MAX_WASTE = 4;
 
   /**
-   * Above it, backpressure stops the writer. Small, since no budget counts it; the kernel buffers
-   * more.
+   * The write buffer's backpressure watermarks. They are small, since no budget covers this buffer,
+   * and the kernel buffers more.
    */
   static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
 
@@ -83,7 +86,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
   /** Writes bytes to the channel, without a flush. */
   abstract void send(ByteBuf bytes);
 
-  /** Sends what was written, and then tells the peer that no more follows. */
+  /** Flushes pending writes, and half-closes the connection. */
   abstract ChannelFuture sendEnd();
 
   @Override
@@ -205,7 +208,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     channel.close();
   }
 
-  /** Closes without sending the rest. */
+  /** Closes the connection, and discards unsent bytes. */
   final void abort(Throwable cause) {
     if (!closing) {
       closing = true;
@@ -215,7 +218,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     cut();
   }
 
-  /** Takes bytes from the peer, and the ownership of their buffer. */
+  /** Handles bytes from the peer, and takes ownership of their buffer. */
   final void received(ByteBuf arrived) {
     if (closing) {
       arrived.release();
@@ -291,7 +294,7 @@ abstract class ChannelLink extends ChannelInboundHandlerAdapter implements RawCo
     }
   }
 
-  /** The peer has said that it sends no more. */
+  /** Handles the peer's half-close. */
   final void receivedEnd() {
     if (!inputEnded) {
       inputEnded = true;

@@ -39,7 +39,7 @@ final class ClientHandshaker extends WebSocketClientHandshaker13 {
     return request;
   }
 
-  /** Throws unless the server has accepted the request. */
+  /** Throws unless the server has accepted the WebSocket upgrade. */
   void check(HttpResponse answer) {
     if (!answer.status().equals(HttpResponseStatus.SWITCHING_PROTOCOLS)) {
       String message =
@@ -60,7 +60,7 @@ final class ClientHandshaker extends WebSocketClientHandshaker13 {
     try {
       verify(full);
     } catch (WebSocketHandshakeException e) {
-      // The message quotes the server, which must not write into the log.
+      // Discard the exception, whose message quotes the server and would allow log injection.
       return false;
     }
     return !answer.headers().contains(HttpHeaderNames.SEC_WEBSOCKET_EXTENSIONS);

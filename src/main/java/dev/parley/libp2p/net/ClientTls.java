@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/** TLS towards a WebSocket server. Its certificate must be trusted, and must have its name. */
+/** Client-side TLS for WebSocket dials, with certificate and host name verification. */
 final class ClientTls {
 
   private ClientTls() {}
@@ -26,7 +26,7 @@ final class ClientTls {
     }
     engine.setSSLParameters(parameters);
     SslHandler handler = new SslHandler(engine);
-    // The dial has a timeout of its own.
+    // Disable the TLS handshake timeout, since the dial has its own.
     handler.setHandshakeTimeoutMillis(0);
     return handler;
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between multiaddresses and socket addresses; DNS names are resolved by Vert.x. */
 final class SocketNames {
 
-  /** More addresses of one DNS name are ignored. */
+  /** The maximum number of resolved addresses used per DNS name. */
   private static final int MAX_PER_NAME = 8;
 
   private SocketNames() {}
@@ -107,7 +107,7 @@ final class SocketNames {
     if (!listening.getAddress().isAnyLocalAddress()) {
       return List.of(address(listening));
     }
-    // An IPv6 wildcard takes IPv4 as well.
+    // An IPv6 wildcard socket also accepts IPv4 connections.
     boolean both = listening.getAddress() instanceof Inet6Address;
     Set<Multiaddr> outside = new LinkedHashSet<>();
     Set<Multiaddr> loopback = new LinkedHashSet<>();

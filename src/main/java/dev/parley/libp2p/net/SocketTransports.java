@@ -59,7 +59,7 @@ public final class SocketTransports implements Transport {
     if (server == null) {
       return tcp.dial(address, timeoutMillis);
     }
-    // It ends before the caller's own timeout does, which could not name the step that hangs.
+    // Time out slightly before the caller does, so that the error can name the step that hangs.
     long deadline = loop.now() + timeoutMillis * 9 / 10;
     if (!server.tls()) {
       return dial(server, null, null, deadline);

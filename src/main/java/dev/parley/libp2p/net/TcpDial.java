@@ -44,7 +44,7 @@ final class TcpDial {
     promise.tryFail(failure);
   }
 
-  /** Each attempt gets its share of the remaining time. */
+  /** Dials the next socket address, with its share of the remaining timeout. */
   private void tryNext() {
     if (promise.future().isComplete()) {
       return;

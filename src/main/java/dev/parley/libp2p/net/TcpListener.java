@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A listening TCP socket. The machine's addresses behind a wildcard are read again from time to
- * time, outside of the loop.
+ * A listening TCP socket. For a wildcard address, the interface addresses are refreshed
+ * periodically, off the event loop.
  */
 final class TcpListener implements Transport.Listener {
 

@@ -200,7 +200,10 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /** Waits until a new channel is active, then replaces itself by the link. */
+  /**
+   * A handler that waits until an accepted channel is active, and then replaces itself with the
+   * connection's.
+   */
   @Sharable
   private static final class Accepting extends ChannelInboundHandlerAdapter {
 

@@ -46,8 +46,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials one WebSocket address within one timeout: TCP, the tunnel of a proxy, TLS, the upgrade. A
- * failure names its step. Until the link takes over, this is the last handler of the channel.
+ * Dials one WebSocket address within one timeout: TCP, the proxy tunnel, TLS, and the HTTP upgrade.
+ * A failure names its step. It is the channel's last handler until {@link WebSocketLink} takes
+ * over.
  */
 final class WebSocketDial extends ChannelInboundHandlerAdapter {
 
@@ -124,7 +125,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     return request;
   }
 
-  /** The server's host and port. The proxy resolves the name. */
+  /** Returns the host and port for the proxy's CONNECT request. The proxy resolves the name. */
   private String target() {
     return NetUtil.toSocketAddressString(address.socket().host(), address.socket().port());
   }
@@ -216,7 +217,10 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
         .addBefore(channel.pipeline().context(this).name(), null, handler);
   }
 
-  /** Behind a proxy the server's IP address is not known, and the link has the dialled address. */
+  /**
+   * Completes the dial. Behind a proxy the server's IP address is unknown, so the dialled address
+   * is reported.
+   */
   private void finish() {
     if (promise.future().isComplete()) {
       return;
@@ -258,7 +262,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     if (cause instanceof ClosedChannelException) {
       return "the other side closed the connection";
     }
-    // Epoll puts the system call and its error number before the reason.
+    // Strip the system call and error number that epoll prefixes to the message.
     return TlsFailure.explain(cause)
         .orElse(
             String.valueOf(cause.getMessage()).replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", ""));
@@ -266,7 +270,7 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext netty, Object message) {
-    // Only the rest of a refused answer gets here.
+    // Discard the remainder of a rejected HTTP response.
     ReferenceCountUtil.release(message);
   }
 

@@ -25,18 +25,21 @@ import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
 /**
- * A WebSocket as a link, on the side of the client or of the server. The bytes travel in binary
- * frames, whose borders mean nothing. A Close frame ends one direction.
+ * A raw connection over a WebSocket, on the client or server side. Bytes travel in binary frames,
+ * whose boundaries are ignored. A Close frame half-closes the connection.
  */
 public final class WebSocketLink extends ChannelLink {
 
-  /** Room for a few Noise messages, which some implementations send in one frame. */
+  /**
+   * The maximum size of a received frame, which fits the several Noise messages that some
+   * implementations combine.
+   */
   private static final int MAX_FRAME = 256 << 10;
 
-  /** Longer writes are split. It is one Noise message with its length. */
+  /** The maximum size of a sent frame: one Noise message with its length prefix. */
   private static final int SENT_FRAME = 0xffff + 2;
 
-  /** For pings and pongs together. The same as for the pings of Yamux. */
+  /** The combined rate limit on WebSocket pings and pongs, equal to that on yamux pings. */
   private static final int PINGS_PER_SECOND = 100;
 
   private static final int PINGS_AT_ONCE = 1_000;
@@ -55,16 +58,16 @@ public final class WebSocketLink extends ChannelLink {
   }
 
   /**
-   * Makes a link of a channel on which a server has answered with status 101. Call it on the host's
-   * loop. The channel must be registered with that event loop, and its pipeline must pass bytes: it
-   * may hold TLS, but no longer HTTP.
+   * Wraps a server-side channel whose upgrade was accepted with status 101. Call it on the host's
+   * event loop, with which the channel must be registered. Its pipeline may contain TLS, but no
+   * HTTP codec.
    */
   public static RawConnection accepted(
       Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, limits, local, remote).install(false);
   }
 
-  /** Makes a link of a channel on which this host has received status 101. */
+  /** Wraps a client-side channel whose upgrade was accepted with status 101. */
   static RawConnection dialled(
       Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
     return new WebSocketLink(channel, loop, limits, local, remote).install(true);
@@ -120,7 +123,10 @@ public final class WebSocketLink extends ChannelLink {
     }
   }
 
-  /** A peer that does not read gets no answer, so its pings cannot fill the memory. */
+  /**
+   * Responds to a ping only while the channel is writable, so that a peer that never reads cannot
+   * exhaust the memory.
+   */
   private void answerPing(ByteBuf payload) {
     if (!closeSent && channel.isWritable()) {
       channel.writeAndFlush(new PongWebSocketFrame(payload.retain()), channel.voidPromise());

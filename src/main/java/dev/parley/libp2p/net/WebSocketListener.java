@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes links of the connections on which an HTTP server has read a WebSocket upgrade. Each channel
- * moves to the host's event loop, so that its bytes cross no threads.
+ * Accepts the WebSocket upgrades that an HTTP server hands over. Each channel moves to the host's
+ * event loop, so that its bytes cross no threads.
  */
 public final class WebSocketListener implements Transport.Listener {
 
-  /** How many upgrades may wait for the host, as TCP connections do in the kernel's queue. */
+  /** The accept backlog: how many upgrades may wait for the host. */
   private static final int MAX_WAITING = 256;
 
   private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -38,7 +38,7 @@ public final class WebSocketListener implements Transport.Listener {
   private final Consumer<RawConnection> accepted;
   private final Queue<Upgrade> waiting = new ArrayDeque<>();
 
-  /** Also counts the upgrades that are on their way from another event loop. */
+  /** The number of pending upgrades, including those in transit from another event loop. */
   private final AtomicInteger unanswered = new AtomicInteger();
 
   private boolean paused;
@@ -61,16 +61,15 @@ public final class WebSocketListener implements Transport.Listener {
     this.accepted = accepted;
   }
 
-  /** Whether further upgrades should be refused. For any thread. */
+  /** Whether the backlog of upgrades is full. Thread-safe. */
   public boolean isFull() {
     return unanswered.get() >= MAX_WAITING;
   }
 
   /**
-   * Answers an upgrade as soon as the host has room for a handshake. For any thread.
-   *
-   * @param detached a channel that belongs to no event loop, and has no handler above TLS
-   * @param remote the peer's address, which is not the channel's behind a proxy
+   * Completes an upgrade once the host has a free handshake slot. Thread-safe.
+   * @param detached a channel that is registered with no event loop, and has no handler above TLS
+   * @param remote the peer's address, which behind a proxy differs from the channel's
    * @param key the request's Sec-WebSocket-Key
    */
   public void accept(Future<Channel> detached, InetSocketAddress remote, String key) {
@@ -142,7 +141,7 @@ public final class WebSocketListener implements Transport.Listener {
   @Override
   public void resume() {
     paused = false;
-    // In a later turn: the host may be making room for another link just now.
+    // Resume in a later turn, since the host may be freeing this slot for another connection.
     context.runOnContext(turn -> answerWaiting());
   }
 
@@ -153,7 +152,7 @@ public final class WebSocketListener implements Transport.Listener {
     return Future.succeededFuture();
   }
 
-  /** The value of Sec-WebSocket-Accept with which a server answers a key. */
+  /** Computes the Sec-WebSocket-Accept value for a client's key. */
   static String acceptHeader(String key) {
     try {
       byte[] text = (key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII);

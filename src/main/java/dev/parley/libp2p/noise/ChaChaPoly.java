@@ -14,8 +14,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). One instance serves
- * all links of a loop, so an idle link holds no cipher.
+ * ChaCha20-Poly1305 with Noise's nonces (section 12.3 of its specification). All connections of an
+ * event loop share one instance, so an idle connection holds no cipher.
  */
 final class ChaChaPoly {
 
@@ -25,7 +25,7 @@ final class ChaChaPoly {
   private static final int NONCE_LENGTH = 12;
   private static final int COUNTER_AT = 4;
 
-  /** The ciphertext of a known input, computed by Java, to check the native library. */
+  /** The expected ciphertext of the native library's known-answer test. */
   private static final String CHECK = "53108c76519f197106cf6ec4772eca1eb6";
 
   private static final boolean NATIVE = NativeProvider.INSTANCE != null && isRight();
@@ -39,12 +39,12 @@ final class ChaChaPoly {
     this.opening = opening;
   }
 
-  /** The fastest that runs on this machine. */
+  /** Returns the native cipher if it works on this machine, and the JDK's otherwise. */
   static ChaChaPoly fastest() {
     return NATIVE ? ofBoringSsl(requireNonNull(NativeProvider.INSTANCE)) : ofJava();
   }
 
-  /** 64 KiB take 30 µs. */
+  /** Creates the cipher from BoringSSL, which encrypts 64 KiB in 30 µs. */
   static ChaChaPoly ofBoringSsl(Provider provider) {
     try {
       String name = "ChaCha20/Poly1305/NoPadding";
@@ -54,7 +54,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** 64 KiB take 230 µs with Java 17. */
+  /** Creates the cipher from the JDK, which on Java 17 encrypts 64 KiB in 230 µs. */
   static ChaChaPoly ofJava() {
     try {
       String name = "ChaCha20-Poly1305";
@@ -64,7 +64,7 @@ final class ChaChaPoly {
     }
   }
 
-  /** Checks that the native library computes correct results. */
+  /** Runs a known-answer test on the native library. */
   private static boolean isRight() {
     try {
       byte[] sealed = new byte[1 + TAG_LENGTH];

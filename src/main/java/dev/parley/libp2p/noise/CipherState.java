@@ -6,7 +6,7 @@ import javax.crypto.SecretKey;
 /** A Noise cipher state: a key and a message counter, which is the nonce. */
 final class CipherState {
 
-  /** The same limit as in js-libp2p. */
+  /** The maximum number of messages under one key, as in js-libp2p. */
   static final long MAX_MESSAGES = 1L << 32;
 
   private static final byte[] NOTHING = {};

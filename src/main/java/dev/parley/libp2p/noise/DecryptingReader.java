@@ -12,12 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decrypts incoming messages and offers them to the reader. While the reader is paused, encrypted
- * bytes stay in the link; only a rest that the reader left is buffered here.
+ * Decrypts inbound Noise messages, and offers them to the reader. While the reader is paused,
+ * ciphertext stays in the underlying connection; only unconsumed plaintext is buffered here.
  */
 final class DecryptingReader {
 
-  /** The most bytes that a reader may leave unread. */
+  /** The limit on plaintext that a reader may leave unconsumed. */
   private static final int MAX_UNREAD = 256 << 10;
 
   private final Duplex link;
@@ -43,7 +43,7 @@ final class DecryptingReader {
     this.failed = failed;
   }
 
-  /** Pauses the link until a reader is set. */
+  /** Pauses the underlying connection until a reader is set. */
   void holdUntilRead() {
     if (reader == null && !discarded) {
       held = true;
@@ -84,7 +84,7 @@ final class DecryptingReader {
     }
   }
 
-  /** The link has ended. */
+  /** Handles the end of the underlying connection's input. */
   void end() {
     ended = true;
     offerUnread();
@@ -125,7 +125,10 @@ final class DecryptingReader {
     delivered();
   }
 
-  /** Deferred to the next loop turn: the caller that sets a reader may not be ready yet. */
+  /**
+   * Offers buffered plaintext in the next event loop turn, since the caller that sets a reader may
+   * not be ready yet.
+   */
   private void offerSoon() {
     if (delivering) {
       offerAgain = true;
@@ -150,7 +153,7 @@ final class DecryptingReader {
     delivered();
   }
 
-  /** Asks the link again, if the reader was resumed inside its own call. */
+  /** Ends a delivery, and pulls more input if the reader was resumed reentrantly. */
   private void delivered() {
     delivering = false;
     if (linkOffered) {
@@ -179,12 +182,12 @@ final class DecryptingReader {
     } else if (unread.readableBytes() > MAX_UNREAD) {
       throw new Libp2pException(Reason.LIMIT, "the reader leaves too many bytes unread");
     } else if (unread.readableBytes() < unread.capacity() / 4) {
-      // A short rest would keep the whole message alive.
+      // Copy a short remainder, which would otherwise retain the whole message's buffer.
       unread = Unpooled.copiedBuffer(unread);
     }
   }
 
-  /** The buffer doubles, so that repeated appending costs linear time. */
+  /** Appends to a buffer, doubling its capacity so that repeated appends take linear time. */
   private static ByteBuf joined(ByteBuf left, ByteBuf added) {
     if (!left.isReadable()) {
       return added;

@@ -15,7 +15,7 @@ final class EncryptingWriter {
 
   private static final int LENGTH_BYTES = 2;
 
-  /** Most turns write once or twice. */
+  /** The write queue's initial capacity. Most event loop turns write once or twice. */
   private static final int USUAL_WRITES = 2;
 
   private final Duplex link;
@@ -50,14 +50,14 @@ final class EncryptingWriter {
     }
   }
 
-  /** Sends what is left. */
+  /** Encrypts and sends the buffered plaintext. */
   void flush() {
     if (size > 0) {
       send((int) size);
     }
   }
 
-  /** Sends the rest and ends the link. */
+  /** Flushes, and half-closes the underlying connection. */
   void end() {
     ended = true;
     flush();

@@ -15,7 +15,9 @@ import io.vertx.core.Promise;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A Noise handshake on a link. Incomplete messages stay in the link's buffer. */
+/**
+ * Runs the Noise handshake on a connection. Incomplete messages stay in the connection's buffer.
+ */
 final class Handshake {
 
   private static final int LENGTH_BYTES = 2;
@@ -76,7 +78,8 @@ final class Handshake {
       send(pattern.writeThird(noise.payload()));
       succeed(key, theirs.muxers());
     } else if (!answered) {
-      // Created only now, since a key pair is expensive and many connections send nothing.
+      // Create the handshake state lazily, since a key pair is expensive and many connections send
+      // nothing.
       answered = true;
       pattern = noise.pattern();
       pattern.readFirst(message);
@@ -116,7 +119,10 @@ final class Handshake {
     fail(own ? cause : left("closed in the handshake", cause));
   }
 
-  /** If the peer leaves after this host has proved its identity, it expected another peer. */
+  /**
+   * Returns the error for a peer that disconnects mid-handshake. After this host has authenticated
+   * itself, that means the peer expected another id.
+   */
   private Libp2pException left(String how, @Nullable Throwable cause) {
     return new Libp2pException(answered ? Reason.IDENTITY : Reason.UNREACHABLE, how, cause);
   }

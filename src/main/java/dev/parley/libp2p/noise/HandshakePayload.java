@@ -18,10 +18,13 @@ import java.util.List;
  */
 record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxers) {
 
-  /** Room for an RSA key with its signature, and for extensions of other implementations. */
+  /**
+   * The maximum size of a handshake payload, which fits an RSA key, its signature, and other
+   * implementations' extensions.
+   */
   static final int MAX_LENGTH = 4 << 10;
 
-  /** A handshake with more is malformed. */
+  /** The maximum number of muxers in a handshake; more make it malformed. */
   static final int MAX_MUXERS = 16;
 
   private static final int IDENTITY_KEY = 1;
@@ -41,7 +44,7 @@ record HandshakePayload(byte[] identityKey, byte[] signature, List<String> muxer
         identity.publicKey().encoded(), identity.sign(signed(noiseKey)), muxers);
   }
 
-  /** Decodes a payload; of repeated fields the last one counts. */
+  /** Decodes a handshake payload. Of repeated fields, the last wins. */
   static HandshakePayload decode(byte[] encoded) {
     byte[] key = null;
     byte[] signature = null;

@@ -24,7 +24,7 @@ final class NativeX25519 implements X25519 {
 
   private static final byte[] PUBLIC_HEAD = HexFormat.of().parseHex("302a300506032b656e032100");
 
-  /** The result of BouncyCastle for a known input, to check the native library. */
+  /** The expected result of the native library's known-answer test, computed with BouncyCastle. */
   private static final String CHECK =
       "047f039121185037c302191e45982949f7d9b2c310cf0e173321535fbc14df3e";
 
@@ -46,7 +46,7 @@ final class NativeX25519 implements X25519 {
     base = publicKey(Arrays.copyOf(new byte[] {9}, LENGTH));
   }
 
-  /** Checks that the native library computes correct results. */
+  /** Runs a known-answer test on the native library. */
   private static boolean isRight() {
     try {
       Pair ones = new NativeX25519(requireNonNull(NativeProvider.INSTANCE)).pair(filled(1));

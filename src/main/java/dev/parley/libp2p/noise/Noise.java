@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Noise implements Security {
 
-  /** The protocol id. */
   public static final String PROTOCOL = "/noise";
 
   private final Loop loop;
@@ -62,7 +61,7 @@ public final class Noise implements Security {
     return PROTOCOL;
   }
 
-  /** Does the handshake. The caller handles the timeout, by closing the link. */
+  /** Runs the Noise handshake. The caller enforces the timeout by closing the connection. */
   @Override
   public Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected) {
     return new Handshake(this, link, initiator, expected).run();

@@ -38,12 +38,12 @@ final class NoiseFrameBuffer {
     return whole;
   }
 
-  /** Whether a message is incomplete. */
+  /** Whether a Noise message is partially received. */
   boolean isInside() {
     return length != NONE || firstByte != NONE;
   }
 
-  /** The size of the buffer. */
+  /** Returns the buffer's capacity. */
   int room() {
     return frame == null ? 0 : frame.length;
   }

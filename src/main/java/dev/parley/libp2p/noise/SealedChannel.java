@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An encrypted link after the handshake. When idle it holds only two keys, no buffers. */
+/**
+ * A Noise-encrypted connection after the handshake. When idle, it holds two keys and no buffers.
+ */
 final class SealedChannel implements Duplex {
 
   private static final Logger LOG = LoggerFactory.getLogger(SealedChannel.class);
@@ -34,7 +36,7 @@ final class SealedChannel implements Duplex {
     link.closeHandler(this::linkClosed);
   }
 
-  /** Pauses the link until a reader is set. */
+  /** Pauses the underlying connection until a reader is set. */
   void holdUntilRead() {
     input.holdUntilRead();
   }

@@ -9,10 +9,9 @@ interface X25519 {
 
   int LENGTH = 32;
 
-  /** A key pair of 32 secret bytes, any bytes. */
+  /** Derives a key pair from any 32 secret bytes. */
   Pair pair(byte[] secret);
 
-  /** A key pair. */
   interface Pair {
 
     byte[] publicKey();

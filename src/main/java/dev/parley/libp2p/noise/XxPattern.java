@@ -16,7 +16,7 @@ final class XxPattern {
   private static final int KEY = X25519.LENGTH;
   private static final int SEALED_KEY = KEY + ChaChaPoly.TAG_LENGTH;
 
-  /** The most bytes of a message beside its payload. */
+  /** The maximum size of a handshake message, excluding its payload. */
   static final int MAX_OVERHEAD = KEY + SEALED_KEY + ChaChaPoly.TAG_LENGTH;
 
   private final SymmetricState state;

@@ -15,18 +15,17 @@ public interface AddressBook {
   void add(PeerId peer, Collection<Multiaddr> addresses, long lifetimeMillis);
 
   /**
-   * Adds addresses that a peer reported of itself after it had proved its identity. They come
-   * before addresses from others. Addresses that it reported earlier and now leaves out lose this
-   * rank.
+   * Adds the addresses that an authenticated peer has reported for itself, which rank above
+   * third-party reports. Addresses that it no longer reports lose that rank.
    */
   default void addFromPeer(PeerId peer, Collection<Multiaddr> addresses, long lifetimeMillis) {
     add(peer, addresses, lifetimeMillis);
   }
 
-  /** A dial reached the peer there: the address is moved to the front. */
+  /** Records a successful dial, which moves the address to the front. */
   void reached(PeerId peer, Multiaddr address);
 
-  /** A dial failed there. */
+  /** Records a failed dial to an address. */
   void failed(PeerId peer, Multiaddr address);
 
   void forget(PeerId peer);

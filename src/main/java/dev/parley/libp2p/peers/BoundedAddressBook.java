@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BoundedAddressBook implements AddressBook {
 
-  /** So many that the longest addresses take about a twentieth of the heap. */
+  /** The default capacity, at which worst-case addresses use about a twentieth of the heap. */
   private static final int DEFAULT_MAX_PEERS =
       (int) Math.min(10_000, Runtime.getRuntime().maxMemory() / 50_000);
 
-  /** An address takes up to about 600 bytes. */
+  /** Bounds the total number of addresses, each of which uses up to about 600 bytes. */
   private static final int MAX_ADDRESSES_PER_PEER_ON_AVERAGE = 4;
 
-  /** Eviction sorts all peers, so it removes many at once. */
+  /** The divisor for batch eviction, which amortizes the cost of sorting all peers. */
   private static final int FRACTION_DROPPED = 16;
 
   private static final long MAX_LIFETIME_MILLIS = 30L * 24 * 3_600_000;
 
-  /** An address that was reached is kept for a day. */
+  /** The time to live of an address that was dialled successfully. */
   private static final long REACHED_LIFETIME_MILLIS = 24 * 3_600_000;
 
   private final Loop loop;

@@ -6,7 +6,7 @@ import java.util.Comparator;
 /** An address of a peer, with its history of dials. */
 final class KnownAddress {
 
-  /** Half-life of failures, since machines come back. */
+  /** The half-life of an address's failure count, since outages are usually temporary. */
   private static final long FAILURE_HALF_LIFE_MILLIS = 10 * 60_000;
 
   private static final int MAX_FAILURES = 16;

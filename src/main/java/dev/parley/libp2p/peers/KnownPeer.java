@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The addresses of one peer. */
 final class KnownPeer {
 
-  /** Enough for a machine with several networks; each costs a dial. */
+  /**
+   * The maximum number of addresses per peer: enough for a multi-homed machine, while bounding the
+   * dials.
+   */
   static final int MAX_ADDRESSES = 16;
 
   final PeerId peer;

@@ -30,24 +30,27 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeersFile {
 
-  /** Enough to find a network again. */
+  /** The maximum number of saved peers, enough to rejoin a network. */
   static final int MAX_ENTRIES = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(PeersFile.class);
 
   private static final String UNPROVEN = " ?";
 
-  /** A time of at most 30 characters, a blank, an address, the mark and a line break. */
+  /**
+   * The maximum file size. Each line has a time of up to 30 characters, a space, an address, a
+   * question mark and a line break.
+   */
   private static final int MAX_BYTES = MAX_ENTRIES * (2 * Multiaddr.MAX_LENGTH + 34);
 
   private final Path path;
 
   /**
-   * One peer.
-   *
-   * @param address where it listens, without {@code /p2p/…}
-   * @param lastSeenMillis milliseconds since 1970
-   * @param proven whether this host reached it there; otherwise the peer only reported it
+   * A saved peer.
+   * @param address its listen address, without {@code /p2p/…}
+   * @param lastSeenMillis in Unix milliseconds
+   * @param proven whether this host has dialled the address successfully; otherwise the peer only
+   * reported it
    */
   public record Entry(PeerId peer, Multiaddr address, long lastSeenMillis, boolean proven) {}
 

@@ -16,12 +16,15 @@ public enum Reach {
   SAME_NETWORK,
   ANYWHERE;
 
-  /** The scope for this host, which dials TCP and WebSocket. */
+  /** Returns an address's scope for this host, which dials only TCP and WebSocket. */
   public static Reach of(Multiaddr address) {
     return address.isTcp() || address.isWebSocket() ? ofAnyTransport(address) : NOWHERE;
   }
 
-  /** The scope for a peer that speaks the transport of the address, such as QUIC. */
+  /**
+   * Returns an address's scope regardless of its transport, for peers that support others such as
+   * QUIC.
+   */
   public static Reach ofAnyTransport(Multiaddr address) {
     String host = address.host();
     if (host == null || address.port() == 0) {
@@ -57,8 +60,8 @@ public enum Reach {
   }
 
   /**
-   * Whether this host dials such an address on a stranger's word. It must have no path: a name may
-   * lead into our own network, and a stranger must not choose what we request there.
+   * Whether an address from an untrusted peer may be dialled. It must have no HTTP path, since its
+   * name may resolve to the internal network (SSRF).
    */
   public static boolean mayBeReported(Multiaddr address) {
     return address.isTcp()
@@ -79,7 +82,10 @@ public enum Reach {
     return octets.length == 4 ? of4(octets[0] & 0xff, octets[1] & 0xff) : of6(octets[0] & 0xff);
   }
 
-  /** RFC 6890: "this" network, reserved addresses, carrier-grade NAT. */
+  /**
+   * Classifies the special IPv4 ranges of RFC 6890: "this" network, reserved addresses and
+   * carrier-grade NAT.
+   */
   private static Reach of4(int first, int second) {
     if (first == 0 || first >= 240) {
       return NOWHERE;
@@ -87,12 +93,15 @@ public enum Reach {
     return first == 100 && (second & 0xc0) == 64 ? SAME_NETWORK : ANYWHERE;
   }
 
-  /** RFC 4193: unique local addresses. */
+  /** Classifies IPv6 unique local addresses (RFC 4193) as private. */
   private static Reach of6(int first) {
     return (first & 0xfe) == 0xfc ? SAME_NETWORK : ANYWHERE;
   }
 
-  /** RFC 6761 and RFC 6762: names of this machine or the local network. */
+  /**
+   * Classifies the DNS names reserved for this machine or the local network (RFC 6761 and RFC
+   * 6762).
+   */
   private static Reach ofName(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     if (lower.equals("localhost") || lower.endsWith(".localhost")) {

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Dials one peer that should stay connected, and knows when the next dial is due. The wait counts
- * from the start of the last dial. For the loop only.
+ * Redials one peer that should stay connected. The backoff runs from the start of the last dial.
+ * Confined to the host's event loop.
  */
 public final class Redialer {
 
-  /** How long the TCP addresses are tried alone. A firewall may let them hang until the timeout. */
+  /**
+   * The head start of TCP over WebSocket addresses. It is short, since a firewall may let TCP dials
+   * hang.
+   */
   private static final long WEB_SOCKET_DELAY_MILLIS = 500;
 
   private static final long NOT_WAITING = Long.MIN_VALUE;
@@ -52,17 +55,17 @@ public final class Redialer {
     waitingSince = NOT_WAITING;
   }
 
-  /** Failed dials in a row. */
+  /** Returns the number of consecutive failed dials. */
   public int failures() {
     return failures;
   }
 
-  /** Forgets the failures, because there is a connection. */
+  /** Resets the backoff once the peer is connected. */
   public void connected() {
     failures = 0;
   }
 
-  /** Dials the addresses of the peer. The host makes one connection of them. */
+  /** Dials the peer's addresses, which the host merges into one connection attempt. */
   public Future<Connection> dial(Collection<Multiaddr> addresses) {
     dialling = true;
     waitFromNow();
@@ -74,7 +77,7 @@ public final class Redialer {
             });
   }
 
-  /** TCP goes first, since it costs less and needs no proxy on the way. */
+  /** Dials TCP before WebSocket, since it is cheaper and needs no proxy. */
   private Future<Connection> connect(Collection<Multiaddr> addresses) {
     List<Multiaddr> tcp = addresses.stream().filter(one -> !one.isWebSocket()).toList();
     List<Multiaddr> webSocket = addresses.stream().filter(Multiaddr::isWebSocket).toList();
@@ -113,7 +116,9 @@ public final class Redialer {
     return new Libp2pException(Reason.UNREACHABLE, message);
   }
 
-  /** Whether the dial was denied or has reached another peer, which says more than silence. */
+  /**
+   * Whether a dial was denied or reached another peer id, which is more informative than a timeout.
+   */
   private static boolean isConclusive(Throwable failure) {
     return failure instanceof Libp2pException known
         && (known.reason() == Reason.DENIED || known.answered() != null);

@@ -38,7 +38,9 @@ public final class RememberedPeers implements PeerListener {
 
   private static final Logger LOG = LoggerFactory.getLogger(RememberedPeers.class);
 
-  /** The lifetime in the address book; it is extended when the peer answers. */
+  /**
+   * The time to live of a saved address in the address book. It is extended when the peer responds.
+   */
   private static final long LIFETIME_MILLIS = 3_600_000;
 
   private final Host host;
@@ -60,9 +62,8 @@ public final class RememberedPeers implements PeerListener {
   }
 
   /**
-   * Starts on the host's loop.
-   *
-   * @param disk runs what blocks, in order, on another thread
+   * Loads and dials the saved peers. Call it on the host's event loop.
+   * @param disk runs blocking tasks in order, on another thread
    */
   public static RememberedPeers start(
       Host host, PeersFile file, Executor disk, RememberOptions options) {
@@ -131,7 +132,7 @@ public final class RememberedPeers implements PeerListener {
     dialAgain();
   }
 
-  /** Dials all again: the whole network may have been down. */
+  /** Redials all saved peers, since the whole network may have been down. */
   private void dialAgain() {
     List<Entry> lastSeenFirst = new ArrayList<>(entries.values());
     Collections.reverse(lastSeenFirst);
@@ -189,7 +190,7 @@ public final class RememberedPeers implements PeerListener {
     changed = true;
   }
 
-  /** Removes the oldest unproven peer; a proven one only for another proven one. */
+  /** Evicts the oldest unverified peer. A verified one is evicted only for another verified one. */
   private boolean forgetOne(boolean forProven) {
     Optional<Entry> oldest =
         entries.values().stream()
@@ -251,7 +252,7 @@ public final class RememberedPeers implements PeerListener {
       changed = true;
       LOG.warn("{}: {}", failure.getMessage(), String.valueOf(failure.getCause()));
     }
-    // The host continues without the file.
+    // A failure to save the peers is not fatal.
     done.complete();
   }
 }

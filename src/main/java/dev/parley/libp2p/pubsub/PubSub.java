@@ -3,7 +3,7 @@ package dev.parley.libp2p.pubsub;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Publish and subscribe by topics. Only for the loop's thread. */
+/** Topic-based publish/subscribe. Confined to the host's event loop. */
 public interface PubSub {
 
   /**

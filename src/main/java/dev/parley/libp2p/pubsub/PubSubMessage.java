@@ -9,7 +9,7 @@ public interface PubSubMessage {
 
   String topic();
 
-  /** What was published, for reading only. */
+  /** Returns the message's payload, which the caller must not modify. */
   Buffer data();
 
   int dataLength();
@@ -20,7 +20,7 @@ public interface PubSubMessage {
   /** The publisher's sequence number, 8 bytes; empty if messages are not signed. */
   byte[] sequence();
 
-  /** The peer that sent it to this host; the host itself for its own messages. */
+  /** Returns the peer that forwarded the message, or this host for its own messages. */
   PeerId receivedFrom();
 
   /** The message id, by which duplicates are found; empty inside the function that computes it. */

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A topic that this host has joined. Only for the loop's thread; handlers run on it too. */
+/**
+ * A pubsub topic that this host has joined. Confined to the host's event loop, on which its
+ * handlers also run.
+ */
 public interface Topic {
 
   String name();
@@ -32,15 +35,14 @@ public interface Topic {
   Topic validator(Function<PubSubMessage, Future<Validation>> validator);
 
   /**
-   * For a validator: names the peers to which the publisher has sent a message too. Of those in the
-   * mesh, the host forwards it to two, and announces it to the others at the next heartbeat.
+   * Lets a validator name the peers that the publisher has sent a message to directly. Of those in
+   * the mesh, two are forwarded the message, and the rest get an IHAVE at the next heartbeat.
    */
   void alreadySent(PubSubMessage message, Predicate<PeerId> to);
 
   /** The known subscribers. */
   List<PeerId> peers();
 
-  /** The peers in the mesh. */
   List<PeerId> meshPeers();
 
   /** Leaves the topic; nothing is delivered afterwards. */

@@ -9,7 +9,7 @@ package dev.parley.libp2p.pubsub;
  */
 public record TopicOptions(boolean subscribe, int maxMessageSize, TopicScoring scoring) {
 
-  /** Many peers accept RPCs of 64 KiB; this leaves room for the fields around the data. */
+  /** The payload size that most peers accept: a 64 KiB RPC, minus room for the other fields. */
   private static final int COMMONLY_ACCEPTED = 65_000;
 
   public static final TopicOptions DEFAULT =

@@ -20,8 +20,8 @@ public record TopicScoring(
     Counter invalidMessages) {
 
   /**
-   * P3 is off, since people may write rarely. After two invalid messages a peer gets no gossip,
-   * after six it is ignored.
+   * The default scoring. The mesh delivery penalty (P3) is off, since traffic may be sparse. A peer
+   * gets no gossip after two invalid messages, and is graylisted after six.
    */
   public static final TopicScoring DEFAULT =
       new TopicScoring(
@@ -39,7 +39,7 @@ public record TopicScoring(
     check(invalidMessages.weight <= 0, "invalid messages cost, they do not earn");
   }
 
-  /** P1: a weight for each second, and the most seconds that count. */
+  /** The time-in-mesh score (P1): a weight per second, and a cap in seconds. */
   public record TimeInMesh(double weight, double cap) {
     public TimeInMesh {
       check(weight >= 0 && cap >= 0, "time in the mesh earns, it does not cost");
@@ -55,10 +55,9 @@ public record TopicScoring(
   }
 
   /**
-   * P3: the squared deficit below the threshold.
-   *
-   * @param activationMillis how long a peer must be in the mesh before the rule applies
-   * @param windowMillis how long after the first copy of a message a duplicate still counts
+   * The mesh delivery penalty (P3): the squared deficit below the threshold.
+   * @param activationMillis how long a peer must be in the mesh before it applies
+   * @param windowMillis how long after a message's first arrival a duplicate still earns credit
    */
   public record MeshDeliveries(
       double weight,

@@ -2,10 +2,10 @@ package dev.parley.libp2p.pubsub;
 
 /** The result of validating a message. */
 public enum Validation {
-  /** Deliver and forward it. */
+  /** Deliver and forward the message. */
   ACCEPT,
-  /** Drop it and lower the sender's score: it breaks the application's rules. */
+  /** Drop the invalid message, and penalize its sender. */
   REJECT,
-  /** Drop it without a penalty. */
+  /** Drop the message without penalizing its sender. */
   IGNORE
 }

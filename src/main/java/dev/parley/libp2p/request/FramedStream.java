@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FramedStream {
 
-  /** How a length is written. */
+  /** The encoding of a message's length prefix. */
   public enum Prefix {
     VARINT,
     INT32
   }
 
-  /** A length above 2^28 has a fifth byte, and no message here is that long. */
+  /** The maximum size of a varint length prefix, which covers lengths below 2^28. */
   private static final int MAX_VARINT = 4;
 
-  /** Up to this length, a message is copied into one buffer with its length. */
+  /** The size up to which a message is copied into one buffer with its length prefix. */
   private static final int COPIED = 4 << 10;
 
   /** The initial buffer of a message that arrives in parts. */
@@ -75,8 +75,8 @@ public final class FramedStream {
   }
 
   /**
-   * Counts partial messages against a shared budget; to be called first. The owner of the stream
-   * must call {@link #reset()} when it closes, or the memory stays counted.
+   * Charges partial messages to a shared memory budget; call it first. The stream's owner must call
+   * {@link #reset()} on close, or the budget leaks.
    */
   public FramedStream within(MessageBudget shared) {
     this.shared = shared;
@@ -115,7 +115,7 @@ public final class FramedStream {
     return this;
   }
 
-  /** Called when the other side has ended after a complete message. */
+  /** Sets the handler for a half-close by the peer at a message boundary. */
   public FramedStream endHandler(Handler<Void> handler) {
     this.endHandler = handler;
     stream.endHandler(
@@ -135,18 +135,18 @@ public final class FramedStream {
     boolean freed = bytes < held;
     held = bytes;
     if (shared != null && freed) {
-      // A stream that makes progress is not the oldest any more.
+      // Move a stream that makes progress to the back of the eviction order.
       shared.released(this);
     }
     account();
   }
 
-  /** The bytes of a message that a handler was given, without a copy. */
+  /** Returns the backing array of a received message, without copying. */
   public static byte[] bytes(Buffer message) {
     return Buffers.unwrap(message).array();
   }
 
-  /** A message to send, without a copy; the array must not change afterwards. */
+  /** Wraps an array for sending, without copying. It must not change afterwards. */
   public static Buffer wrap(byte[] message) {
     return Buffers.wrap(Unpooled.wrappedBuffer(message));
   }
@@ -155,7 +155,7 @@ public final class FramedStream {
     return stream;
   }
 
-  /** Sends a message. */
+  /** Sends a message with its length prefix. */
   public Future<Void> write(Buffer message) {
     ByteBuf body = Buffers.unwrap(message);
     boolean together = message.length() <= COPIED;
@@ -173,7 +173,7 @@ public final class FramedStream {
     return stream.write(message);
   }
 
-  /** Stops delivering messages and, when the window is full, the sender. */
+  /** Pauses message delivery, which applies backpressure once the receive window is full. */
   public void pause() {
     paused = true;
     stream.pause();
@@ -218,7 +218,8 @@ public final class FramedStream {
     unread = unread.isReadable() ? joined(unread, arrived) : arrived;
     deliver();
     if (unread.isReadable()) {
-      // The rest is an incomplete length, or waits because the handler has paused.
+      // Keep a copy of the remainder: an incomplete length prefix, or bytes left by a paused
+      // handler.
       unread = Unpooled.copiedBuffer(unread);
     } else {
       unread = Unpooled.EMPTY_BUFFER;
@@ -285,7 +286,7 @@ public final class FramedStream {
     return !stopped && filled == length;
   }
 
-  /** Counts a partial message and the held ones. */
+  /** Charges the partial message and the retained ones to the shared budget. */
   private void account() {
     if (shared == null || stopped) {
       return;

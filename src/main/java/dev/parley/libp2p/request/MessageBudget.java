@@ -4,15 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Shared memory budget for messages: those that are partially received, requests that wait, and
- * responses that are not sent yet. Above it, the stream that has held its memory longest loses it,
- * so peers that never finish or never read cannot block the others. Only for the loop's thread.
+ * A shared memory budget for partially received messages, queued requests and unsent responses.
+ * When it is exceeded, the stream that has held memory longest is evicted, so slow peers cannot
+ * block others. Confined to the host's event loop.
  */
 public final class MessageBudget {
 
   private final long maxBytes;
 
-  /** In the order in which they began. */
+  /** The bytes that each stream holds, longest holder first. */
   private final Map<FramedStream, Integer> rooms = new LinkedHashMap<>();
 
   private long held;
@@ -26,7 +26,7 @@ public final class MessageBudget {
     return held;
   }
 
-  /** Counts the memory of a stream. */
+  /** Sets the bytes that a stream holds. */
   void takes(FramedStream stream, int room) {
     Integer before = rooms.put(stream, room);
     held += room - (before == null ? 0 : before);

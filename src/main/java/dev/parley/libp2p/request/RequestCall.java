@@ -50,7 +50,9 @@ final class RequestCall {
     framed.handler(this::answered);
   }
 
-  /** The timer keeps running, to reset a stream that the other side leaves open. */
+  /**
+   * Completes the request. The timer keeps running, to reset a stream that the peer leaves open.
+   */
   private void answered(Buffer message) {
     if (!answer.tryComplete(message)) {
       requireNonNull(framed).reset();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends pipelined requests over one stream, and closes the stream when it is idle. */
 public final class RequestChannel {
 
-  /** Enough for 256 KiB at 9 KB/s. */
+  /** The request timeout, which allows 256 KiB at 9 KB/s. */
   public static final long TIMEOUT_MILLIS = 30_000;
 
   private static final long IDLE_MILLIS = 20_000;

@@ -17,7 +17,9 @@ final class RequestServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestServer.class);
 
-  /** Shorter messages are not counted against the budget: a stream has only a few at a time. */
+  /**
+   * The size below which a message is not charged to the budget, since a stream holds only a few.
+   */
   private static final int MIN_COUNTED = 4 << 10;
 
   private final Stream stream;

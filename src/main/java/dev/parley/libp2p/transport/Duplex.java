@@ -5,13 +5,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A byte channel with two directions: a network link, an encrypted link, or one of the streams on
- * it. Only for the loop's thread.
+ * A bidirectional byte channel: a raw connection, an encrypted one, or a multiplexed stream.
+ * Confined to the host's event loop.
  *
- * <p>A reader may leave bytes of a buffer unread. They are kept and offered again, first, when more
- * arrive or another reader is set; so a handshake reads its own bytes only, and the next layer gets
- * the rest. A buffer belongs to the duplex and is valid during the call only; a reader copies what
- * it keeps.
+ * <p>A reader may leave bytes unconsumed. They are offered again when more arrive or another reader
+ * is set, so a handshake reads only its own bytes and the next layer gets the rest. A buffer is
+ * valid only during the call, so a reader must copy what it keeps.
  */
 public interface Duplex {
 
@@ -27,22 +26,23 @@ public interface Duplex {
   /** Offers bytes again, beginning with those that arrived during the pause. */
   void resume();
 
-  /** Called once when the other side has said that it sends no more. */
+  /** Sets the handler that is called once when the peer half-closes. */
   void endHandler(Runnable handler);
 
   /**
-   * Called once when both directions have closed, never inside a call of the user; on the loop's
-   * next turn if they already have. The cause is null after an orderly close.
+   * Sets the handler that is called once when both directions have closed. It is never called
+   * reentrantly, and runs in the next turn if they already have. The cause is null after a graceful
+   * close.
    */
   void closeHandler(Consumer<@Nullable Throwable> handler);
 
   /** Sends bytes and takes ownership of the buffer. Writes of one loop turn are sent together. */
   void write(ByteBuf bytes);
 
-  /** Whether so much waits to be sent that a writer should wait for {@link #drainHandler}. */
+  /** Whether the write queue is full, so that a writer should wait for {@link #drainHandler}. */
   boolean isFull();
 
-  /** Called each time a full duplex has room again. */
+  /** Sets the handler that is called whenever a full write queue has drained. */
   void drainHandler(Runnable handler);
 
   /** Half-closes the duplex: nothing more will be sent, but reading continues. */

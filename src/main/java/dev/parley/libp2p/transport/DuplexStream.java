@@ -25,8 +25,8 @@ public final class DuplexStream implements Stream {
   private static final Logger LOG = LoggerFactory.getLogger(DuplexStream.class);
 
   /**
-   * A handler gets at most this many bytes at once. One that pauses keeps the rest of its buffer,
-   * where no budget counts it.
+   * The maximum chunk passed to a handler. It is small, since a paused handler retains its chunk
+   * outside any budget.
    */
   private static final int PIECE = 8 << 10;
 
@@ -41,7 +41,7 @@ public final class DuplexStream implements Stream {
   private @Nullable Handler<Void> drainHandler;
   private long demand = Long.MAX_VALUE;
 
-  /** Completes when the duplex has room again; shared by all waiting writes. */
+  /** Completes when the duplex is writable again. All waiting writes share it. */
   private @Nullable Promise<Void> room;
 
   private boolean remoteEnded;

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** A decorator: forwards all calls to another duplex unless they are overridden. */
 public interface ForwardingDuplex extends Duplex {
 
-  /** The decorated duplex. */
   Duplex duplex();
 
   @Override

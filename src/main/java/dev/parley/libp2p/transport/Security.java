@@ -7,28 +7,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A security protocol: its handshake proves the identity of both sides and encrypts the link. Only
- * for the loop's thread.
+ * A security protocol, whose handshake mutually authenticates the peers and encrypts the
+ * connection. Confined to the host's event loop.
  */
 public interface Security {
 
-  /** Its name in the negotiation, such as {@code /noise}. */
+  /** Returns the protocol id, such as {@code /noise}. */
   String protocol();
 
   /**
-   * Does the handshake; a failure closes the link.
-   *
+   * Runs the security handshake; a failure closes the connection.
    * @param expected the expected peer; null to accept any
    */
   Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected);
 
   /**
-   * An encrypted link with a proven peer.
-   *
+   * An encrypted connection to an authenticated peer.
    * @param channel encrypts writes and decrypts reads
-   * @param remoteKey the proven key of the other side
-   * @param remoteMuxers the muxers that the other side named in its handshake; empty if none, and
-   *     then one is negotiated
+   * @param remoteKey the peer's authenticated key
+   * @param remoteMuxers the muxers that the peer offered in its handshake; if empty, one is
+   * negotiated afterwards
    */
   record Secured(Duplex channel, PublicKey remoteKey, List<String> remoteMuxers) {
 

@@ -7,24 +7,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport layer of a host: TCP, WebSocket, or a simulated network. Only for the loop's
- * thread.
+ * A host's transport layer: TCP, WebSocket, or a simulated network. Confined to the host's event
+ * loop.
  */
 public interface Transport {
 
   /** Whether this transport can dial an address. */
   boolean reaches(Multiaddr address);
 
-  /** Opens a link. A {@code /p2p/…} at the end of the address is ignored here. */
+  /** Opens a raw connection. A trailing {@code /p2p/…} is ignored. */
   Future<RawConnection> dial(Multiaddr address, long timeoutMillis);
 
-  /** Listens; the handler gets each accepted link. */
+  /** Listens on an address, and passes each accepted connection to the handler. */
   Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted);
 
   /** A listening socket. */
   interface Listener {
 
-    /** The address with the actual port. */
+    /** Returns the bound address, with the actual port. */
     @Nullable Multiaddr address();
 
     /** The addresses that others can dial; a wildcard is replaced by the machine's addresses. */
@@ -32,10 +32,9 @@ public interface Transport {
       return List.of(address());
     }
 
-    /** Stops accepting; new links wait in the kernel's queue. */
+    /** Pauses accepting; new connections wait in the kernel's backlog. */
     default void pause() {}
 
-    /** Accepts again. */
     default void resume() {}
 
     Future<Void> close();

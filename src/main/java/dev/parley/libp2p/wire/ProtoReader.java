@@ -56,12 +56,12 @@ public final class ProtoReader {
     return true;
   }
 
-  /** The number of the field. */
+  /** Returns the current field's number. */
   public int field() {
     return field;
   }
 
-  /** The field as a number of 64 bits; treat it as unsigned. */
+  /** Reads the current field as an unsigned 64-bit varint. */
   public long number() {
     expect(VARINT);
     return varint();
@@ -71,7 +71,7 @@ public final class ProtoReader {
     return number() != 0;
   }
 
-  /** The field as bytes, a copy. */
+  /** Reads a copy of the current field's bytes. */
   public byte[] bytes(int maxLength) {
     int length = length(maxLength);
     byte[] value = Arrays.copyOfRange(source, position, position + length);
@@ -91,7 +91,7 @@ public final class ProtoReader {
     return position;
   }
 
-  /** The field as UTF-8 text. */
+  /** Reads the current field as UTF-8 text. */
   public String text(int maxLength) {
     int length = length(maxLength);
     ByteBuffer utf8 = ByteBuffer.wrap(source, position, length);
@@ -103,7 +103,7 @@ public final class ProtoReader {
     }
   }
 
-  /** The field as a message inside this one. */
+  /** Returns a reader for the current field as an embedded message. */
   public ProtoReader message(int maxLength) {
     int length = length(maxLength);
     ProtoReader inner = new ProtoReader(source, position, position + length);

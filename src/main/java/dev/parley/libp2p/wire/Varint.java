@@ -6,15 +6,15 @@ import io.netty.buffer.ByteBuf;
 /** Unsigned varints (LEB128). */
 public final class Varint {
 
-  /** The most bytes that a number of 64 bits takes. */
+  /** The maximum length of a 64-bit varint. */
   public static final int MAX_LENGTH = 10;
 
-  /** The answer of {@link #tryRead} when more bytes are needed. */
+  /** The result of {@link #tryRead} when more bytes are needed. */
   public static final long INCOMPLETE = -1;
 
   private Varint() {}
 
-  /** How many bytes a number takes. */
+  /** Returns the length of a value's varint encoding. */
   public static int length(long value) {
     return (63 - Long.numberOfLeadingZeros(value | 1)) / 7 + 1;
   }

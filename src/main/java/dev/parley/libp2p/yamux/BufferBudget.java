@@ -1,8 +1,8 @@
 package dev.parley.libp2p.yamux;
 
 /**
- * The memory budget for the buffers of one session. Grown windows may use half of it; the other
- * half is for unread bytes of slow streams.
+ * The memory budget for one yamux session's buffers. Enlarged receive windows may use half of it;
+ * the other half is for the unread bytes of slow streams.
  */
 final class BufferBudget {
 
@@ -58,7 +58,7 @@ final class BufferBudget {
     return unsent > limit;
   }
 
-  /** Whether all writers should wait. */
+  /** Whether so much is unsent that backpressure applies to all writers of the session. */
   boolean isCrowded() {
     return unsent > limit / 2;
   }

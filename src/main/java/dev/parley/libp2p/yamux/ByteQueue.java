@@ -28,7 +28,9 @@ final class ByteQueue {
     return length;
   }
 
-  /** The length, and the rest of the first chunk's array, which stays alive with it. */
+  /**
+   * Returns the retained memory: the queued bytes, plus the unused part of the first chunk's array.
+   */
   long memory() {
     ByteBuf first = chunks.peek();
     return first == null ? 0 : length - first.readableBytes() + arrayLength(first);
@@ -90,7 +92,7 @@ final class ByteQueue {
     copyShortRest();
   }
 
-  /** Frees a long array of which only a short rest is left. */
+  /** Copies a short remainder out of a large array, so that the array can be freed. */
   private void copyShortRest() {
     ByteBuf first = chunks.peek();
     if (first != null && first.readableBytes() <= MAX_CHUNK && arrayLength(first) > 2 * MAX_CHUNK) {

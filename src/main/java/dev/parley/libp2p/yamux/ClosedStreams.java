@@ -20,7 +20,7 @@ final class ClosedStreams {
     this.streams = streams;
   }
 
-  /** Starts the timer, if it isn't running. */
+  /** Starts the periodic sweep of half-closed streams, unless it is running. */
   void begin() {
     if (timer == null) {
       timer = loop.schedule(SWEEP_MILLIS, this::sweep);

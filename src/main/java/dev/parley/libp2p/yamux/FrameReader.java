@@ -88,7 +88,7 @@ final class FrameReader {
   }
 
   private void data(int flags, int stream, long length) {
-    // No window can be larger, not even that of a removed stream.
+    // Reject a data frame larger than any window, even for a stream that no longer exists.
     if (length > Frame.MAX_WINDOW) {
       throw new Malformed("a data frame of " + length + " bytes");
     }

@@ -18,16 +18,18 @@ final class FrameScheduler {
 
   private static final int MAX_DATA = MAX_WRITE - 2 * Frame.HEADER_LENGTH;
 
-  /** The most control bytes of a stream at once: a window update and its end. */
+  /** The maximum control bytes per stream and write: a window update and a FIN. */
   private static final int MAX_CONTROL = 2 * Frame.HEADER_LENGTH;
 
-  /** The most queued bytes that are still sent before a reset; the rest is dropped. */
+  /**
+   * The maximum number of queued bytes that are flushed before a stream's reset; more are dropped.
+   */
   private static final int MAX_LAST_WORDS = 4 << 10;
 
-  /** After this many bytes, other tasks of the loop run first. */
+  /** The number of bytes written before yielding the event loop. */
   private static final int MAX_TURN = 256 << 10;
 
-  /** With this many unsent responses, reading stops. */
+  /** The bytes of unsent responses at which reading pauses. */
   private static final int MAX_ANSWERS = 16 << 10;
 
   private final Duplex channel;
@@ -143,7 +145,7 @@ final class FrameScheduler {
     channel.write(last);
   }
 
-  /** Stops sending. */
+  /** Stops sending, and discards all queued frames. */
   void stop() {
     stopped = true;
     answers.clear();

@@ -6,10 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The memory budget for the unread and unsent bytes of all sessions of a host. Above it, the
- * session that holds the most bytes for the longest time loses its fullest streams. Size alone
- * would not do: a fast transfer holds more than each of many connections that never read. Only for
- * the loop's thread.
+ * The memory budget for the unread and unsent bytes of all yamux sessions of a host. When it is
+ * exceeded, the session that has held the most bytes for the longest has its fullest streams reset.
+ * Size alone would penalize a fast transfer rather than many connections that never read. Confined
+ * to the host's event loop.
  */
 public final class HostBudget {
 
@@ -49,13 +49,13 @@ public final class HostBudget {
     return new Share(session);
   }
 
-  /** What one session holds. */
+  /** One session's share of the host's buffer budget. */
   final class Share {
 
     private final YamuxSession session;
     private long bytes;
 
-    /** When the session last held nothing, or had passed on as many bytes as it holds. */
+    /** When the session's buffers were last empty, or had turned over completely. */
     private long since;
 
     private long passedOn;
@@ -76,7 +76,7 @@ public final class HostBudget {
       }
     }
 
-    /** Buffered bytes were read or sent. */
+    /** Records progress: buffered bytes were read or sent. */
     void passedOn(int count) {
       passedOn += count;
       if (passedOn >= bytes) {

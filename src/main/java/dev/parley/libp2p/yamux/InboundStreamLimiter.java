@@ -43,7 +43,7 @@ final class InboundStreamLimiter {
     this.handler = handler;
   }
 
-  /** The other side has sent GO_AWAY. */
+  /** Stops accepting streams, after the peer has sent GO_AWAY. */
   void end() {
     over = true;
   }

@@ -13,7 +13,7 @@ final class KeepAlive {
   /** A peer that sends data but no ping responses counts as dead after this many timeouts. */
   private static final int MAX_TIMEOUT_FACTOR = 4;
 
-  /** Nobody needs to measure the round trip as often as this. */
+  /** The rate limit on a peer's pings, far above what measuring the round trip needs. */
   private static final int PINGS_PER_SECOND = 100;
 
   private static final int PINGS_AT_ONCE = 1_000;
@@ -53,7 +53,7 @@ final class KeepAlive {
     }
   }
 
-  /** Data has arrived. */
+  /** Records inbound data as a sign of life. */
   void touch() {
     lastReceivedAt = loop.now();
   }
@@ -87,7 +87,10 @@ final class KeepAlive {
     timer = loop.schedule(options.pingTimeoutMillis(), this::check);
   }
 
-  /** On a slow link the response may wait behind data, so data counts as a sign of life. */
+  /**
+   * Checks the ping timeout. Inbound data extends it, since on a slow connection the pong may be
+   * queued behind data.
+   */
   private void check() {
     long now = loop.now();
     long silent = now - Math.max(sentAt, lastReceivedAt);

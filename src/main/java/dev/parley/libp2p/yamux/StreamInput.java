@@ -61,7 +61,7 @@ final class StreamInput {
     return kept.length();
   }
 
-  /** What counts against the host's budget. */
+  /** Returns the unread bytes charged to the host's memory budget. */
   long counted() {
     return kept.memory();
   }
@@ -126,7 +126,7 @@ final class StreamInput {
     window = Frame.INITIAL_WINDOW;
   }
 
-  /** The next window update. */
+  /** Returns the credit to grant in the next window update. */
   int takeUpdate() {
     if (ended || discarding) {
       return 0;

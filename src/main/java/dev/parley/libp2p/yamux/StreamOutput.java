@@ -6,19 +6,19 @@ import org.jspecify.annotations.Nullable;
 /** The sending side of a stream: its queue and the window of the other side. */
 final class StreamOutput {
 
-  /** Above it the writer should wait. */
+  /** The queued bytes above which a stream applies backpressure to its writer. */
   private static final int HIGH_WATER = 128 << 10;
 
   private static final int LOW_WATER = HIGH_WATER / 2;
 
   /**
-   * A stream counts with at most this much against the host's budget, so that a few long messages
-   * to slow readers do not exhaust it. Only the writer of long messages can bound them: it knows
-   * their length before it builds them.
+   * The cap on a stream's charge to the host's budget, so that a few large messages to slow readers
+   * do not exhaust it. The writer must bound such messages itself, since it knows their size in
+   * advance.
    */
   private static final int MAX_COUNTED = 512 << 10;
 
-  /** The largest credit, to avoid an overflow. */
+  /** The cap on the send window, which prevents an overflow. */
   private static final long MAX_CREDIT = Long.MAX_VALUE / 2;
 
   private final YamuxStream stream;
@@ -88,7 +88,7 @@ final class StreamOutput {
     wake();
   }
 
-  /** The stream was announced to the other side. */
+  /** Enables sending, once the stream has been announced to the peer. */
   void start() {
     started = true;
     wake();
@@ -102,12 +102,12 @@ final class StreamOutput {
     return waiting.length();
   }
 
-  /** What counts against the host's budget. */
+  /** Returns the unsent bytes charged to the host's memory budget. */
   long counted() {
     return Math.min(waiting.memory(), MAX_COUNTED);
   }
 
-  /** The size of the next frame. */
+  /** Returns the payload size of the next data frame, within the send window. */
   int sendable(int most) {
     return started ? (int) Math.min(Math.min(waiting.length(), credit), most) : 0;
   }

@@ -49,7 +49,7 @@ final class Streams {
     }
   }
 
-  /** The other side has accepted an outbound stream. */
+  /** Handles the peer's ACK of an outbound stream. */
   void acknowledged(YamuxStream stream) {
     if (stream.isOpened() && !stream.isAcknowledged()) {
       stream.acknowledged();

@@ -1,15 +1,14 @@
 package dev.parley.libp2p.yamux;
 
 /**
- * Limits and intervals of a session.
- *
- * @param maxStreams the most open streams in both directions together
- * @param acceptBacklog the most outbound streams without an acknowledgement; more are announced as
- *     acknowledgements arrive
- * @param connectionMemory the most unread bytes; above it the slowest streams are reset. Grown
- *     windows may use half of it, and writers wait when half as much is unsent
- * @param pingIntervalMillis the interval of pings; 0 for none
- * @param pingTimeoutMillis the timeout of a ping, after which the session is closed
+ * The limits and intervals of a yamux session.
+ * @param maxStreams the maximum number of open streams, in both directions together
+ * @param acceptBacklog the maximum number of unacknowledged outbound streams; more are announced as
+ * ACKs arrive
+ * @param connectionMemory the limit on unread bytes, above which the slowest streams are reset.
+ * Enlarged windows may use half of it, and writers wait when half as much is unsent
+ * @param pingIntervalMillis the keep-alive interval; 0 for none
+ * @param pingTimeoutMillis the ping timeout, after which the session is closed
  */
 public record YamuxOptions(
     int maxStreams,

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A yamux session: multiplexes streams over one channel. Only for the loop's thread. */
+/**
+ * A yamux session, which multiplexes streams over one channel. Confined to the host's event loop.
+ */
 public final class YamuxSession {
 
-  /** The protocol id. */
   public static final String PROTOCOL = "/yamux/1.0.0";
 
   private static final Logger LOG = LoggerFactory.getLogger(YamuxSession.class);
@@ -185,7 +186,7 @@ public final class YamuxSession {
   private void flushed() {
     if (!reading && !closed && !sender.isBacklogged()) {
       reading = true;
-      // Deferred, since a flush may happen inside of reading.
+      // Resume in a later turn, since a flush may happen during a read.
       loop.execute(this::resumeReading);
     }
     if (memory.hasRoomAgain()) {
@@ -213,7 +214,7 @@ public final class YamuxSession {
     }
   }
 
-  /** Open streams may finish; new ones are refused. */
+  /** Closes the session once the last stream has finished after a GO_AWAY. */
   private void closeWhenIdle() {
     if (inboundLimiter.isOver() && streams.size() == 0) {
       loop.execute(
@@ -251,7 +252,7 @@ public final class YamuxSession {
         .abort(new Libp2pException(Reason.LIMIT, "the buffers of the host are full"));
   }
 
-  /** A stream was closed here, but not yet by the other side. */
+  /** Starts the timeout for a stream that this side has closed, but the peer has not. */
   void onHalfClosed() {
     if (!closed) {
       closedStreams.begin();

@@ -32,7 +32,7 @@ final class YamuxStream implements Duplex {
   /** Whether something was sent since the last {@link #takeActivity}. */
   private boolean hadActivity = true;
 
-  /** Whether it is in the scheduler's queues. */
+  /** Whether the stream is in the frame scheduler's control queue, and in its data queue. */
   boolean isUrgent;
 
   boolean isReady;
@@ -49,7 +49,7 @@ final class YamuxStream implements Duplex {
     return id;
   }
 
-  /** Whether this side opened it. */
+  /** Whether this side opened the stream. */
   boolean isOpened() {
     return opened;
   }
@@ -119,7 +119,8 @@ final class YamuxStream implements Duplex {
     if (incoming.isFinished()) {
       finish(null);
     } else if (closing) {
-      // The user is notified at once; the stream itself waits until the other side ends it.
+      // Notify the close handler now, although the stream stays registered until the peer closes
+      // it.
       notifyClosed();
     }
   }

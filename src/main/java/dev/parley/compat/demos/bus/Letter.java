@@ -17,7 +17,7 @@ import dev.parley.protocol.Bytes;
  */
 public record Letter(String realm, String from, String to, String hash, Bytes content) {
 
-  /** The longest name, realm or hash in UTF-8. */
+  /** The maximum length of a name, realm or hash, in UTF-8 bytes. */
   public static final int MAX_NAME_BYTES = 4 << 10;
 
   public static final int MAX_CONTENT_BYTES = 16 << 20;
@@ -41,7 +41,7 @@ public record Letter(String realm, String from, String to, String hash, Bytes co
     }
   }
 
-  /** Whether it stays in the history after delivery, and repeats are detected. */
+  /** Whether the message stays in the history after delivery, and is deduplicated. */
   public boolean hasHistory() {
     return !hash.isEmpty();
   }

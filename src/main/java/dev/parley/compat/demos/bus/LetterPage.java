@@ -12,11 +12,11 @@ public record LetterPage(List<Kept> letters, boolean more) {
 
   /** The delivery status of a message. */
   public enum Status {
-    /** Delivered directly: the recipient was connected. */
+    /** The message was delivered directly to a connected recipient. */
     DELIVERED,
-    /** Waits in the recipient's queue. */
+    /** The message waits in the recipient's offline queue. */
     QUEUED,
-    /** Delivered from the queue. */
+    /** The message was delivered from the offline queue. */
     SENT
   }
 

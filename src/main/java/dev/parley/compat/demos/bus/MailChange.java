@@ -3,10 +3,10 @@ package dev.parley.compat.demos.bus;
 import dev.parley.protocol.Bytes;
 import java.util.List;
 
-/** A change for the mail's writer, which applies them in order. */
+/** A write to the mail store. The writer applies these in order. */
 public sealed interface MailChange {
 
-  /** The approximate memory of the waiting change. */
+  /** Estimates the change's memory usage in the write queue. */
   default int bytes() {
     return 64;
   }
@@ -56,7 +56,7 @@ public sealed interface MailChange {
     }
   }
 
-  /** Changes that are sent together. */
+  /** A batch of mail store writes, sent as one event bus message. */
   record Batch(List<MailChange> changes) {
 
     public Batch {

@@ -16,23 +16,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client for the store of the Demos servers, called mail: a queue for each recipient, the history
- * of conversations, an audit log of all messages, and one value for each name. The mail is always
- * in the same process. Changes of one event loop turn are sent together, and the writer commits all
- * waiting changes with one sync.
+ * Client of the Demos servers' mail store, which holds an offline queue per recipient, the
+ * conversation histories, an audit log of all messages, and one value per name. The store is always
+ * in the same process. The writes of one event loop turn are batched, and share one fsync (group
+ * commit).
  *
- * <p>Changes are applied, and their futures completed, in order. Futures fail with {@link
- * Refusal#OVERLOADED} if too many requests are waiting, and with {@link Refusal#UNAVAILABLE} if the
- * disk is full or failing; then nothing has changed.
+ * <p>Writes are applied, and their futures completed, in order. Futures fail with {@link
+ * Refusal#OVERLOADED} if too many requests are in flight, and with {@link Refusal#UNAVAILABLE} if
+ * the disk is full or failing; nothing has changed then.
  *
- * <p>For use on one context only.
+ * <p>Confined to one Vert.x context.
  */
 public final class MailClient {
 
-  /** The most messages in one answer. */
+  /** The maximum number of messages in one response. */
   public static final int MAX_LETTERS = 500;
 
-  /** The largest value of a name. */
+  /** The maximum size of the value stored for a name. */
   public static final int MAX_VALUE_BYTES = 64 << 10;
 
   private static final DeliveryOptions HERE = new DeliveryOptions().setLocalOnly(true);
@@ -106,7 +106,7 @@ public final class MailClient {
     return ask(new MailQuery.History(realm, one, other, beforeMs, beforeId, limit));
   }
 
-  /** The value last stored for a name. */
+  /** Reads the value stored for a name. */
   public Future<Optional<Bytes>> value(String realm, String name) {
     return this.<MailQuery.NameValue>ask(new MailQuery.ValueOf(realm, name))
         .map(fact -> Optional.ofNullable(fact.value()));

@@ -3,27 +3,26 @@ package dev.parley.compat.demos.bus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of posting a message to the mail.
- *
- * @param kind all other fields are empty unless it is {@link Kind#KEPT} or {@link Kind#REPEATED}
+ * The result of storing a message in the mail store.
+ * @param kind unless it is {@link Kind#KEPT} or {@link Kind#REPEATED}, all other fields are empty
  * @param id a random UUID that clients may see
- * @param sequence its number among all messages of this node, also in the audit log
- * @param timeMs when it was posted. It increases with each message between two users, unless they
- *     send more than one a millisecond for long.
- * @param waits whether it was put into the recipient's queue
+ * @param sequence the message's node-wide sequence number, also used in the audit log
+ * @param timeMs when it was stored. Within a conversation it strictly increases, unless the
+ * sustained rate exceeds one message per millisecond
+ * @param waits whether it was added to the recipient's offline queue
  */
 public record PostResult(
     @Nullable Kind kind, String id, long sequence, long timeMs, boolean waits) {
 
   /** Whether a message was stored, and why not. */
   public enum Kind {
-    /** Stored and logged. */
+    /** The message was stored, and appended to the audit log. */
     KEPT,
-    /** Already stored: same realm, sender, recipient and hash. */
+    /** The message is a duplicate: it has the realm, sender, recipient and hash of a stored one. */
     REPEATED,
-    /** Too many messages of this sender wait. */
+    /** The sender has too many undelivered messages. */
     OVER_QUOTA,
-    /** Too many messages wait for this recipient. */
+    /** The recipient's offline queue is full. */
     BOX_FULL
   }
 

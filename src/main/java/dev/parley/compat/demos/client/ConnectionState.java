@@ -2,10 +2,10 @@ package dev.parley.compat.demos.client;
 
 /** The state of a client's connection. */
 public enum ConnectionState {
-  /** Registered; requests are sent. */
+  /** The client is registered, and sends its requests. */
   REGISTERED,
-  /** Lost; the client reconnects, and requests wait. */
+  /** The connection is lost; requests are queued while the client reconnects. */
   LOST,
-  /** Closed by the user. */
+  /** The application has closed the client. */
   CLOSED
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A request to a server, and the way to recognise its response among all frames. */
+/** A request to a Demos server, with the logic that correlates its response frames. */
 interface DemosCall<T> {
 
   /** How a frame relates to a request. */
   enum Part {
-    /** It isn't part of the response. */
+    /** The frame is not part of the response. */
     OTHERS,
-    /** A part of the response; more will follow. */
+    /** The frame is part of the response, and more will follow. */
     MORE,
     /** The response is complete, unless a late frame follows. */
     SETTLE,
@@ -25,7 +25,7 @@ interface DemosCall<T> {
 
   Part take(JsonObject frame);
 
-  /** The result; throws if the response is an error. */
+  /** Returns the request's result; throws if the response is an error. */
   T result();
 
   /** A request with a single response frame, which may be an error. */

@@ -47,7 +47,7 @@ final class DemosCalls {
     this.stuck = stuck;
   }
 
-  /** Starts to send requests, a limited number in parallel. */
+  /** Starts sending queued requests, with this limit on those in flight. */
   void open(int concurrent) {
     open = true;
     window = concurrent;
@@ -75,7 +75,6 @@ final class DemosCalls {
     return all;
   }
 
-  /** Queues a request. */
   <T> Future<T> submit(DemosCall<T> call) {
     if (waiting.size() >= MAX_WAITING) {
       return Future.failedFuture(
@@ -87,7 +86,7 @@ final class DemosCalls {
     return pending.promise.future();
   }
 
-  /** Sends a request before all others, for the registration. */
+  /** Sends a registration request ahead of all queued ones. */
   <T> Future<T> submitFirst(DemosCall<T> call) {
     Pending<T> pending = new Pending<>(call);
     send(pending);

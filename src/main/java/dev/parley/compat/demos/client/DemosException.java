@@ -3,7 +3,7 @@ package dev.parley.compat.demos.client;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
-/** The server answered with an error. The message is for people. */
+/** An error response from a Demos server, with a human-readable message. */
 public final class DemosException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -45,7 +45,7 @@ public final class DemosException extends RuntimeException {
     return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
   }
 
-  /** Replaces texts that users would not understand. */
+  /** Replaces cryptic server errors with messages that users understand. */
   private static String explained(String code, String details, Duration retryAfter) {
     return switch (code) {
       case "RATE_LIMITED" ->
@@ -76,7 +76,7 @@ public final class DemosException extends RuntimeException {
     return failure instanceof DemosException error ? error.retryAfter : Duration.ZERO;
   }
 
-  /** Whether it came from a signaling server. */
+  /** Whether the error came from a signaling server, rather than an L2PS server. */
   boolean isOfSignaling() {
     return signaling;
   }
@@ -86,7 +86,7 @@ public final class DemosException extends RuntimeException {
     return code;
   }
 
-  /** The server's text. */
+  /** Returns the server's original error text. */
   public String details() {
     return details;
   }

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses frames of a server, with limits. */
+/** Parses a server's JSON frames, with limits on their size and nesting. */
 final class DemosFrameReader {
 
-  /** Enough for a list of 100 000 peers; it also limits the memory of a parsed frame. */
+  /** The token limit per frame, which bounds its parsed size and fits a list of 100 000 peers. */
   private static final int MAX_TOKENS = 110_000;
 
   private static final int MAX_DEPTH = 32;
@@ -53,7 +53,7 @@ final class DemosFrameReader {
     return type(frame).equals("error");
   }
 
-  /** The payload; an empty object if absent. */
+  /** Returns a frame's payload, or an empty object. */
   static JsonObject payload(JsonObject frame) {
     return object(frame, "payload");
   }
@@ -62,12 +62,12 @@ final class DemosFrameReader {
     return json.getValue(name) instanceof JsonObject value ? value : new JsonObject();
   }
 
-  /** A string member; empty if absent. */
+  /** Reads a string field; empty if it is absent. */
   static String text(JsonObject json, String name) {
     return json.getValue(name) instanceof String value ? value : "";
   }
 
-  /** An integer member; some servers write it as a string. */
+  /** Reads an integer field, which some servers send as a string. */
   static Optional<Long> number(JsonObject json, String name) {
     Object value = json.getValue(name);
     if (value instanceof String text && text.matches("\\d{1,18}")) {
@@ -76,7 +76,7 @@ final class DemosFrameReader {
     return value instanceof Number number ? Optional.of(number.longValue()) : Optional.empty();
   }
 
-  /** The strings of a list; other elements are skipped. */
+  /** Reads the strings of an array field, and skips other elements. */
   static List<String> texts(JsonObject json, String name) {
     List<String> texts = new ArrayList<>();
     for (Object value : list(json, name)) {

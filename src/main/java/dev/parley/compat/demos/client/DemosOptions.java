@@ -24,7 +24,10 @@ public record DemosOptions(
     Duration lastRetry,
     int maxMessageBytes) {
 
-  /** The same limit as in the servers, so no forwarded message ends the connection. */
+  /**
+   * The default frame size limit. It matches the servers', so that no forwarded message closes the
+   * connection.
+   */
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
   public DemosOptions {

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame without a guaranteed response, followed by a request that always gets one: for the key of
- * an id that doesn't exist. When that response arrives, the server has handled the frame, since it
- * works in order. For servers that don't, late responses are awaited for a short time.
+ * Sends a frame that may get no response, followed by a fence: a key request for a nonexistent id,
+ * which always gets one. The server processes frames in order, so the fence's response shows that
+ * the frame was handled. For servers that reorder, late responses are awaited briefly.
  */
 final class FencedCall implements DemosCall<SendResult> {
 
@@ -76,7 +76,7 @@ final class FencedCall implements DemosCall<SendResult> {
         && DemosFrameReader.text(DemosFrameReader.payload(frame), "targetId").equals(recipient);
   }
 
-  /** The acknowledgement that some servers send for messages with an id. */
+  /** Whether a frame is the acknowledgement that some servers send for messages with an id. */
   private boolean isAcknowledgement(JsonObject frame) {
     return DemosFrameReader.type(frame).equals("message_sent")
         && DemosFrameReader.text(DemosFrameReader.payload(frame), "messageId").equals(fence);

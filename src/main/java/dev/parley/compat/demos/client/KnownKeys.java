@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores the encryption keys of known peers, for writing to offline peers and for detecting changed
- * keys. Called on event loops, so it must not block.
+ * Pins the encryption keys of known peers (trust on first use), to write to offline peers and to
+ * detect key changes. Called on event loops, so it must not block.
  */
 public interface KnownKeys {
 
@@ -21,7 +21,7 @@ public interface KnownKeys {
     return new InMemory();
   }
 
-  /** An LRU cache. */
+  /** An in-memory LRU cache of peer keys. */
   final class InMemory implements KnownKeys {
 
     private static final int MAX_KEYS = 4_096;

@@ -23,7 +23,10 @@ import java.util.function.Predicate;
  */
 public final class L2psClient {
 
-  /** The largest page that fits into one response, even with messages of the maximum size. */
+  /**
+   * The maximum page size of the history, which fits in one response even with the largest
+   * messages.
+   */
   public static final int MAX_PAGE = 50;
 
   private static final int MAX_ONLINE = 100_000;
@@ -39,10 +42,10 @@ public final class L2psClient {
   private final AtomicLong lastTime = new AtomicLong();
   private final Set<String> online = ConcurrentHashMap.newKeySet();
 
-  /** Whether the server repeats the request id in responses; old ones don't. */
+  /** Whether the server echoes request ids in its responses, which older servers do not. */
   private boolean echoing;
 
-  /** Whether the server accepted only the older form of proofs. */
+  /** Whether the server accepts only legacy proofs, without the network's name. */
   private boolean older;
 
   private L2psClient(Vertx vertx, L2psOptions options, L2psListener listener) {
@@ -106,8 +109,7 @@ public final class L2psClient {
   }
 
   /**
-   * A page of the history with a peer, the newest first.
-   *
+   * Fetches a page of the history with a peer, newest first.
    * @param before the upper time limit; the epoch for none
    * @param limit the page size, 1 to 50
    */
@@ -143,7 +145,6 @@ public final class L2psClient {
         answer -> DemosFrameReader.texts(DemosFrameReader.payload(answer), "peers"));
   }
 
-  /** Whether a peer is online. */
   public Future<Boolean> isOnline(String peer) {
     return call(
         "request_public_key",
@@ -155,7 +156,6 @@ public final class L2psClient {
         answer -> !DemosFrameReader.text(DemosFrameReader.payload(answer), "publicKey").isEmpty());
   }
 
-  /** Closes the client. */
   public Future<Void> close() {
     return session.close();
   }
@@ -169,7 +169,10 @@ public final class L2psClient {
     return session.call(() -> Future.succeededFuture(prepare(type, payload, time, mine, read)));
   }
 
-  /** Responses are matched by their request id; without one, to the first request that fits. */
+  /**
+   * Builds a request. Responses are correlated by request id, or else with the first request that
+   * they match.
+   */
   private <T> DemosCall<T> prepare(
       String type,
       JsonObject payload,
@@ -213,7 +216,7 @@ public final class L2psClient {
 
   private final class Protocol implements ReconnectingSession.Protocol {
 
-    /** Older servers accept only proofs without the network's name. */
+    /** Registers, and falls back to a legacy proof without the network's name for older servers. */
     @Override
     public Future<Integer> register(ReconnectingSession.Registration registration) {
       echoing = false;

@@ -27,18 +27,17 @@ import java.util.UUID;
  */
 public record L2psLetter(String text, boolean signed) {
 
-  /** Servers take 128 KiB of base64. */
+  /** The maximum text size, which stays within the servers' limit of 128 KiB of base64. */
   public static final int MAX_TEXT_BYTES = 32 * 1024;
 
   /**
-   * An encrypted message.
-   *
-   * @param hash of the public fields and the ciphertext; a hash of a short text would reveal the
-   *     text
+   * An encrypted message, ready to send.
+   * @param hash covers the public fields and the ciphertext, since the hash of a short plaintext
+   * could be brute-forced
    */
   public record Outgoing(Encrypted encrypted, String hash) {}
 
-  /** Signs and encrypts a message; slow. */
+  /** Signs and encrypts a message. CPU-intensive. */
   static Outgoing seal(
       ProofKey from, String to, String text, long timestamp, NetworkKey key, SecureRandom random) {
     String address = address(from);
@@ -57,7 +56,7 @@ public record L2psLetter(String text, boolean signed) {
     return new Outgoing(encrypted, L2psHash.of(address, to, encrypted.ciphertext(), timestamp));
   }
 
-  /** Decrypts and verifies a message; slow. */
+  /** Decrypts and verifies a message. CPU-intensive. */
   public static L2psLetter open(Encrypted encrypted, String from, String to, NetworkKey key)
       throws Undecryptable {
     byte[] plain = key.open(sealed(encrypted));

@@ -4,21 +4,20 @@ import io.vertx.core.Future;
 import java.time.Instant;
 
 /**
- * Handles events of the server. Called on the client's event loop, so it must not block.
+ * Handles the events of an L2PS server. Called on the client's event loop, so it must not block.
  *
- * <p>The next frame is read when the future of a message is complete. If it succeeds, the message
- * counts as delivered. If it fails, a server that {@linkplain Arrival#retained retains} the message
- * delivers it again after the next registration.
+ * <p>The next frame is read when a message's future completes. Success acknowledges the message.
+ * After a failure, a server that {@linkplain Arrival#retained retains} it redelivers it after the
+ * next registration.
  */
 public interface L2psListener {
 
   /**
-   * A message, still encrypted.
-   *
+   * A received message, still encrypted.
    * @param time when the server delivered it
-   * @param offline whether it was queued while the reader was offline
-   * @param retained whether the server keeps it until it counts as delivered; the original server
-   *     has forgotten it already
+   * @param offline whether it was queued while the recipient was offline
+   * @param retained whether the server keeps it until it is acknowledged, which the original Demos
+   * server does not
    */
   record Arrival(
       String from,
@@ -36,6 +35,6 @@ public interface L2psListener {
 
   default void connection(ConnectionState state) {}
 
-  /** An error that belongs to no request. */
+  /** Called for a server error that correlates with no request. */
   default void error(DemosException error) {}
 }

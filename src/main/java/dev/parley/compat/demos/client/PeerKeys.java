@@ -14,8 +14,7 @@ final class PeerKeys {
   private static final int MAX_CONFIRMED = 4_096;
 
   /**
-   * A key to encrypt to.
-   *
+   * A recipient's public encryption key.
    * @param away whether the server reported the peer as offline
    */
   record PeerKey(KemPublicKey key, boolean away) {}
@@ -31,17 +30,17 @@ final class PeerKeys {
     this.knownKeys = knownKeys;
   }
 
-  /** Clears the confirmations: the new connection may lead to another server. */
+  /** Marks all pinned keys as unconfirmed, since the new connection may lead to another server. */
   void reconnected() {
     confirmed.clear();
   }
 
-  /** Clears the confirmation of a peer, which may return with new keys. */
+  /** Marks a disconnected peer's key as unconfirmed, since the peer may return with a new one. */
   void left(String peer) {
     confirmed.remove(peer);
   }
 
-  /** Requests the key from the server. */
+  /** Requests a peer's encryption key from the server. */
   Future<PeerKey> ask(String peer) {
     return session.call(() -> Future.succeededFuture(question(peer)));
   }
@@ -62,11 +61,11 @@ final class PeerKeys {
         DemosFrameReader.bytes(payload, "publicKey", KemPublicKey.LENGTH)
             .flatMap(KemPublicKey::parse)
             .orElseThrow(() -> new UntrustedResponseException(peer + " has no key to encrypt to"));
-    // Some servers store the keys of offline peers, and mark them.
+    // Some servers also return the keys of offline peers, flagged with "online": false.
     return new PeerKey(key, Boolean.FALSE.equals(payload.getValue("online")));
   }
 
-  /** Returns the key for encryption; fails if the server reports another one than before. */
+  /** Returns a peer's encryption key; fails if the server's differs from the pinned one. */
   Future<PeerKey> find(String peer) {
     return knownKeys
         .find(peer)

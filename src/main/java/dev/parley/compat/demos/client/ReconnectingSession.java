@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReconnectingSession implements ServerConnection.Owner {
 
-  /** The protocol on top of a session. */
+  /** The protocol-specific part of a session: signaling or L2PS. */
   interface Protocol {
     /** Registers on a new connection; returns how many requests may be in flight. */
     Future<Integer> register(Registration registration);
@@ -43,7 +43,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
     void connection(ConnectionState state);
   }
 
-  /** Sends requests on a new connection before all others. */
+  /** Sends the registration requests of a new connection, ahead of all queued ones. */
   final class Registration {
 
     private final ServerConnection on;
@@ -84,7 +84,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
                 .setConnectTimeout((int) options.connectTimeout().toMillis())
                 .setMaxFrameSize(options.maxMessageBytes())
                 .setMaxMessageSize(options.maxMessageBytes())
-                // ServerConnection ends the wait for a server that does not close.
+                // Disable Vert.x's closing timeout, since ServerConnection has its own.
                 .setClosingTimeout(-1)
                 .setTcpNoDelay(true));
     this.calls = new DemosCalls(vertx, options, this::write, this::drop);
@@ -125,7 +125,10 @@ final class ReconnectingSession implements ServerConnection.Owner {
         });
   }
 
-  /** Completes on the loop, since futures of other code may complete on any thread. */
+  /**
+   * Runs an action and completes its result on the session's event loop, whichever thread completes
+   * the action's future.
+   */
   <T> Future<T> onLoop(Supplier<Future<T>> action) {
     Promise<T> promise = Promise.promise();
     context.runOnContext(
@@ -185,7 +188,10 @@ final class ReconnectingSession implements ServerConnection.Owner {
             });
   }
 
-  /** Messages of a lost connection still count, since they may not be sent again. */
+  /**
+   * Handles a frame. Messages from a lost connection are still delivered, since the server may not
+   * resend them.
+   */
   @Override
   public Future<Void> received(ServerConnection from, JsonObject frame) {
     boolean current = from == connection;
@@ -252,10 +258,9 @@ final class ReconnectingSession implements ServerConnection.Owner {
   }
 
   /**
-   * Reconnects with exponential backoff. Half of the delay is random, so that the clients of a
-   * restarted server don't all reconnect at once.
-   *
-   * @param least the delay that the server requested
+   * Reconnects with exponential backoff and jitter, which avoids a thundering herd after a server
+   * restart.
+   * @param least the minimum delay that the server requested
    */
   private void retry(Duration least) {
     Backoff backoff = new Backoff(options.firstRetry().toMillis(), options.lastRetry().toMillis());

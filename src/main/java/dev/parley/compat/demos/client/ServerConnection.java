@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerConnection {
 
-  /** The owner of a connection. */
+  /** Receives a connection's frames and lifecycle events. */
   interface Owner {
     /** Handles a frame; the next one follows when the future completes. */
     Future<Void> received(ServerConnection from, JsonObject frame);
 
-    /** The connection is unusable: it is dead or exceeded a limit. */
+    /** Called when the connection is dead, or has exceeded a limit. */
     void failed(ServerConnection connection, Throwable reason);
 
     void closed(ServerConnection connection);
@@ -35,7 +35,7 @@ final class ServerConnection {
   /** How long a closing connection waits for the next frame. */
   private static final long DRAIN_MS = 3_000;
 
-  /** The maximum number of such waits. */
+  /** The maximum number of drain periods that a closing connection waits. */
   private static final int MAX_DRAINS = 20;
 
   private final Vertx vertx;
@@ -96,8 +96,8 @@ final class ServerConnection {
   }
 
   /**
-   * Received frames are still delivered after the connection has ended. A resumed socket delivers
-   * its next frame in a later task, so a check that was scheduled before the resume is out of date.
+   * Finishes closing once all buffered frames are delivered. A resumed socket delivers its next
+   * frame in a later task, so a check scheduled before the resume is stale.
    */
   private void finishIfIdle() {
     if (closed) {

@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class SignalingClient {
 
-  /** About the longest text that the original client can read. */
+  /** The maximum text size: about the most that the original Demos client can read. */
   public static final int MAX_TEXT_BYTES = 96 * 1024;
 
   private static final int FENCE_BYTES = 16;
@@ -53,7 +53,6 @@ public final class SignalingClient {
     return new SignalingClient(vertx, options, listener);
   }
 
-  /** The id of this client. */
   public String id() {
     return options.id();
   }
@@ -86,7 +85,7 @@ public final class SignalingClient {
         frame -> DemosFrameReader.texts(DemosFrameReader.payload(frame), "peers"));
   }
 
-  /** The current key of a peer from the server, regardless of stored keys. */
+  /** Fetches a peer's current key from the server, ignoring pinned keys. */
   public Future<KemPublicKey> publicKey(String peer) {
     return keys.ask(peer).map(PeerKey::key);
   }
@@ -116,13 +115,12 @@ public final class SignalingClient {
     return call(new FencedCall(SignalingFrames.debugQuestion(), "", fence(), false)).mapEmpty();
   }
 
-  /** Answers a server's question; most servers refuse it. */
+  /** Responds to a server's question. Most servers reject the response. */
   public Future<Void> answer(String question, Object response) {
     String frame = SignalingFrames.response(question, response);
     return call(new FencedCall(frame, "", fence(), false)).mapEmpty();
   }
 
-  /** Closes the client. */
   public Future<Void> close() {
     return session.close();
   }
@@ -157,8 +155,8 @@ public final class SignalingClient {
     }
 
     /**
-     * The bytes to sign: for a chosen name the encryption key, as in the original client; for a key
-     * id, a challenge.
+     * Returns the bytes that a registration signs: the encryption key for a chosen name, as in the
+     * original client, or a challenge for a key id.
      */
     private Future<byte[]> toSign(ReconnectingSession.Registration registration) {
       KemPublicKey key = options.kem().publicKey();
@@ -170,7 +168,7 @@ public final class SignalingClient {
           .map(challenge -> SignalingFrames.challenged(challenge, key, options.id()))
           .recover(
               failure ->
-                  // Older servers have no challenges.
+                  // Fall back to signing the key, since older servers issue no challenges.
                   failure instanceof DemosException
                       ? Future.succeededFuture(key.encoded().toArray())
                       : Future.failedFuture(failure));
@@ -190,7 +188,10 @@ public final class SignalingClient {
       return SignalingFrames.register(options.id(), key, options.proof(), message);
     }
 
-    /** Responses have no request id, so there is one request at a time. */
+    /**
+     * Checks the registration response, and allows one request in flight, since responses have no
+     * request id.
+     */
     private int registered(JsonObject answer) {
       if (!Boolean.TRUE.equals(DemosFrameReader.payload(answer).getValue("success"))) {
         throw new UntrustedResponseException("it does not confirm the registration");

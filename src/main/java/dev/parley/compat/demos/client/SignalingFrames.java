@@ -24,7 +24,7 @@ final class SignalingFrames {
     return frame("register_challenge", new JsonObject());
   }
 
-  /** The signed answer to a challenge. */
+  /** Returns the bytes to sign in response to a challenge. */
   static byte[] challenged(String challenge, KemPublicKey key, String id) {
     return new JsonArray()
         .add("im-register-v1")
@@ -36,10 +36,8 @@ final class SignalingFrames {
   }
 
   /**
-   * Registers, and promises acknowledgements to servers that support them.
-   *
-   * @param message the signed bytes: the key, like the original client, or the answer to a
-   *     challenge
+   * Encodes a registration, which opts in to client acknowledgements.
+   * @param message the signed bytes: the key, as in the original client, or a challenge response
    */
   static String register(String id, KemPublicKey key, ProofKey proof, byte[] message) {
     JsonObject verification =
@@ -74,8 +72,7 @@ final class SignalingFrames {
   }
 
   /**
-   * Sends a message.
-   *
+   * Encodes a message frame.
    * @param id the message id, for servers that acknowledge messages
    */
   static String message(String peer, SealedMessage sealed, String id) {

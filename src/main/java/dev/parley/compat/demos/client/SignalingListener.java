@@ -6,27 +6,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles events of the server. Called on the client's event loop, so it must not block.
+ * Handles the events of a signaling server. Called on the client's event loop, so it must not
+ * block.
  *
- * <p>The next frame is read when the future of a message is complete. If it succeeds, the message
- * counts as delivered. If it fails, a server that {@linkplain Incoming#retained retains} the
- * message delivers it again after the next registration.
+ * <p>The next frame is read when a message's future completes. Success acknowledges the message.
+ * After a failure, a server that {@linkplain Incoming#retained retains} it redelivers it after the
+ * next registration.
  */
 public interface SignalingListener {
 
   /**
-   * A decrypted message. Its sender is unproven: only the server names it.
-   *
-   * @param stored when the server stored it; some servers tell it only for queued messages
-   * @param retained whether the server keeps it until it counts as delivered; the original server
-   *     has forgotten it already
+   * A decrypted message. Its sender is not authenticated: only the server names it.
+   * @param stored when the server stored it; some servers report that only for queued messages
+   * @param retained whether the server keeps it until it is acknowledged, which the original Demos
+   * server does not
    */
   record Incoming(String from, String text, Optional<Instant> stored, boolean retained) {}
 
   /**
    * A message that cannot be decrypted.
-   *
-   * @param retained as for a readable message
+   * @param retained whether the server keeps it until it is acknowledged
    */
   record Unreadable(String from, String reason, boolean retained) {}
 
@@ -43,7 +42,10 @@ public interface SignalingListener {
     return Future.succeededFuture();
   }
 
-  /** A message was queued because the peer is offline; reported after the send had completed. */
+  /**
+   * Called if the server reports, after a send has completed, that it queued the message for an
+   * offline peer.
+   */
   default void queued(String peer) {}
 
   default void question(Question question) {}
@@ -52,6 +54,6 @@ public interface SignalingListener {
 
   default void connection(ConnectionState state) {}
 
-  /** An error that belongs to no request. */
+  /** Called for a server error that correlates with no request. */
   default void error(DemosException error) {}
 }

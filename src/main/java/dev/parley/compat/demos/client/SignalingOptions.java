@@ -17,7 +17,7 @@ import java.util.HexFormat;
 public record SignalingOptions(
     DemosOptions connection, String id, ProofKey proof, KemKey kem, KnownKeys known) {
 
-  /** The limit of the servers. */
+  /** The servers' limit on the length of a client id. */
   static final int MAX_ID_LENGTH = 256;
 
   public SignalingOptions {
@@ -26,12 +26,15 @@ public record SignalingOptions(
     }
   }
 
-  /** The id of an Ed25519 key; servers that check it give it to nobody else. */
+  /**
+   * Returns the client id derived from an Ed25519 key, which servers that verify it reserve for
+   * that key.
+   */
   public static String idOf(ProofKey key) {
     return "0x" + HexFormat.of().formatHex(key.publicKey());
   }
 
-  /** Whether the id is that of the key. */
+  /** Whether the client id is derived from the signing key. */
   boolean isKeyId() {
     return proof.algorithm() == ProofAlgorithm.ED25519 && id.equals(idOf(proof));
   }

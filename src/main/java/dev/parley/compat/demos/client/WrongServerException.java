@@ -2,7 +2,7 @@ package dev.parley.compat.demos.client;
 
 import io.vertx.core.Future;
 
-/** The address belongs to a server of the other protocol. */
+/** A signaling client has connected to an L2PS server, or the reverse. */
 public final class WrongServerException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

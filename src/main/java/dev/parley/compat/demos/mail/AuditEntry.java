@@ -43,7 +43,7 @@ public record AuditEntry(
     return new AuditEntry(sequence, timeMs, realm, from, to, content, newHash);
   }
 
-  /** Computes its hash after the entry with the hash {@code previous}. */
+  /** Computes this entry's hash, chained to the previous entry's. */
   byte[] hashAfter(byte[] previous) {
     return chain(previous, sequence, body());
   }

@@ -20,13 +20,13 @@ import org.rocksdb.RocksIterator;
 /** Reads the audit log of the Demos servers, also of a running node, and detects tampering. */
 public final class AuditLog implements AutoCloseable {
 
-  /** Verifies signatures. */
+  /** Verifies the signatures of audit log checkpoints. */
   public interface Signatures {
     /** Returns what is wrong with a signature, null if it is valid. */
     @Nullable String findError(Bytes signer, byte[] message, byte[] signature);
   }
 
-  /** The last entry at some time, as an operator has noted it. */
+  /** An audit log head that an operator has recorded, to detect later truncation. */
   public record Head(long sequence, Bytes hash) {}
 
   /**
@@ -40,7 +40,7 @@ public final class AuditLog implements AutoCloseable {
    */
   public record Summary(long entries, long start, Head end, long checkpoints, long problems) {}
 
-  /** Opening may fail while a running node replaces files. */
+  /** The number of attempts to open the log, which can fail while a running node replaces files. */
   private static final int ATTEMPTS = 5;
 
   private final Database database;
@@ -87,9 +87,8 @@ public final class AuditLog implements AutoCloseable {
   }
 
   /**
-   * Checks every hash and every signature.
-   *
-   * @param noted an earlier end, which the log must still contain
+   * Verifies the audit log's hash chain and all its signatures.
+   * @param noted an earlier head, which the log must still contain
    * @param problems receives a description of each problem
    */
   public Summary verify(Signatures signatures, @Nullable Head noted, Consumer<String> problems) {

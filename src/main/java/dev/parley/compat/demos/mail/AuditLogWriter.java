@@ -35,7 +35,7 @@ final class AuditLogWriter {
     this.head = written;
   }
 
-  /** Reads the last entry, without its signature. */
+  /** Loads the audit log's head as an unsigned checkpoint. */
   private SignedCheckpoint load() {
     try (RocksIterator entries = database.scan(MailColumn.LOG);
         RocksIterator checkpoints = database.scan(CHECKPOINTS)) {
@@ -75,7 +75,7 @@ final class AuditLogWriter {
         SignedCheckpoint.ORIGIN.signature());
   }
 
-  /** The number of entries since the beginning. */
+  /** Returns the total number of entries ever appended. */
   long length() {
     return written.sequence();
   }
@@ -97,7 +97,7 @@ final class AuditLogWriter {
     return entry;
   }
 
-  /** Signs the appended entries. */
+  /** Signs a checkpoint over the newly appended entries. */
   void sign(MailBatch batch) throws RocksDBException {
     if (head != written) {
       head = SignedCheckpoint.sign(Kind.END, head.sequence(), head.timeMs(), head.hash(), signer);

@@ -7,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * A stored message of the mail.
- *
+ * A message as the mail store persists it.
  * @param wasAway whether the recipient was offline
  * @param record the hash of its entry in the audit log
  */

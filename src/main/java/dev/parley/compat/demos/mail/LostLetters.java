@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Collects undelivered messages from the part of a log after the damage, and posts them again. */
+/**
+ * Salvages undelivered messages from beyond the corruption in a write-ahead log, and stores them
+ * again.
+ */
 final class LostLetters {
 
   private final long known;
@@ -27,7 +30,7 @@ final class LostLetters {
     this.known = known;
   }
 
-  /** A listener for the batches of the log. */
+  /** Returns a listener that collects messages from write-ahead log batches. */
   LogBatch.Listener of(Database database) {
     return (number, key, value) -> {
       Family family = database.family(number);
@@ -52,7 +55,7 @@ final class LostLetters {
     }
   }
 
-  /** Posts them and returns their number. */
+  /** Stores the salvaged messages, and returns their number. */
   int post(MailWrites writes) {
     try {
       for (Map.Entry<Long, LetterRow> entry : letters.entrySet()) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The mail: the store of the Demos servers, with its database and verticles. */
+/** The mail store of the Demos servers: its database and verticles. */
 public final class Mail implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mail.class);
@@ -63,11 +63,7 @@ public final class Mail implements AutoCloseable {
     return open(options, clock, System::nanoTime);
   }
 
-  /**
-   * The same with a monotonic clock.
-   *
-   * @param nanoTime a monotonic clock
-   */
+  /** Opens the mail store with an injected monotonic clock. */
   static Mail open(MailOptions options, InstantSource clock, LongSupplier nanoTime) {
     Database database = Database.open(options.store(), MailColumn.LAYOUT);
     try {
@@ -78,7 +74,7 @@ public final class Mail implements AutoCloseable {
     }
   }
 
-  /** Repairs the database, as {@link Repair#records} does for records. */
+  /** Repairs the mail store's database. */
   public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
     return Repair.database(
         options, MailColumn.LAYOUT, fresh -> new MailSalvage(fresh, options), always, out);
@@ -121,7 +117,7 @@ public final class Mail implements AutoCloseable {
         .mapEmpty();
   }
 
-  /** Problems for the operator. Does not block. */
+  /** Returns the mail store's health warnings. Does not block. */
   public List<Warning> warnings() {
     return health.warnings().with(database.damage());
   }

@@ -8,20 +8,25 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatchWithIndex;
 
-/** An atomic write of the mail. Its own reads include the changes that are not written yet. */
+/** An atomic write batch of the mail store. Its reads see its own uncommitted writes. */
 final class MailBatch implements AutoCloseable {
 
   /** The kinds of counters in {@link MailColumn#COUNTERS}. The key is this character and a name. */
   enum Counted {
-    /** Waiting messages of a sender. */
+    /** Counts a sender's undelivered messages. */
     SENT('s'),
-    /** Messages in a recipient's queue; the mark is a lower bound of their sequences. */
+    /**
+     * Counts the messages in a recipient's queue. The mark is a lower bound on their sequence
+     * numbers.
+     */
     BOX('b'),
-    /** Messages of a conversation; the mark is the time of the latest. */
+    /** Counts a conversation's messages. The mark is the time of the latest. */
     CONVERSATION('p'),
-    /** Names with a value in a realm; the mark is a lower bound of their order numbers. */
+    /**
+     * Counts a realm's names that have a value. The mark is a lower bound on their order numbers.
+     */
     VALUES('f'),
-    /** The mark is the last order number of a value. */
+    /** Holds the last order number assigned to a value, in the mark. */
     LAST_ORDER('k');
 
     private final byte letter;
@@ -35,7 +40,10 @@ final class MailBatch implements AutoCloseable {
     }
   }
 
-  /** A counter, with a mark in the order of what it counts. Zero is not stored. */
+  /**
+   * A count, with a position marker whose meaning depends on {@link Counted}. A zero counter is not
+   * stored.
+   */
   record Counter(int count, long mark) {
 
     static final Counter NONE = new Counter(0, 0);

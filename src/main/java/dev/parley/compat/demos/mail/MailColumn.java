@@ -4,7 +4,7 @@ import dev.parley.node.store.db.DatabaseLayout;
 import dev.parley.node.store.db.DatabaseLayout.Family;
 import java.util.List;
 
-/** The column families of the mail, see {@link MailKeys} for their keys. */
+/** The mail store's column families; see {@link MailKeys} for their keys. */
 enum MailColumn implements Family {
   /** {@code sequence[8]} to {@link LetterRow}. */
   LETTERS(0),

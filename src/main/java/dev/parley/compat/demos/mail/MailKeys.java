@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Keys of the mail. They contain hashes of names, which may be long. */
+/** The mail store's key layout. Names are hashed, since they may be long. */
 final class MailKeys {
 
-  /** The length of a hash, long enough to exclude collisions. */
+  /** The length of a name's hash, which makes collisions negligible. */
   static final int NAME = 20;
 
   static final int SEQUENCE = 8;
@@ -31,7 +31,7 @@ final class MailKeys {
     return one.compareTo(other) <= 0 ? name('p', realm, one, other) : name('p', realm, other, one);
   }
 
-  /** The key that is equal for repeated messages. */
+  /** Returns a message's deduplication key. */
   static byte[] repeat(Letter letter) {
     return name('r', letter.realm(), letter.from(), letter.to(), letter.hash());
   }

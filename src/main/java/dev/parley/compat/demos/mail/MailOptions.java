@@ -36,7 +36,7 @@ public record MailOptions(
   private static final long WRITE_BUFFER_BYTES = 32L << 20;
   private static final int READERS = 2;
 
-  /** The mail's directory in a data directory. */
+  /** Returns the mail store's directory within a data directory. */
   public static Path directory(Path data) {
     return data.resolve("demos");
   }

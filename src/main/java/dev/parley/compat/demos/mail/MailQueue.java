@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** The queues of waiting messages, with counts for each sender and recipient. */
+/** The recipients' offline queues, with message counts per sender and recipient. */
 final class MailQueue {
 
   private final MailBatch batch;

@@ -97,7 +97,7 @@ final class MailSalvage implements Salvage {
         return true;
       }
     }
-    // Values of names and the start of the log begin with an increasing number.
+    // Keep the newer copy: name values and the log's start begin with an increasing number.
     byte[] known = family == VALUES || family == LOG_START ? batch.get(family, key) : null;
     return known == null || Keys.longAt(known, 0) <= Keys.longAt(value, 0);
   }

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only writer of the mail, on one worker thread (group commit): all waiting changes share one
- * write, one signature in the audit log and one sync, and are then answered in order.
+ * The mail store's single writer, on one worker thread. With group commit, all queued changes share
+ * one write, one audit log signature and one fsync, and are then acknowledged in order.
  */
 final class MailVerticle extends VerticleBase {
 
@@ -37,7 +37,7 @@ final class MailVerticle extends VerticleBase {
   private static final long EXPIRY_SOON_MS = 5_000;
   private static final int EXPIRY_CHUNK = 500;
 
-  /** The most bytes of messages that wait for the writer. */
+  /** The byte limit of the write queue. */
   private static final int QUEUE_BYTES = 32 << 20;
 
   private final StoreOptions options;
@@ -134,7 +134,7 @@ final class MailVerticle extends VerticleBase {
     return new Done(posted);
   }
 
-  /** Deletes one chunk, so that messages can be posted before the next. */
+  /** Deletes one chunk of expired data, and yields to other writes before the next. */
   private void expire() {
     if (queue.isStopped()) {
       return;
@@ -155,7 +155,7 @@ final class MailVerticle extends VerticleBase {
     }
   }
 
-  /** Answers queries on its own worker thread. */
+  /** Serves mail store queries on its own worker thread. */
   static final class Reader extends VerticleBase {
 
     private final Addresses addresses;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** Applies changes to the mail, many in one write. For one thread. */
+/** Applies changes to the mail store in batches. Not thread-safe. */
 final class MailWrites implements AutoCloseable {
 
   /**
@@ -161,7 +161,7 @@ final class MailWrites implements AutoCloseable {
     }
     byte[] kept = batch.get(LETTERS, key);
     if (letter.hasHistory() && kept == null) {
-      // It has expired.
+      // The message has expired meanwhile.
       return;
     }
     LetterRow row =
@@ -177,7 +177,7 @@ final class MailWrites implements AutoCloseable {
     queue.add(letter, posted.sequence());
   }
 
-  /** Deletes the oldest messages of a conversation that is too long, many at a time. */
+  /** Trims a conversation that exceeds its limit, by deleting a batch of its oldest messages. */
   private void shorten(byte[] pair, int count) throws RocksDBException {
     int limit = options.conversationLimit();
     if (count <= limit + limit / 8) {

@@ -6,13 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.UnaryOperator;
 
 /**
- * A signed checkpoint of the audit log: the node's signature of the hash of an entry, which covers
- * all entries before.
- *
+ * A signed checkpoint of the audit log: the node's signature over an entry's hash, which covers all
+ * earlier entries.
  * @param sequence the number of the last covered entry
- * @param timeMs the time the hash of that entry
- * @param hash of that entry
- * @param signer the node's public key, as libp2p writes it
+ * @param timeMs the time of that entry
+ * @param hash the hash of that entry
+ * @param signer the node's public key, in libp2p's encoding
  */
 public record SignedCheckpoint(
     long sequence, long timeMs, Bytes hash, Bytes signer, Bytes signature) {
@@ -22,9 +21,9 @@ public record SignedCheckpoint(
 
   /** The meaning of a checkpoint. */
   enum Kind {
-    /** The log contains the entries up to it. */
+    /** The checkpoint attests that the log contains all entries up to it. */
     END("parley/demos-log/end/1\0"),
-    /** The node has removed the entries up to it, so the log starts after it. */
+    /** The checkpoint attests that the node has pruned all entries up to it. */
     START("parley/demos-log/start/1\0");
 
     private final byte[] domain;
@@ -45,7 +44,7 @@ public record SignedCheckpoint(
     return new SignedCheckpoint(sequence, timeMs, hash, signer.key(), Bytes.of(signature));
   }
 
-  /** The signed bytes. */
+  /** Returns the bytes that a checkpoint's signature covers. */
   byte[] message(Kind kind) {
     return ByteBuffer.allocate(kind.domain.length + 8 + 8 + AuditEntry.HASH)
         .put(kind.domain)

@@ -21,7 +21,7 @@ final class FalconFormat {
   private static final int SALT_BYTES = 40;
   private static final int BODY_START = Short.BYTES + SALT_BYTES;
 
-  /** More than any compressed Falcon-512 signature. */
+  /** An upper bound on the size of a compressed Falcon-512 signature. */
   private static final int MAX_SIGNATURE_BYTES = 1024;
 
   private FalconFormat() {}

@@ -25,7 +25,7 @@ public final class KemKey {
     return publicKey;
   }
 
-  /** Decrypts a message. It contains no proof of its author. */
+  /** Decrypts a message. This does not authenticate its sender. */
   public byte[] open(SealedMessage message) throws Undecryptable {
     byte[] sealed = message.encryptedData().view();
     if (message.cipherText().length() != SealedMessage.CIPHER_TEXT_BYTES) {

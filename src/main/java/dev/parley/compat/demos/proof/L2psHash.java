@@ -13,7 +13,7 @@ public final class L2psHash {
 
   private L2psHash() {}
 
-  /** The hash in lower-case hex. */
+  /** Returns a message's L2PS hash in lower-case hex. */
   public static String of(String from, String to, String content, long timestamp) {
     JsonWriter json =
         JsonWriter.likeJavaScript(content.length() + 256)

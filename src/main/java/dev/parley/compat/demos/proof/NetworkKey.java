@@ -11,7 +11,7 @@ public final class NetworkKey {
 
   public static final int LENGTH = 32;
 
-  /** An encrypted text. */
+  /** An AES-GCM ciphertext with its nonce. */
   public record Sealed(Bytes nonce, Bytes ciphertext) {}
 
   private final byte[] key;
@@ -20,7 +20,7 @@ public final class NetworkKey {
     this.key = key;
   }
 
-  /** Throws {@link IllegalArgumentException} unless there are 32 bytes. */
+  /** Wraps a network key. Throws {@link IllegalArgumentException} unless it has 32 bytes. */
   public static NetworkKey of(byte[] key) {
     if (key.length != LENGTH) {
       throw new IllegalArgumentException("a network's key has 32 bytes, not " + key.length);

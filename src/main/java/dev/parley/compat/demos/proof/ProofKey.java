@@ -95,7 +95,7 @@ public final class ProofKey {
     return signing.sign(message);
   }
 
-  /** Only the algorithm, so that a log never contains the key. */
+  /** Omits the private key, so that it is never logged. */
   @Override
   public String toString() {
     return "ProofKey[" + algorithm + "]";

@@ -8,7 +8,7 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** Derives all keys of a user from one master seed (specification C.1); slow. */
+/** Derives all of a user's keys from one master seed (specification C.1). CPU-intensive. */
 public final class ProofKeys {
 
   /** The recommended length of a new master seed. */
@@ -60,7 +60,10 @@ public final class ProofKeys {
     return derived;
   }
 
-  /** The clients pass an array instead of bytes to their library, which hashes its text form. */
+  /**
+   * Hashes bytes as a list of decimals, for compatibility: the Demos clients pass an array to a
+   * library that hashes its string form.
+   */
   private static byte[] digestOfDecimals(byte[] derived) {
     StringJoiner text = new StringJoiner(",");
     for (byte b : derived) {

@@ -10,7 +10,7 @@ import dev.parley.protocol.Bytes;
  */
 public record SealedMessage(Bytes cipherText, Bytes encryptedData) {
 
-  /** The name of this encryption in the protocol. */
+  /** The protocol's name for ML-KEM with AES-GCM. */
   public static final String ALGORITHM = "ml-kem-aes";
 
   public static final int CIPHER_TEXT_BYTES = 1088;

@@ -49,7 +49,7 @@ final class WhatwgText {
     return true;
   }
 
-  /** The length of a sequence with this first byte; -1 if it is invalid. */
+  /** Returns the length of the UTF-8 sequence with this lead byte; -1 if it is invalid. */
   private static int sequenceLength(byte first) {
     int value = first & 0xff;
     if (value < 0x80) {
@@ -62,7 +62,7 @@ final class WhatwgText {
     return value >= 0xf0 && value <= 0xf4 ? 4 : -1;
   }
 
-  /** The number of valid bytes at the beginning of a sequence. */
+  /** Returns the length of a UTF-8 sequence's valid prefix. */
   private static int validPrefix(byte[] bytes, int start, int length) {
     if (length < 0) {
       return 0;

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server;
 
 import java.time.Duration;
 
-/** Counts attempts in a window of time that begins with the first of them. */
+/** A fixed-window rate limiter, whose window starts with the first attempt. */
 final class AttemptWindow {
 
   private final long lengthNanos;

@@ -44,7 +44,7 @@ final class ClientsByIp {
     this.limits = limits;
   }
 
-  /** Adds a socket; null if the address has too many. */
+  /** Registers a socket of an IP address; returns null if the address is at its limit. */
   @Nullable Visitor enter(String ip, long now) {
     Object key = ip.indexOf(':') < 0 ? ip : network(ip);
     Visitor visitor =
@@ -72,7 +72,7 @@ final class ClientsByIp {
                     && visitor.registrations.isOver(now));
   }
 
-  /** The number of stored addresses. */
+  /** Returns the number of tracked IP addresses. */
   int size() {
     return visitors.size();
   }

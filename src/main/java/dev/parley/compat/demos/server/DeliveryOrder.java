@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Keeps the order of messages to a recipient, while each may go directly to the socket or through
- * the queue. Reads of the queue wait until every earlier message has been routed, and direct sends
- * wait while one moves to the queue. For one event loop.
+ * Preserves the message order per recipient across two routes: directly to the socket, or through
+ * the offline queue. Queue reads wait until all earlier messages are routed, and direct sends wait
+ * while one moves to the queue. Confined to one event loop.
  */
 public final class DeliveryOrder {
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which messages have arrived at a client: by the pong to a ping sent after them, or by
- * the client's own acknowledgements if it promised them at its registration.
+ * Confirms that messages have reached a client: by the pong to a ping sent after them, or by
+ * explicit acknowledgements if the client opted in at registration.
  */
 public final class DeliveryReceipts {
 
-  /** The registration field by which a client promises acknowledgements. */
+  /** The registration field by which a client opts in to explicit acknowledgements. */
   public static final String ACKS = "acks";
 
   private final Socket socket;
@@ -53,16 +53,15 @@ public final class DeliveryReceipts {
     return acknowledged ? Long.toString(sequence) : null;
   }
 
-  /** Whether there is memory to keep one more message until it has arrived. */
+  /** Whether the memory budget can buffer one more message until its delivery is confirmed. */
   public boolean haveRoom(int bytes) {
     return socket.canHoldUnconfirmed(unproven, unproven + bytes);
   }
 
   /**
-   * Sends a message that is in no queue.
-   *
-   * @return completes when it has arrived, fails if that is unknown; the caller must keep it until
-   *     then
+   * Sends a message directly, bypassing the offline queue.
+   * @return completes when delivery is confirmed, and fails if it cannot be; the caller must retain
+   * the message until then
    */
   public Future<Void> pass(byte[] letter) {
     addUnconfirmed(letter.length);
@@ -99,11 +98,11 @@ public final class DeliveryReceipts {
   }
 
   /**
-   * Sends messages.
-   *
+   * Sends messages, and tracks their delivery.
    * @param letters their frames
    * @param ids their {@link #idOf ids}
-   * @return a future for each, which completes when it has arrived and fails if it never will
+   * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
+   * be
    */
   public List<Future<Void>> send(List<byte[]> letters, List<String> ids) {
     List<Future<Void>> sent = new ArrayList<>(letters.size());
@@ -125,7 +124,7 @@ public final class DeliveryReceipts {
     return acknowledged;
   }
 
-  /** The client has acknowledged a message. */
+  /** Handles a client's acknowledgement of a message. */
   public void acknowledged(Json id) {
     Promise<Void> word = awaited.remove(id.text());
     if (word != null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the first free port from a given one, also among the servers of this process. */
 final class DemosPort {
 
-  /** The last one is never tried, as in the reference. */
+  /** The highest port to try. Like the original Demos server, the search skips 65535. */
   private static final int LAST = 65_534;
 
   private final Vertx vertx;
@@ -41,7 +41,8 @@ final class DemosPort {
     if (ReservedPorts.of(vertx).putIfAbsent(from, "demos") != null) {
       return firstFree(vertx, host, from + 1, listen);
     }
-    // Vert.x would let two servers of one process share a port, and each get half of the clients.
+    // Probe the port first: Vert.x would let two servers in one process share it, and split the
+    // clients.
     return vertx
         .executeBlocking(() -> requireFree(host, from))
         .compose(free -> listen.apply(from))

@@ -44,13 +44,13 @@ public abstract class DemosVerticle extends VerticleBase {
     this.node = node;
   }
 
-  /** Creates the server. */
+  /** Creates the protocol handler for this server's sockets. */
   protected abstract SocketHandler server(MailClient mail, WorkerExecutor workers);
 
   /** Registers the server's own metrics, when it listens. */
   protected abstract MeterRegistry measure();
 
-  /** The port; a later one if the requested one was taken. */
+  /** Returns the bound port, which is higher than the requested one if that was in use. */
   public final int port() {
     return requireNonNull(sockets).port();
   }

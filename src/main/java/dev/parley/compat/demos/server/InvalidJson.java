@@ -6,7 +6,7 @@ public final class InvalidJson extends Exception {
   private static final long serialVersionUID = 1;
 
   InvalidJson(String message) {
-    // No stack trace: strangers can cause many of these.
+    // Skip the stack trace, since untrusted clients can trigger this exception at will.
     super(message, null, false, false);
   }
 }

@@ -24,7 +24,7 @@ import java.util.Map;
 /** A JSON value inside of a message. It is parsed lazily, and forwarded byte for byte. */
 public final class Json {
 
-  /** An absent member. */
+  /** The placeholder for a missing JSON field. */
   public static final Json ABSENT = new Json(new byte[0], 0, 0);
 
   private static final int MAX_SHOWN = 256;
@@ -32,7 +32,8 @@ public final class Json {
   static final int MAX_DEPTH = 128;
 
   /**
-   * The size of a message bounds its names and numbers. A shared table would retain hostile names.
+   * Disables Jackson's shared symbol table, which would retain hostile field names. The message
+   * size bounds names and numbers.
    */
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
@@ -132,22 +133,22 @@ public final class Json {
     };
   }
 
-  /** How many bytes it takes. */
+  /** Returns the value's encoded length in bytes. */
   public int length() {
     return to - from;
   }
 
-  /** A copy of its bytes. */
+  /** Returns a copy of the value's raw bytes. */
   public Bytes raw() {
     return Bytes.of(Arrays.copyOfRange(bytes, from, to));
   }
 
-  /** Its source text. */
+  /** Returns the value's JSON source text. */
   public String source() {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** Its shortened text, for error messages. */
+  /** Returns the value as truncated text, for error messages. */
   public String shown() {
     String whole = isText() ? text() : source();
     return whole.length() <= MAX_SHOWN ? whole : whole.substring(0, MAX_SHOWN);
@@ -166,8 +167,8 @@ public final class Json {
   }
 
   /**
-   * The members of an object with these ASCII names, {@link #ABSENT} if missing. Of duplicate names
-   * the last one counts, as in JavaScript.
+   * Extracts an object's fields with these ASCII names, with {@link #ABSENT} for missing ones. Of
+   * duplicate names the last wins, as in JavaScript.
    */
   public Members members(String... names) {
     Map<String, Json> found = new HashMap<>();
@@ -188,10 +189,10 @@ public final class Json {
     return new Members(found);
   }
 
-  /** The members that were requested from an object. */
+  /** The fields extracted from a JSON object. */
   public record Members(Map<String, Json> byName) {
 
-    /** Returns a requested member, or {@link Json#ABSENT} if the object lacks it. */
+    /** Returns an extracted field, or {@link Json#ABSENT}. */
     public Json get(String name) {
       return requireNonNull(byName.get(name), name);
     }

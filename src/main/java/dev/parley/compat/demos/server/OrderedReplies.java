@@ -8,15 +8,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the replies to one client in the order of its messages, although these are stored in
- * parallel. Replies to other requests wait for all earlier messages. For one event loop.
+ * A reorder buffer that sends a client's replies in request order, although its messages are stored
+ * concurrently. Replies to other requests wait for all earlier messages. Confined to one event
+ * loop.
  */
 public final class OrderedReplies {
 
   private final Deque<Place> places = new ArrayDeque<>(0);
   private @Nullable Promise<Void> empty;
 
-  /** The place of one message in the order. */
+  /** The slot of one message's reply in the reorder buffer. */
   public final class Place {
 
     private Runnable answer = () -> {};
@@ -24,12 +25,12 @@ public final class OrderedReplies {
 
     private Place() {}
 
-    /** Sets the reply, which is sent when all earlier ones were. */
+    /** Sets the reply, which is sent after all earlier ones. */
     public void answer(Runnable work) {
       answer = work;
     }
 
-    /** Releases the place without a reply. */
+    /** Marks the slot as done, and sends the replies that are next in order. */
     public void leave() {
       ready = true;
       while (!places.isEmpty() && places.peek().ready) {
@@ -43,7 +44,7 @@ public final class OrderedReplies {
     }
   }
 
-  /** Takes the next place. */
+  /** Reserves the slot for the next reply. */
   public Place take() {
     Place place = new Place();
     places.add(place);

@@ -8,18 +8,21 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends unsolicited frames to a client at a safe moment. The original client takes the next frame
- * of any kind for the answer to its request, and on Node.js it drops frames that arrive before the
- * program has continued after an answer. So unsolicited frames wait while a request is open, and
- * then until the client has received the answer and its event loop has turned once more. For one
- * event loop.
+ * Delays unsolicited frames until a client can handle them. The original Demos client treats any
+ * next frame as the response to its request, and on Node.js it drops frames that arrive before the
+ * program has resumed after a response. So these frames wait while a request is open, and then
+ * until the client has the response and its event loop has turned once more. Confined to one event
+ * loop.
  */
 public final class PushQueue {
 
-  /** Extra time for programs that need several event loop turns after an answer. */
+  /** A grace period for clients that need several event loop turns after a response. */
   private static final long PAUSE_MS = 20;
 
-  /** The longest delay, for clients that send requests all the time or never answer pings. */
+  /**
+   * The maximum delay of an unsolicited frame, for clients that never stop sending requests or
+   * never respond to pings.
+   */
   private static final long LONGEST_MS = 5_000;
 
   private record Held(byte[] frame, Promise<Void> sent) {}
@@ -42,9 +45,9 @@ public final class PushQueue {
   }
 
   /**
-   * Sends a frame as soon as it is safe.
-   *
-   * @return completes when it is sent: a ping after that reaches the network together with it
+   * Sends an unsolicited frame once the client can handle it.
+   * @return completes when the frame is written, so that a ping sent then is flushed together with
+   * it
    */
   public Future<Void> push(byte[] frame) {
     return isClientReady() ? send(frame) : hold(frame);
@@ -64,8 +67,8 @@ public final class PushQueue {
   }
 
   /**
-   * The same for a reply that the client doesn't wait for, since it may have sent the next request
-   * already.
+   * Delays a reply that the client does not wait for, since it may already have sent its next
+   * request.
    */
   public Future<Void> answerLater(byte[] frame) {
     calm = false;
@@ -73,7 +76,7 @@ public final class PushQueue {
     return hold(frame);
   }
 
-  /** Delays frames until a request was answered, and for a moment after that. */
+  /** Holds unsolicited frames until shortly after a request's response. */
   public <T> Future<T> during(Future<T> answered) {
     open++;
     requests++;
@@ -112,8 +115,8 @@ public final class PushQueue {
   }
 
   /**
-   * The first pong proves that the client has received the answer; the second one that its event
-   * loop has turned since, so its next request would have arrived.
+   * Waits for two pongs. The first proves that the client has the response; the second that its
+   * event loop has turned since, so its next request would have arrived.
    */
   private void awaitClientReady() {
     if (awaiting || open > 0 || held.isEmpty()) {

@@ -14,32 +14,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the queue of a connected recipient, in order. A message is removed from the queue only
- * after it has provably arrived; otherwise it is sent again on the next connection (at-least-once
- * delivery), but never twice on one. For one event loop.
+ * Delivers a connected recipient's offline queue in order, at least once. A message is dequeued
+ * only when its delivery is confirmed. Otherwise it is resent on the next connection, but never
+ * twice on the same one. Confined to one event loop.
  */
 public final class QueueDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(QueueDelivery.class);
 
-  /** The most messages in flight. */
+  /** The maximum number of sent but unconfirmed messages. */
   private static final int MOST_UNPROVEN = 100;
 
   private static final int MOST_UNPROVEN_BYTES = 128 * 1024;
 
   private static final long RETRY_MS = 1_000;
 
-  /** The receiving side. */
+  /** The client to which an offline queue is delivered. */
   public interface Recipient {
 
-    /** Whether it is still connected. */
+    /** Whether the recipient is still connected. */
     boolean isThere();
 
     /**
-     * Sends letters.
-     *
-     * @return a future for each, which completes when it has provably arrived and fails if it never
-     *     will
+     * Sends queued messages.
+     * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
+     * be
      */
     List<Future<Void>> send(List<WaitingLetter> letters);
   }
@@ -93,7 +92,7 @@ public final class QueueDelivery {
     return firstRead.future();
   }
 
-  /** There is a new message in the queue. */
+  /** Called when a message was added to the recipient's queue. */
   public void onNewMessage(long sequence) {
     sentTo = Math.min(sentTo, sequence - 1);
     more = true;
@@ -110,7 +109,10 @@ public final class QueueDelivery {
     late++;
   }
 
-  /** The number of such messages since the queue was last empty. */
+  /**
+   * Returns how many messages were queued for the connected recipient since its queue was last
+   * empty.
+   */
   public int late() {
     return late;
   }
@@ -173,11 +175,11 @@ public final class QueueDelivery {
     if (isProven) {
       proven.add(sequence);
       if (proven.size() == 1) {
-        // Many arrive at the same time, so they are removed together.
+        // Batch the dequeues, since confirmations arrive in bursts.
         vertx.getOrCreateContext().runOnContext(turn -> remove());
       }
     } else {
-      // The recipient may have another connection.
+      // Delivery failed, so resend the message: the recipient may have another connection.
       sent.remove(sequence);
       sentTo = Math.min(sentTo, sequence - 1);
       more = true;

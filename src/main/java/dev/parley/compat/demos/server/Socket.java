@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The WebSocket of a client. Its messages are handled one after the other; a client that reads too
- * slowly is disconnected. For the event loop of its server only.
+ * A client's WebSocket. Its messages are handled sequentially, and a slow reader is disconnected.
+ * Confined to its server's event loop.
  */
 public final class Socket {
 
@@ -32,7 +32,7 @@ public final class Socket {
 
   private static final int NORMAL = 1000;
 
-  /** The memory that is counted for a control frame. */
+  /** The memory charged for a WebSocket control frame. */
   private static final int CONTROL_BYTES = 256;
 
   private static final int REGISTRATIONS = 5;
@@ -40,7 +40,7 @@ public final class Socket {
 
   private static final long NOTHING = Long.MIN_VALUE;
 
-  /** Above this, reading from the sender pauses (backpressure). */
+  /** The queued inbound bytes above which reading pauses, as backpressure. */
   private static final int MUCH_WAITING = 256 * 1024;
 
   private final SocketServer server;
@@ -80,7 +80,7 @@ public final class Socket {
     this.bucket = messageBucket(server.limits().socketRate(), lastReceivedAt);
   }
 
-  /** Holds the messages of two seconds. */
+  /** Creates a message rate limiter with a burst of two seconds. */
   static TokenBucket messageBucket(int perSecond, long nanoTime) {
     return new TokenBucket(perSecond, 2 * perSecond, TimeUnit.NANOSECONDS.toMillis(nanoTime));
   }
@@ -150,10 +150,10 @@ public final class Socket {
   }
 
   /**
-   * Counts a registration; a connection may try five in ten seconds.
-   *
-   * @param perMinute how many may come from one IP address in a minute, 0 for any number
-   * @return 0, or in how many milliseconds the next one is allowed
+   * Applies the registration rate limits: five per connection in ten seconds, and one per IP
+   * address.
+   * @param perMinute the limit per IP address and minute; 0 for none
+   * @return 0 if the registration is allowed, otherwise the milliseconds to wait
    */
   public long registrationDelay(int perMinute) {
     long now = server.now();
@@ -168,7 +168,8 @@ public final class Socket {
   public void finish(int code) {
     if (!finishing) {
       finishing = true;
-      // Netty writes -1 as a close frame without a code, the answer to one without a code (1005).
+      // Netty writes -1 as a close frame without a status code, which is the response to one
+      // without a code (1005).
       closeCode = code;
       finishingSince = server.now();
       read();
@@ -188,7 +189,10 @@ public final class Socket {
     server.context().dispatch(work);
   }
 
-  /** Counts received bytes; disconnects and returns false if they are too many. */
+  /**
+   * Charges received bytes to the memory budget. If that is exceeded, disconnects and returns
+   * false.
+   */
   boolean mayHold(int bytes) {
     if (gone || closing) {
       return false;
@@ -201,7 +205,7 @@ public final class Socket {
     return false;
   }
 
-  /** A frame is complete; its bytes are no longer counted as partial. */
+  /** Releases a completed frame's bytes from the count of partially received data. */
   void frameArrived(int bytes) {
     // Bytes that arrived with the upgrade request weren't counted.
     halfArrived = Math.max(0, halfArrived - bytes);
@@ -244,7 +248,6 @@ public final class Socket {
     read();
   }
 
-  /** Sends a control frame. */
   void send(WebSocketFrame frame) {
     write(frame, CONTROL_BYTES);
   }
@@ -258,7 +261,7 @@ public final class Socket {
     place.close();
   }
 
-  /** The connection has ended; messages received before are still handled. */
+  /** Handles the end of the connection. Messages already received are still processed. */
   void gone() {
     if (!gone) {
       gone = true;

@@ -59,9 +59,8 @@ public final class SocketCounters {
   }
 
   /**
-   * Registers them as metrics.
-   *
-   * @param server the label that tells servers apart
+   * Registers the socket counters as metrics.
+   * @param server the label that distinguishes the servers
    */
   public void bindTo(MeterRegistry meters, String server) {
     Gauge.builder("parley.demos.sockets", open, LongAdder::sum)

@@ -36,7 +36,7 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
     this.messageBytes = messageBytes;
   }
 
-  /** Installs itself in the pipeline of a new WebSocket. */
+  /** Installs this handler in the pipeline of a new WebSocket. */
   static void install(ChannelPipeline pipeline, Socket socket, int messageBytes) {
     pipeline.addFirst(new ArrivingBytes(socket));
     Channels.addBeforeVertx(pipeline, new SocketFrames(socket, messageBytes));

@@ -2,7 +2,7 @@ package dev.parley.compat.demos.server;
 
 import io.vertx.core.Future;
 
-/** The protocol on top of the sockets. Called on the event loop of its verticle only. */
+/** The application protocol of a WebSocket server. Called only on its verticle's event loop. */
 public interface SocketHandler {
 
   /**
@@ -13,20 +13,21 @@ public interface SocketHandler {
    */
   record Handled(Future<?> next, Future<?> released) {
 
-    /** The message was handled at once. */
+    /** The result for a message that was handled synchronously. */
     public static final Handled NOW = when(Future.succeededFuture());
 
-    /** The next message waits until this one is done. */
+    /** Returns a result that holds the socket's next message until the future completes. */
     public static Handled when(Future<?> done) {
       return new Handled(done, done);
     }
   }
 
-  /** A client has connected. */
+  /** Called when a client has connected. */
   void opened(Socket socket);
 
   /**
-   * A complete message, text or binary. The result says when the socket's next one may be handled.
+   * Handles a complete text or binary message. The result controls when the socket's next one is
+   * handled.
    */
   Handled received(Socket socket, byte[] message);
 

@@ -37,7 +37,7 @@ public record SocketLimits(
     Duration pongTimeout,
     Duration arrival) {
 
-  /** The heap that an idle client takes. */
+  /** The heap usage of an idle WebSocket client. */
   public static final int SOCKET_BYTES = 10 * 1024;
 
   public static final SocketLimits DEFAULT = forHeap(Runtime.getRuntime().maxMemory());

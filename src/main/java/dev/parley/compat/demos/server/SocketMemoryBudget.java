@@ -1,9 +1,8 @@
 package dev.parley.compat.demos.server;
 
 /**
- * Shared memory budget for the buffers of all sockets. Each socket always has a small free part.
- * Beyond it, a socket may use less the fuller the budget is, so a few sockets cannot use up
- * everything.
+ * The shared memory budget for all socket buffers. Each socket has a small guaranteed allowance.
+ * Beyond that, its limit shrinks as the budget fills, so that a few sockets cannot exhaust it.
  */
 final class SocketMemoryBudget {
 
@@ -12,8 +11,8 @@ final class SocketMemoryBudget {
   private long used;
 
   /**
-   * @param total beyond what is free
-   * @param free of each socket
+   * @param total the shared bytes, beyond the sockets' allowances
+   * @param free each socket's guaranteed allowance
    */
   SocketMemoryBudget(long total, int free) {
     this.total = total;
@@ -25,7 +24,7 @@ final class SocketMemoryBudget {
     return bytes <= free || beyond(bytes) <= total - (used - beyond(before));
   }
 
-  /** Must be called with every change of a socket's buffers. */
+  /** Accounts for a change in a socket's buffer size. Must be called for every change. */
   void changed(long before, long after) {
     used += beyond(after) - beyond(before);
   }
@@ -34,7 +33,7 @@ final class SocketMemoryBudget {
     return used;
   }
 
-  /** The part above the free one. */
+  /** Returns the bytes that exceed a socket's guaranteed allowance. */
   long beyond(long bytes) {
     return Math.max(0, bytes - free);
   }

@@ -88,7 +88,7 @@ public final class SocketServer {
     this.byIp = new ClientsByIp(options.limits());
   }
 
-  /** Listens at the first free port from the one that is asked for. To be called by a verticle. */
+  /** Listens on the first free port, starting at the configured one. Call it from a verticle. */
   public static Future<SocketServer> listen(
       Vertx vertx,
       SocketOptions options,
@@ -98,7 +98,7 @@ public final class SocketServer {
     return new SocketServer(vertx, options, plain, handler, counters).listen();
   }
 
-  /** The port; a later one if the requested one was taken. */
+  /** Returns the bound port, which is higher than the requested one if that was in use. */
   public int port() {
     return port.number();
   }
@@ -130,7 +130,6 @@ public final class SocketServer {
     return unsent;
   }
 
-  /** The budget for unconfirmed messages. */
   SocketMemoryBudget unconfirmedBudget() {
     return unconfirmedBudget;
   }
@@ -163,19 +162,22 @@ public final class SocketServer {
     }
   }
 
-  /** The connection of a socket has ended. */
+  /** Releases a closed connection's slot in the per-IP limit. */
   void left(Visitor visitor) {
     byIp.leave(visitor);
     counters.open.decrement();
   }
 
-  /** All messages of a closed socket were handled. */
+  /** Unregisters a closed socket once all its messages are handled. */
   void ended(Socket socket) {
     sockets.remove(socket);
     handler.closed(socket);
   }
 
-  /** An IP address may use a quarter, but always enough for one message. */
+  /**
+   * Returns one IP address's share of the inbound buffer budget: a quarter, but at least one
+   * message.
+   */
   private long shareOfVisitor() {
     return Math.max(options.limits().arrivingBytes() / 4, options.limits().messageBytes());
   }
@@ -299,7 +301,7 @@ public final class SocketServer {
     counters.holding(arriving.used(), unsent.used());
   }
 
-  /** The check interval, fitting the shortest timeout. */
+  /** Returns the interval of timeout checks, derived from the shortest timeout. */
   private long checkIntervalMillis() {
     SocketLimits limits = options.limits();
     long shortest =

@@ -33,10 +33,10 @@ final class L2psDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psDelivery.class);
 
-  /** The most unstored messages of one socket. */
+  /** The maximum number of in-flight writes per socket. */
   private static final int MAX_POSTING = 128;
 
-  /** The most unstored messages of all sockets; above it each socket may have one. */
+  /** The limit on in-flight writes of all sockets, beyond which each socket may have only one. */
   private static final int MANY_POSTING = 8_192;
 
   private static final int MAX_CIPHERTEXT = 131_072;
@@ -64,7 +64,7 @@ final class L2psDelivery {
     this.offlineLimit = offlineLimit;
   }
 
-  /** A message in progress. */
+  /** A message that is being stored and delivered. */
   private record Mailing(
       L2psSession sender,
       Room room,
@@ -143,7 +143,7 @@ final class L2psDelivery {
     }
   }
 
-  /** Whether a member is a non-empty string. */
+  /** Whether a JSON value is a non-empty string. */
   static boolean isText(Json member) {
     return member.isText() && member.isTruthy();
   }
@@ -183,7 +183,7 @@ final class L2psDelivery {
     };
   }
 
-  /** The message is in the queue. */
+  /** Completes the send of a message that was stored in the offline queue. */
   private Future<Void> kept(Mailing mailing, PostResult posted) {
     Member recipient = mailing.room().member(mailing.letter().to());
     if (recipient != null) {
@@ -193,7 +193,7 @@ final class L2psDelivery {
     return Future.succeededFuture();
   }
 
-  /** The recipient was connected when the message arrived. */
+  /** Delivers a stored message whose recipient was connected when it arrived. */
   private Future<Void> deliver(Mailing mailing, PostResult posted) {
     Letter letter = mailing.letter();
     Member recipient = mailing.room().member(letter.to());
@@ -215,7 +215,7 @@ final class L2psDelivery {
     return mailing.room().order.move(letter.to(), mail.enqueue(letter, posted));
   }
 
-  /** All connections ended before the arrival was confirmed. */
+  /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Mailing mailing, PostResult posted) {
     toQueue(mailing, posted)
         .onSuccess(

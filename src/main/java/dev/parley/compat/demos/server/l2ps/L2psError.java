@@ -5,7 +5,6 @@ final class L2psError extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The error codes in use. */
   enum Code {
     INVALID_MESSAGE,
     REGISTRATION_REQUIRED,
@@ -21,7 +20,7 @@ final class L2psError extends RuntimeException {
       return new L2psError(this, message, 0);
     }
 
-    /** A temporary refusal. */
+    /** Creates a retryable error. */
     L2psError because(String message, long retryAfterMs) {
       return new L2psError(this, message, retryAfterMs);
     }
@@ -31,7 +30,7 @@ final class L2psError extends RuntimeException {
   private final long retryAfterMs;
 
   private L2psError(Code code, String message, long retryAfterMs) {
-    // No stack trace: strangers can cause many of these.
+    // Skip the stack trace, since untrusted clients can trigger this exception at will.
     super(message, null, false, false);
     this.code = code;
     this.retryAfterMs = retryAfterMs;

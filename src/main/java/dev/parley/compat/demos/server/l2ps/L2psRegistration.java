@@ -70,7 +70,10 @@ final class L2psRegistration {
         .onSuccess(permitted -> welcome(session, request, room, address, acknowledges));
   }
 
-  /** The accepted signed texts: the current form and an older one without the network. */
+  /**
+   * Returns the texts that a registration may sign: the current form, and a legacy one without the
+   * network.
+   */
   private static List<String> texts(Request request, Room room, String key) {
     String signed = key + ":" + request.timestampText();
     return List.of("register:" + room.network().uid() + ":" + signed, "register:" + signed);

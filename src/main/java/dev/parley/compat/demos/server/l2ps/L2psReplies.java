@@ -76,8 +76,7 @@ final class L2psReplies {
   }
 
   /**
-   * The response to a message.
-   *
+   * Encodes the response to a send.
    * @param duplicate whether the same message was sent before
    */
   byte[] accepted(@Nullable Bytes requestId, String hash, boolean isQueued, boolean duplicate) {
@@ -123,8 +122,7 @@ final class L2psReplies {
   }
 
   /**
-   * A delivered message, live or from the queue.
-   *
+   * Encodes a message for its recipient, live or from the offline queue.
    * @param ackId the id for the client's acknowledgement
    */
   byte[] message(

@@ -127,7 +127,7 @@ final class L2psServer implements SocketHandler {
     return Future.succeededFuture();
   }
 
-  /** Answers after the replies to earlier messages. */
+  /** Responds to a request after the replies to the client's earlier messages. */
   private Handled inOrder(
       L2psSession session, @Nullable Bytes requestId, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);

@@ -16,7 +16,7 @@ final class L2psSession {
   private @Nullable Room room;
   private @Nullable Member member;
 
-  /** The pending replies to its messages that are being stored. */
+  /** The pending replies to the client's messages that are still being stored. */
   final OrderedReplies turns = new OrderedReplies();
 
   L2psSession(Vertx vertx, Socket socket) {
@@ -37,17 +37,17 @@ final class L2psSession {
     return socket;
   }
 
-  /** The network in which it is registered. */
+  /** Returns the network in which this connection is registered. */
   @Nullable Room room() {
     return room;
   }
 
-  /** The member as which it is registered. */
+  /** Returns the member as which this connection is registered. */
   @Nullable Member member() {
     return member;
   }
 
-  /** Sets its registration; both are null after it has left. */
+  /** Sets the connection's registration, or clears it with nulls. */
   void setRegistration(@Nullable Member newMember, @Nullable Room newRoom) {
     member = newMember;
     room = newRoom;

@@ -36,7 +36,6 @@ final class Member implements QueueDelivery.Recipient {
     return sessions;
   }
 
-  /** Delivers its queue. */
   QueueDelivery delivery() {
     return delivery;
   }
@@ -46,8 +45,8 @@ final class Member implements QueueDelivery.Recipient {
   }
 
   /**
-   * Whether messages must go through the queue: because others are in it, or because the client
-   * acknowledges.
+   * Whether messages must go through the offline queue, because it has a backlog, or the client
+   * uses explicit acknowledgements.
    */
   boolean takesFromQueue() {
     return delivery.isBehind()
@@ -59,7 +58,7 @@ final class Member implements QueueDelivery.Recipient {
     live.add(name(letter.from(), letter.hash()));
   }
 
-  /** Removes that mark: the message isn't in the queue. */
+  /** Clears the live flag of a message that was not queued after all. */
   void awaitsNoMore(Letter letter) {
     live.remove(name(letter.from(), letter.hash()));
   }
@@ -73,7 +72,7 @@ final class Member implements QueueDelivery.Recipient {
     List.copyOf(sessions).forEach(session -> session.pushes().push(frame));
   }
 
-  /** Whether there is memory to keep a message until it has arrived. */
+  /** Whether the memory budget can buffer a message until its delivery is confirmed. */
   boolean hasRoomFor(Letter letter) {
     return sessions.stream()
         .allMatch(session -> session.receipts().haveRoom(letter.content().length()));

@@ -19,13 +19,12 @@ final class PeerKey {
     return HEX.matcher(spelled).matches() ? withoutPrefix(spelled).toLowerCase(Locale.ROOT) : null;
   }
 
-  /** The same, for keys that can register. */
+  /** Normalizes a public key; returns null unless it is valid for a registration. */
   static @Nullable String registrable(String spelled) {
     String key = canonical(spelled);
     return key == null || key.length() < SHORTEST ? null : key;
   }
 
-  /** Hex without {@code 0x} in front of it. */
   static String withoutPrefix(String hex) {
     return hex.startsWith("0x") || hex.startsWith("0X") ? hex.substring(2) : hex;
   }

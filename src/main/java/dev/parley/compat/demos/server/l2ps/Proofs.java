@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Verifies that a client has its key (specification B.4, B.7). The original server accepts an old
- * proof again from anybody. Here a proof must be recent, and one for a registration is valid once:
- * used ones are stored for a few minutes, even across a restart (replay protection).
+ * Authenticates clients by signed proofs (specification B.4, B.7). Unlike the original Demos
+ * server, it has replay protection: a proof must be recent, and a registration proof is single-use.
+ * Used proofs are persisted for a few minutes.
  */
 final class Proofs {
 
-  /** The most stored proofs of one address; older ones than these are refused. */
+  /** The size of the replay cache per address. Proofs older than all cached ones are rejected. */
   private static final int REMEMBERED = 16;
 
-  /** The largest difference between a proof's time and the server's. */
+  /** The maximum clock skew between a proof's timestamp and the server. */
   private static final long WINDOW_MS = 300_000;
 
   private static final int KEY_DIGITS = 64;
@@ -85,7 +85,7 @@ final class Proofs {
     return ms >= 0 && Math.abs(clock.millis() - ms) <= WINDOW_MS;
   }
 
-  /** Checks that an address hasn't used this proof before, and stores it as used. */
+  /** Rejects a replayed proof, and records a new one as used. */
   Future<Void> firstUse(String realm, String address, Request request) {
     String turn = realm + '/' + address;
     Future<?> before = turns.getOrDefault(turn, Future.succeededFuture());
@@ -113,7 +113,7 @@ final class Proofs {
     return mail.setValue(realm, address, write(used));
   }
 
-  /** Drops times that would be refused for their age anyway. */
+  /** Loads the timestamps of used proofs, and drops those that have expired anyway. */
   private void read(Bytes bytes, TreeSet<Long> used) {
     long oldest = clock.millis() - WINDOW_MS;
     ByteBuffer times = ByteBuffer.wrap(bytes.view());

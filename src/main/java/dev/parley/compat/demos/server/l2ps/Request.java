@@ -41,7 +41,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     }
   }
 
-  /** The type; throws if the message isn't a request. */
+  /** Returns the request's type; throws if the message is not a well-formed request. */
   String requireType() {
     if (!type.isText() || !type.isTruthy() || !payload.isObject() && !payload.isArray()) {
       throw INVALID_MESSAGE.because("Missing or invalid type/payload");
@@ -77,7 +77,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     return timestamp.isNumber() ? (long) Double.parseDouble(timestamp.source()) : -1;
   }
 
-  /** The page size, 1 to {@code most}. */
+  /** Parses a page size, from 1 to {@code most}. */
   static int limit(Json value, int otherwise, int most) {
     if (value == Json.ABSENT || value.isNull()) {
       return otherwise;
@@ -88,7 +88,7 @@ record Request(Json type, Json payload, Json timestamp, @Nullable Bytes id) {
     return (int) Math.max(1, Math.min(Double.parseDouble(value.source()), most));
   }
 
-  /** The upper time limit of a page, as a number or its digits; 0 for none. */
+  /** Parses a page's upper time limit from a number or a numeric string; 0 for none. */
   static long before(Json value) {
     if (value == Json.ABSENT || value.isNull()) {
       return 0;

@@ -65,7 +65,6 @@ final class Room {
     return member;
   }
 
-  /** Removes a connection. */
   void leave(L2psSession session) {
     Member member = session.member();
     session.setRegistration(null, null);

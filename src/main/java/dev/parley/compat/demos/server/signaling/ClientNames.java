@@ -12,7 +12,7 @@ final class ClientNames {
   /** The longest id of a recipient, as in the original server's database. */
   private static final int MAX_TARGET_BYTES = 1_024;
 
-  /** The most bytes of a character in JSON. */
+  /** The maximum size of a JSON-escaped character. */
   private static final int ESCAPED = 6;
 
   private ClientNames() {}
@@ -30,7 +30,7 @@ final class ClientNames {
     }
   }
 
-  /** The id of the peer in a request. */
+  /** Validates and returns the peer id that a request targets. */
   static String target(Json id, String missing) {
     if (!id.isTruthy()) {
       throw INVALID_MESSAGE.because(missing);

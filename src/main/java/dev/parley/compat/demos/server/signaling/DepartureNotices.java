@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Notifies all clients when one has disconnected. Notices are collected and sent in small portions,
- * since each one goes to every client and would block the event loop.
+ * Broadcasts disconnect notices to all clients. They are batched and sent in slices, so that the
+ * fan-out does not block the event loop.
  */
 final class DepartureNotices {
 
@@ -42,7 +42,8 @@ final class DepartureNotices {
   private void send() {
     List<byte[]> frames = new ArrayList<>();
     for (String id : left) {
-      // Skips clients that have reconnected, since there is no notice for that.
+      // Skip clients that have reconnected, since the protocol has no notice that would announce
+      // their return.
       if (!clients.has(id)) {
         frames.add(ServerFrames.disconnected(id));
       }

@@ -15,7 +15,7 @@ enum ErrorType {
     return new Refused(this, details);
   }
 
-  /** A request that ends with an error frame. */
+  /** Aborts a request with an error frame. */
   static final class Refused extends RuntimeException {
 
     private static final long serialVersionUID = 1;

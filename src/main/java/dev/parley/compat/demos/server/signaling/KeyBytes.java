@@ -8,7 +8,7 @@ final class KeyBytes {
 
   private static final int MOST = 4_096;
 
-  /** The common client's key takes about 4 700 bytes. */
+  /** The maximum size of a key as JSON. The common Demos client's key has about 4 700 bytes. */
   private static final int MAX_JSON = 32 * 1024;
 
   private KeyBytes() {}

@@ -6,14 +6,17 @@ import java.util.regex.Pattern;
 /** Ids that name the signing key of their owner: {@code 0x} and the key in hex. */
 final class KeyId {
 
-  /** No algorithm has shorter keys, so a shorter id is a chosen name. */
+  /**
+   * Matches an id that is a key in hex. No algorithm has shorter keys, so a shorter id is a chosen
+   * name.
+   */
   private static final Pattern ANY = Pattern.compile("0[xX][0-9a-fA-F]{64,}");
 
   private static final Pattern ED25519 = Pattern.compile("0x[0-9a-f]{64}");
 
   private KeyId() {}
 
-  /** The id of a key. */
+  /** Returns the client id derived from a signing key. */
   static String of(byte[] signingKey) {
     return "0x" + HexFormat.of().formatHex(signingKey);
   }

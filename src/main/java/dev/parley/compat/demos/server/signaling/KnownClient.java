@@ -5,11 +5,10 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * The stored facts of a client id, kept until there are too many.
- *
- * @param challenged whether it was registered with a challenge, and should be from then on
- * @param fingerprint of the signing key that registered it last
- * @param publicKey what it registered, JSON as it was sent
+ * The stored registration of a client id, kept until it is evicted.
+ * @param challenged whether it used a challenge, as later registrations then should too
+ * @param fingerprint identifies the signing key of its last registration
+ * @param publicKey the registered key, as raw JSON
  */
 record KnownClient(boolean challenged, Bytes fingerprint, Bytes publicKey) {
 

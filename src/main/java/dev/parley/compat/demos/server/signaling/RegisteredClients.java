@@ -10,14 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** The registered clients, in the order of their registration. */
 final class RegisteredClients {
 
-  /** A registered client. */
   static final class Client {
 
     private final String id;
     private final Bytes publicKey;
     private final SignalingSession session;
 
-    /** Delivers its queue; set when it is registered. */
+    /** Delivers the client's offline queue. It is set at registration. */
     @LateInit QueueDelivery delivery;
 
     Client(String id, Bytes publicKey, SignalingSession session) {
@@ -30,7 +29,7 @@ final class RegisteredClients {
       return id;
     }
 
-    /** JSON, as the client sent it. */
+    /** Returns the client's public key as raw JSON. */
     Bytes publicKey() {
       return publicKey;
     }

@@ -50,7 +50,9 @@ final class ServerFrames {
             .json(key));
   }
 
-  /** The key of an offline client; the original server doesn't have these. */
+  /**
+   * Encodes the stored key of an offline client, which the original Demos server does not offer.
+   */
   static byte[] keptPublicKey(String peer, Bytes key) {
     return end(
         frame("public_key_response", 112 + key.length())
@@ -69,8 +71,7 @@ final class ServerFrames {
   }
 
   /**
-   * A message from the queue.
-   *
+   * Encodes a message from the offline queue.
    * @param ackId the id for the client's acknowledgement
    */
   static byte[] message(Bytes content, String from, long sentAt, @Nullable String ackId) {
@@ -92,7 +93,7 @@ final class ServerFrames {
     return end(withMessageId(text, messageId));
   }
 
-  /** Only for senders that gave their message an id. */
+  /** Encodes the send confirmation, which only messages with an id receive. */
   static byte[] sent(String target, String messageId, long timeMs) {
     JsonWriter text = frame("message_sent", 160).field("targetId", target);
     return end(withMessageId(text, messageId).field("timestamp", timeMs));

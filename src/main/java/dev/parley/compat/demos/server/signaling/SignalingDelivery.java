@@ -34,10 +34,10 @@ final class SignalingDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(SignalingDelivery.class);
 
-  /** The most unstored messages of one socket. */
+  /** The maximum number of in-flight writes per socket. */
   private static final int MAX_POSTING = 128;
 
-  /** The most unstored messages of all sockets; above it each socket may have one. */
+  /** The limit on in-flight writes of all sockets, beyond which each socket may have only one. */
   private static final int MANY_POSTING = 8_192;
 
   private static final int MAX_MESSAGE_ID = 256;
@@ -45,7 +45,7 @@ final class SignalingDelivery {
   private static final String MISSING = "Missing required message fields";
 
   /**
-   * The most live messages that wait behind older ones for a connected recipient, beyond the
+   * The maximum number of live messages queued behind a connected recipient's backlog, beyond the
    * senders' quotas.
    */
   private static final int MAX_BEHIND = 500;
@@ -75,7 +75,7 @@ final class SignalingDelivery {
     this.replies = replies;
   }
 
-  /** A message in progress. */
+  /** A message that is being stored and delivered. */
   private record Mailing(
       SignalingSession sender,
       Letter letter,
@@ -99,8 +99,8 @@ final class SignalingDelivery {
   }
 
   /**
-   * Reads the queue of a new client, then confirms its registration. In this order, so that a
-   * registered client with an empty queue gets new messages directly.
+   * Reads a new client's offline queue before confirming its registration, so that a client with an
+   * empty queue receives new messages directly.
    */
   Future<Void> welcome(Client client, Runnable registered) {
     client.delivery =
@@ -193,7 +193,7 @@ final class SignalingDelivery {
     return Future.succeededFuture();
   }
 
-  /** The recipient was offline when the message arrived. */
+  /** Completes the send of a message that was stored in the offline queue. */
   private Future<Void> kept(Mailing mailing, PostResult posted) {
     Client target = clients.get(mailing.letter().to());
     if (target == null) {
@@ -208,7 +208,7 @@ final class SignalingDelivery {
     return Future.succeededFuture();
   }
 
-  /** The recipient was connected when the message arrived. */
+  /** Delivers a stored message whose recipient was connected when it arrived. */
   private Future<Void> deliver(Mailing mailing, PostResult posted) {
     Letter letter = mailing.letter();
     Client target = clients.get(letter.to());
@@ -245,7 +245,7 @@ final class SignalingDelivery {
     return order.move(letter.to(), mail.enqueue(letter, posted));
   }
 
-  /** The connection ended before the arrival was confirmed. */
+  /** Queues a message whose recipient disconnected before confirming it. */
   private void deliverLater(Letter letter, PostResult posted) {
     toQueue(letter, posted)
         .onSuccess(
@@ -266,8 +266,8 @@ final class SignalingDelivery {
   }
 
   /**
-   * A sender without message ids gets the notice later: the common client would take it for the
-   * answer to its next request.
+   * Replies to a send. Without a message id the reply is delayed, since the common Demos client
+   * would mistake it for the response to its next request.
    */
   private static void answer(Mailing mailing, byte[] frame) {
     SignalingSession sender = mailing.sender();

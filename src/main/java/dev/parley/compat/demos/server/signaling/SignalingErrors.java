@@ -25,8 +25,7 @@ final class SignalingErrors {
   }
 
   /**
-   * The same for any failure.
-   *
+   * Sends the error frame for a failure.
    * @param otherwise the text for unexpected failures
    */
   void refuse(SignalingSession session, Throwable failure, String otherwise) {

@@ -33,7 +33,7 @@ final class SignalingRegistration {
 
   private static final long PROOF_MS = 30_000;
 
-  /** Longer ids must be the hex of the key that registers them. */
+  /** The maximum length of a chosen id. A longer one must be the hex of the registering key. */
   private static final int MAX_CHOSEN_ID = 256;
 
   /** The cost of a registration in the rate limit, in messages. */
@@ -177,7 +177,7 @@ final class SignalingRegistration {
     return verified.future();
   }
 
-  /** Handles simultaneous registrations of one id one after the other. */
+  /** Serializes concurrent registrations of one id. */
   private Future<Client> registerInOrder(Wanted wanted) {
     Future<?> before = turns.getOrDefault(wanted.id(), Future.succeededFuture());
     Future<Client> mine = before.transform(done -> admit(wanted));
@@ -201,7 +201,10 @@ final class SignalingRegistration {
             });
   }
 
-  /** While messages wait for an id, only its last key can register it. */
+  /**
+   * Prevents mailbox takeover: while messages are queued for an id, only its last key can register
+   * it.
+   */
   private Future<Void> permitted(String id, Optional<Bytes> known, KnownClient registering) {
     if (known.isEmpty() || KnownClient.decode(known.get()).mayBe(registering)) {
       return Future.succeededFuture();

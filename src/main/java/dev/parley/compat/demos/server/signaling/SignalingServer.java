@@ -183,7 +183,7 @@ final class SignalingServer implements SocketHandler {
     return inOrder(session, () -> Future.failedFuture(refused));
   }
 
-  /** Answers after the replies to earlier messages. */
+  /** Responds to a request after the replies to the client's earlier messages. */
   private Handled inOrder(SignalingSession session, Supplier<Future<Void>> answer) {
     Future<Void> answered = session.turns.behind(answer);
     return Handled.when(

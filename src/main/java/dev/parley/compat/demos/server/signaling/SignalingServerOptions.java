@@ -15,14 +15,14 @@ import dev.parley.compat.demos.server.SocketOptions;
 public record SignalingServerOptions(
     SocketOptions sockets, RegisterMode registerMode, boolean offlineKeys, int offlineLimit) {
 
-  /** What a registration must prove. */
+  /** The authentication that a registration requires. */
   public enum RegisterMode {
     /**
      * A chosen id needs a signature of the public key; an id that is a key needs a signature by
      * that key.
      */
     TRANSITIONAL,
-    /** Only ids that are Ed25519 keys, with a signed answer to this server's challenge. */
+    /** Accepts only ids that are Ed25519 keys, authenticated by challenge and response. */
     STRICT
   }
 

@@ -20,7 +20,7 @@ final class SignalingSession {
   private @Nullable String id;
   private @Nullable String challenge;
 
-  /** The pending replies to its messages that are being stored. */
+  /** The pending replies to the client's messages that are still being stored. */
   final OrderedReplies turns = new OrderedReplies();
 
   SignalingSession(Vertx vertx, Socket socket) {
@@ -41,7 +41,6 @@ final class SignalingSession {
     return receipts;
   }
 
-  /** The registered id. */
   @Nullable String id() {
     return id;
   }
@@ -51,7 +50,7 @@ final class SignalingSession {
     challenge = null;
   }
 
-  /** The challenge for the registration. */
+  /** Returns the challenge issued to this connection for its registration. */
   @Nullable String challenge() {
     return challenge;
   }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] signature) {
 
-  /** The prefix of a signed answer to a challenge. */
+  /** The prefix of a signed challenge response. */
   private static final String CHALLENGE = "[\"im-register-v1\",";
 
   private static final int MAX_TEXT = 64 * 1024;
 
-  /** Throws {@link IllegalArgumentException} if it cannot be read. */
+  /** Parses a registration proof. Throws {@link IllegalArgumentException} if it is malformed. */
   static SignedProof read(Json verification) {
     Json.Members members =
         verification.members(
@@ -42,7 +42,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
     return algorithm.verify(key, message, signature);
   }
 
-  /** Whether it answers any challenge. */
+  /** Whether the signed message has the form of a challenge response. */
   boolean isForChallenge() {
     byte[] start = CHALLENGE.getBytes(StandardCharsets.US_ASCII);
     return message.length > start.length
@@ -50,10 +50,9 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
   }
 
   /**
-   * Whether it was signed for this registration.
-   *
-   * @param publicKey the bytes that are registered
-   * @param challenge that the connection was given
+   * Whether the proof was signed for this registration.
+   * @param publicKey the key being registered
+   * @param challenge the challenge issued to the connection
    */
   boolean covers(String clientId, byte[] publicKey, @Nullable String challenge) {
     if (!isForChallenge()) {
@@ -64,7 +63,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
         && MessageDigest.isEqual(message, answer(clientId, publicKey, challenge));
   }
 
-  /** What must be signed to answer a challenge. */
+  /** Returns the bytes that a client must sign in response to a challenge. */
   static byte[] answer(String clientId, byte[] publicKey, String challenge) {
     StringBuilder text = new StringBuilder(256 + 4 * publicKey.length);
     text.append(CHALLENGE).append('"').append(clientId).append("\",[");
