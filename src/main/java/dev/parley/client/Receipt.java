@@ -2,7 +2,6 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Hash;
-import org.jspecify.annotations.Nullable;
 
 /** The result of a write. */
 @Stable

@@ -2,6 +2,7 @@ package dev.parley.libp2p;
 
 /**
  * The dialer's limits and timeouts.
+ *
  * @param parallel the maximum number of concurrent dials
  * @param queued the capacity of the dial queue
  * @param addresses how many addresses of a peer are tried

@@ -85,6 +85,7 @@ public interface Host {
   /**
    * Adds an external listener, whose connections are subject to the usual limits. The host
    * announces its addresses, and closes it.
+   *
    * @param open creates the listener, given the handler for its connections
    */
   <T extends Transport.Listener> T listen(Function<Consumer<RawConnection>, T> open);

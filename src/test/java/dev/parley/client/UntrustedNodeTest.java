@@ -1,5 +1,9 @@
 package dev.parley.client;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.parley.client.content.Draft;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
@@ -27,9 +31,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static dev.parley.Wait.await;
-import static dev.parley.Wait.failure;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The client refuses invalid responses of a node. */
 @ExtendWith(VertxExtension.class)

@@ -1,5 +1,10 @@
 package dev.parley.client.chat;
 
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ParleyClientImpl;
@@ -24,10 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import static dev.parley.client.Procedures.await;
-import static dev.parley.client.RefusedException.Reason.CONFLICT;
-import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Lists and accepts the new keys of other people in a private network. Key changes are derived from

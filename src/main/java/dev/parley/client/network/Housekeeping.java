@@ -1,5 +1,9 @@
 package dev.parley.client.network;
 
+import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.RefusedException;
@@ -31,9 +35,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static dev.parley.client.Procedures.await;
-import static dev.parley.client.RefusedException.Reason.NODE_SYNCING;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Terminates the authority of expired links and departed admins in one group or roster. The group

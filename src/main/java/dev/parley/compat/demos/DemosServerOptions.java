@@ -30,6 +30,7 @@ public record DemosServerOptions(
 
   /**
    * The retention and size limits of the mail store, as in {@link MailOptions}.
+   *
    * @param letters the retention of messages, delivered or not
    * @param log the retention of the audit log; zero for unlimited
    */

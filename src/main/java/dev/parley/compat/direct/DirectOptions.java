@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /**
  * The options of a direct session.
+ *
  * @param identity the key with which to authenticate to a peer that runs Parley
  */
 public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, Limits limits) {
@@ -16,6 +17,7 @@ public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, 
 
   /**
    * The timeouts of a direct session.
+   *
    * @param keyExchange for connecting, and then for receiving the peer's key
    * @param frame for a frame, from its first byte to its last
    * @param silence the idle timeout of a Parley peer, which is pinged first
@@ -27,6 +29,7 @@ public record DirectOptions(Optional<SigningKey> identity, Deadlines deadlines, 
 
   /**
    * The resource limits of direct sessions.
+   *
    * @param damaged the corrupt frames after which a session ends
    * @param unread the bytes queued for a slow reader, beyond which sending fails
    * @param unmarked the frames without sequence numbers after which a session ends

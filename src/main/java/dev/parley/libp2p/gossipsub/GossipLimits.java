@@ -2,15 +2,16 @@ package dev.parley.libp2p.gossipsub;
 
 /**
  * The memory limits of a GossipSub router.
+ *
  * @param maxRpcSize the maximum size of an RPC; a larger one is skipped
  * @param outboxBytes the maximum queued bytes per peer; further messages are dropped and counted
  * @param outboxMessages the maximum queued messages per peer; further ones are dropped and counted
  * @param pendingPerPeer the maximum pending validations per peer; reading pauses at half of it, and
- * messages are dropped beyond it
+ *     messages are dropped beyond it
  * @param pendingTotal the maximum pending validations of all peers
  * @param budgetBytes the size of each of three budgets that all peers share: for partially received
- * RPCs, for pending validations and for outboxes. They are separate, so that exhausting one does
- * not starve the others
+ *     RPCs, for pending validations and for outboxes. They are separate, so that exhausting one
+ *     does not starve the others
  * @param seenIds the capacity of the seen cache; the oldest ids are evicted early
  * @param cacheMessages the capacity of the message cache; the oldest messages are evicted
  * @param cacheBytes the byte limit of the message cache

@@ -80,7 +80,7 @@ final class MeshCheck {
 
   /**
    * @param maxLength the largest message to probe for, since peers were sent IDONTWANT for larger
-   * ones
+   *     ones
    */
   MeshCheck(
       MessageCache cache,

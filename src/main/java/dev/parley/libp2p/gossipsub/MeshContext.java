@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 /**
  * The dependencies that all meshes of a router share.
+ *
  * @param wake schedules a flush of a peer's outbox at the end of this event loop turn
  * @param discovered called with peers from peer exchange
  */

@@ -58,6 +58,7 @@ public final class HostKeyFile {
 
   /**
    * Reads an Ed25519 or secp256k1 private key.
+   *
    * @throws Malformed if the file holds anything else; the message names the file
    */
   public static PrivateKey load(Path file) throws IOException {

@@ -68,6 +68,7 @@ public final class WebSocketListener implements Transport.Listener {
 
   /**
    * Completes an upgrade once the host has a free handshake slot. Thread-safe.
+   *
    * @param detached a channel that is registered with no event loop, and has no handler above TLS
    * @param remote the peer's address, which behind a proxy differs from the channel's
    * @param key the request's Sec-WebSocket-Key

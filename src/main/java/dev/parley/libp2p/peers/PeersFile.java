@@ -47,10 +47,11 @@ public final class PeersFile {
 
   /**
    * A saved peer.
+   *
    * @param address its listen address, without {@code /p2p/…}
    * @param lastSeenMillis in Unix milliseconds
    * @param proven whether this host has dialled the address successfully; otherwise the peer only
-   * reported it
+   *     reported it
    */
   public record Entry(PeerId peer, Multiaddr address, long lastSeenMillis, boolean proven) {}
 

@@ -63,6 +63,7 @@ public final class RememberedPeers implements PeerListener {
 
   /**
    * Loads and dials the saved peers. Call it on the host's event loop.
+   *
    * @param disk runs blocking tasks in order, on another thread
    */
   public static RememberedPeers start(

@@ -17,16 +17,18 @@ public interface Security {
 
   /**
    * Runs the security handshake; a failure closes the connection.
+   *
    * @param expected the expected peer; null to accept any
    */
   Future<Secured> secure(Duplex link, boolean initiator, @Nullable PeerId expected);
 
   /**
    * An encrypted connection to an authenticated peer.
+   *
    * @param channel encrypts writes and decrypts reads
    * @param remoteKey the peer's authenticated key
    * @param remoteMuxers the muxers that the peer offered in its handshake; if empty, one is
-   * negotiated afterwards
+   *     negotiated afterwards
    */
   record Secured(Duplex channel, PublicKey remoteKey, List<String> remoteMuxers) {
 

@@ -2,11 +2,12 @@ package dev.parley.libp2p.yamux;
 
 /**
  * The limits and intervals of a yamux session.
+ *
  * @param maxStreams the maximum number of open streams, in both directions together
  * @param acceptBacklog the maximum number of unacknowledged outbound streams; more are announced as
- * ACKs arrive
+ *     ACKs arrive
  * @param connectionMemory the limit on unread bytes, above which the slowest streams are reset.
- * Enlarged windows may use half of it, and writers wait when half as much is unsent
+ *     Enlarged windows may use half of it, and writers wait when half as much is unsent
  * @param pingIntervalMillis the keep-alive interval; 0 for none
  * @param pingTimeoutMillis the ping timeout, after which the session is closed
  */

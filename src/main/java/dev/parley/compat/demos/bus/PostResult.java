@@ -4,11 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of storing a message in the mail store.
+ *
  * @param kind unless it is {@link Kind#KEPT} or {@link Kind#REPEATED}, all other fields are empty
  * @param id a random UUID that clients may see
  * @param sequence the message's node-wide sequence number, also used in the audit log
  * @param timeMs when it was stored. Within a conversation it strictly increases, unless the
- * sustained rate exceeds one message per millisecond
+ *     sustained rate exceeds one message per millisecond
  * @param waits whether it was added to the recipient's offline queue
  */
 public record PostResult(

@@ -110,6 +110,7 @@ public final class L2psClient {
 
   /**
    * Fetches a page of the history with a peer, newest first.
+   *
    * @param before the upper time limit; the epoch for none
    * @param limit the page size, 1 to 50
    */

@@ -32,8 +32,9 @@ public record L2psLetter(String text, boolean signed) {
 
   /**
    * An encrypted message, ready to send.
+   *
    * @param hash covers the public fields and the ciphertext, since the hash of a short plaintext
-   * could be brute-forced
+   *     could be brute-forced
    */
   public record Outgoing(Encrypted encrypted, String hash) {}
 

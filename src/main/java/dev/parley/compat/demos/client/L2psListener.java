@@ -14,10 +14,11 @@ public interface L2psListener {
 
   /**
    * A received message, still encrypted.
+   *
    * @param time when the server delivered it
    * @param offline whether it was queued while the recipient was offline
    * @param retained whether the server keeps it until it is acknowledged, which the original Demos
-   * server does not
+   *     server does not
    */
   record Arrival(
       String from,

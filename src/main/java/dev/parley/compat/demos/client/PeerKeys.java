@@ -15,6 +15,7 @@ final class PeerKeys {
 
   /**
    * A recipient's public encryption key.
+   *
    * @param away whether the server reported the peer as offline
    */
   record PeerKey(KemPublicKey key, boolean away) {}

@@ -260,6 +260,7 @@ final class ReconnectingSession implements ServerConnection.Owner {
   /**
    * Reconnects with exponential backoff and jitter, which avoids a thundering herd after a server
    * restart.
+   *
    * @param least the minimum delay that the server requested
    */
   private void retry(Duration least) {

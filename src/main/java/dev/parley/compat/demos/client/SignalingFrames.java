@@ -37,6 +37,7 @@ final class SignalingFrames {
 
   /**
    * Encodes a registration, which opts in to client acknowledgements.
+   *
    * @param message the signed bytes: the key, as in the original client, or a challenge response
    */
   static String register(String id, KemPublicKey key, ProofKey proof, byte[] message) {
@@ -73,6 +74,7 @@ final class SignalingFrames {
 
   /**
    * Encodes a message frame.
+   *
    * @param id the message id, for servers that acknowledge messages
    */
   static String message(String peer, SealedMessage sealed, String id) {

@@ -17,14 +17,16 @@ public interface SignalingListener {
 
   /**
    * A decrypted message. Its sender is not authenticated: only the server names it.
+   *
    * @param stored when the server stored it; some servers report that only for queued messages
    * @param retained whether the server keeps it until it is acknowledged, which the original Demos
-   * server does not
+   *     server does not
    */
   record Incoming(String from, String text, Optional<Instant> stored, boolean retained) {}
 
   /**
    * A message that cannot be decrypted.
+   *
    * @param retained whether the server keeps it until it is acknowledged
    */
   record Unreadable(String from, String reason, boolean retained) {}

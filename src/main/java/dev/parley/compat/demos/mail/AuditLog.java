@@ -88,6 +88,7 @@ public final class AuditLog implements AutoCloseable {
 
   /**
    * Verifies the audit log's hash chain and all its signatures.
+   *
    * @param noted an earlier head, which the log must still contain
    * @param problems receives a description of each problem
    */

@@ -8,6 +8,7 @@ import java.util.UUID;
 
 /**
  * A message as the mail store persists it.
+ *
  * @param wasAway whether the recipient was offline
  * @param record the hash of its entry in the audit log
  */

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 /**
  * A signed checkpoint of the audit log: the node's signature over an entry's hash, which covers all
  * earlier entries.
+ *
  * @param sequence the number of the last covered entry
  * @param timeMs the time of that entry
  * @param hash the hash of that entry

@@ -60,8 +60,9 @@ public final class DeliveryReceipts {
 
   /**
    * Sends a message directly, bypassing the offline queue.
+   *
    * @return completes when delivery is confirmed, and fails if it cannot be; the caller must retain
-   * the message until then
+   *     the message until then
    */
   public Future<Void> pass(byte[] letter) {
     addUnconfirmed(letter.length);
@@ -99,10 +100,11 @@ public final class DeliveryReceipts {
 
   /**
    * Sends messages, and tracks their delivery.
+   *
    * @param letters their frames
    * @param ids their {@link #idOf ids}
    * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
-   * be
+   *     be
    */
   public List<Future<Void>> send(List<byte[]> letters, List<String> ids) {
     List<Future<Void>> sent = new ArrayList<>(letters.size());

@@ -46,8 +46,9 @@ public final class PushQueue {
 
   /**
    * Sends an unsolicited frame once the client can handle it.
+   *
    * @return completes when the frame is written, so that a ping sent then is flushed together with
-   * it
+   *     it
    */
   public Future<Void> push(byte[] frame) {
     return isClientReady() ? send(frame) : hold(frame);

@@ -37,8 +37,9 @@ public final class QueueDelivery {
 
     /**
      * Sends queued messages.
+     *
      * @return a future for each, which completes when delivery is confirmed, and fails if it cannot
-     * be
+     *     be
      */
     List<Future<Void>> send(List<WaitingLetter> letters);
   }

@@ -152,6 +152,7 @@ public final class Socket {
   /**
    * Applies the registration rate limits: five per connection in ten seconds, and one per IP
    * address.
+   *
    * @param perMinute the limit per IP address and minute; 0 for none
    * @return 0 if the registration is allowed, otherwise the milliseconds to wait
    */

@@ -60,6 +60,7 @@ public final class SocketCounters {
 
   /**
    * Registers the socket counters as metrics.
+   *
    * @param server the label that distinguishes the servers
    */
   public void bindTo(MeterRegistry meters, String server) {

@@ -77,6 +77,7 @@ final class L2psReplies {
 
   /**
    * Encodes the response to a send.
+   *
    * @param duplicate whether the same message was sent before
    */
   byte[] accepted(@Nullable Bytes requestId, String hash, boolean isQueued, boolean duplicate) {
@@ -123,6 +124,7 @@ final class L2psReplies {
 
   /**
    * Encodes a message for its recipient, live or from the offline queue.
+   *
    * @param ackId the id for the client's acknowledgement
    */
   byte[] message(

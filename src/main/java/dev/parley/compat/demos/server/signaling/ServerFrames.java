@@ -72,6 +72,7 @@ final class ServerFrames {
 
   /**
    * Encodes a message from the offline queue.
+   *
    * @param ackId the id for the client's acknowledgement
    */
   static byte[] message(Bytes content, String from, long sentAt, @Nullable String ackId) {

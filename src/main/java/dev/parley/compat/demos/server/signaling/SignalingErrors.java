@@ -26,6 +26,7 @@ final class SignalingErrors {
 
   /**
    * Sends the error frame for a failure.
+   *
    * @param otherwise the text for unexpected failures
    */
   void refuse(SignalingSession session, Throwable failure, String otherwise) {

@@ -51,6 +51,7 @@ record SignedProof(ProofAlgorithm algorithm, byte[] key, byte[] message, byte[] 
 
   /**
    * Whether the proof was signed for this registration.
+   *
    * @param publicKey the key being registered
    * @param challenge the challenge issued to the connection
    */
