@@ -34,10 +34,9 @@ public final class DirectServer {
   }
 
   /**
-   * Begins to listen.
-   *
-   * @param port 0 takes a free one
-   * @param handler gets each session when its keys are exchanged
+   * Listens for direct sessions.
+   * @param port 0 for a free one
+   * @param handler receives each session after its key exchange
    */
   public static Future<DirectServer> listen(
       Vertx vertx, String host, int port, DirectOptions options, Handler<DirectSession> handler) {

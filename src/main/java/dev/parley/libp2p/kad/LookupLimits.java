@@ -1,12 +1,11 @@
 package dev.parley.libp2p.kad;
 
 /**
- * Limits of a lookup.
- *
- * @param parallelism α: how many peers are asked in parallel
+ * The limits of a Kademlia lookup.
+ * @param parallelism α: the number of concurrent queries
  * @param queryTimeoutMillis the timeout of one query, including the dial
- * @param totalMillis the deadline of a lookup; it then ends with its current result
- * @param maxQueries the most queries
+ * @param totalMillis the deadline of a lookup, which then returns its partial result
+ * @param maxQueries the maximum number of queries
  */
 public record LookupLimits(
     int parallelism, long queryTimeoutMillis, long totalMillis, int maxQueries) {

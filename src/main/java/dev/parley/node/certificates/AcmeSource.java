@@ -45,9 +45,7 @@ final class AcmeSource implements CertificateSource {
 
   private volatile @Nullable Warning failure;
 
-  /**
-   * @param logFailure gets a line for the log when an attempt has failed
-   */
+  /** @param logFailure receives a log line for each failed attempt to obtain a certificate */
   AcmeSource(
       HttpsOptions options,
       AcmeFiles files,

@@ -51,8 +51,9 @@ final class Diagnosis {
   }
 
   /**
-   * @param port where authorities connect for this kind of challenge
-   * @param ownPort where the node answers it
+   * Diagnoses a failed ACME challenge.
+   * @param port the port to which the certificate authority connects
+   * @param ownPort the port on which the node serves the challenge
    */
   CertificateFailure ofChallenge(Rejection rejection, int port, int ownPort) {
     String domain = options.domain();

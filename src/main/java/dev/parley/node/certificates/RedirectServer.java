@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Port 80: answers the authority's HTTP-01 challenge, and sends everybody else to HTTPS. */
+/**
+ * The server on port 80, which serves ACME HTTP-01 challenges and redirects all other requests to
+ * HTTPS.
+ */
 final class RedirectServer {
 
   static final int MAX_CONNECTIONS = 128;

@@ -14,7 +14,10 @@ import java.nio.file.NoSuchFileException;
  */
 public final class FailureText {
 
-  /** Enough for the 256 MiB that scrypt takes to unlock a key file, with any collector. */
+  /**
+   * The minimum suggested heap, which fits the 256 MiB that scrypt needs to unlock a key file, with
+   * any garbage collector.
+   */
   private static final long SUGGESTED_HEAP_MIB = 512;
 
   private FailureText() {}

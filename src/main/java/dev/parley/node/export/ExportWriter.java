@@ -29,10 +29,9 @@ public final class ExportWriter {
   private long records;
 
   /**
-   * Writes the header.
-   *
-   * @param lines takes each line, and adds a line feed to it
-   * @param version of the program
+   * Writes the export's header.
+   * @param lines receives each line, and must append the line feed
+   * @param version the program's version
    */
   public ExportWriter(Consumer<byte[]> lines, @Nullable Hash network, String version, long nowMs) {
     this.lines = lines;

@@ -9,9 +9,7 @@ public final class FeedWriter {
 
   private final Consumer<byte[]> lines;
 
-  /**
-   * @param lines takes each line, and adds a line feed to it
-   */
+  /** @param lines receives each line, and must append the line feed */
   public FeedWriter(Consumer<byte[]> lines) {
     this.lines = lines;
   }

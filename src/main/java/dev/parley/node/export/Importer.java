@@ -48,18 +48,14 @@ public final class Importer {
   private long purged;
   private long refused;
 
-  /**
-   * @param signatures says whether a record's author has signed it; called on all cores
-   */
+  /** @param signatures verifies a record's signature; called concurrently */
   public Importer(Target target, Predicate<SignedRecord> signatures, InstantSource clock) {
     this.target = target;
     this.signatures = signatures;
     this.clock = clock;
   }
 
-  /**
-   * @param progress gets the number of records that were read
-   */
+  /** @param progress receives the number of records read */
   public ImportSummary run(ExportReader file, LongConsumer progress) throws IOException {
     boolean inRoster = true;
     for (Line line = file.next(); line != null; line = file.next()) {

@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable String defect) {
 
   /**
-   * Checks a file.
-   *
-   * @param progress gets the length of each piece that was read
+   * Verifies a file's pieces against its piece list.
+   * @param progress receives the length of each piece read
    */
   public static FileCheck of(Path path, FileRef ref, LongConsumer progress) throws IOException {
     return copy(path, ref, null, progress);

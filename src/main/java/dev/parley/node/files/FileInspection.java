@@ -62,9 +62,8 @@ public final class FileInspection {
   }
 
   /**
-   * Hashes every piece. The node may be running. A missing piece is no damage.
-   *
-   * @param problems gets the place and the problem of each damaged file
+   * Verifies the hash of every stored piece, and ignores missing ones. The node may be running.
+   * @param problems receives the path and the problem of each corrupt file
    */
   public Summary verify(BiConsumer<String, String> problems) throws IOException {
     long files = 0;

@@ -57,7 +57,7 @@ final class PeerAudiences {
   @LateInit private Buffer answer;
   private long answerExpiresAt = Long.MIN_VALUE;
 
-  /** Begins to answer requests for this node's audience in a topic. */
+  /** Starts serving requests for this node's audience in a topic. */
   PeerAudiences(Host host, @Nullable Topic topic) {
     this.host = host;
     this.topic = topic;

@@ -61,8 +61,8 @@ final class EndedLinks {
   }
 
   /**
-   * Whether it is safe to revoke. A lagging or partitioned node may be missing joins, which its
-   * revocation would invalidate.
+   * Whether the node is in sync enough to revoke an invite link. A lagging or partitioned node may
+   * be missing joins, which its revocation would invalidate.
    */
   private static boolean isInSync(RosterSummary roster, NetworkState state) {
     return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory where the VAPID key and the subscriptions are kept; null for no Web Push
  * @param hosts push services that are allowed besides those of the known browsers
  * @param contact a mailto: or https: URL of the operator for push services, empty for none
- * @param delay how long a user with an event stream has to read a message before it rings, 10 s
+ * @param delay how long a user with an event stream has to read a message before it is pushed, 10 s
  * @param network how push services are reached
  */
 public record PushOptions(

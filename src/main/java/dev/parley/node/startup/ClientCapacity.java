@@ -27,9 +27,9 @@ final class ClientCapacity {
   private final Consumer<String> warning;
 
   /**
-   * @param files how many files the process may open
-   * @param heap the largest heap in bytes
-   * @param warning takes messages for the operator
+   * @param files the process's file descriptor limit
+   * @param heap the maximum heap in bytes
+   * @param warning receives warnings for the operator
    */
   ClientCapacity(long files, long heap, Consumer<String> warning) {
     this.files = files;

@@ -37,9 +37,8 @@ final class ChunkedStore implements RequestWindow.Source {
   }
 
   /**
-   * Stores the records, up to the first chunk with a forged one.
-   *
-   * @param listener takes the result of each chunk
+   * Stores records in chunks, and stops at the first chunk with a forged one.
+   * @param listener receives the result of each chunk
    */
   static Future<Stored> store(
       Replica replica, Domain domain, List<byte[]> records, Consumer<Stored> listener) {

@@ -4,10 +4,10 @@ import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
-/** A stream to a peer, which answers requests in their order. */
+/** A sync stream to a peer, whose responses arrive in request order. */
 interface SyncChannel {
 
-  /** Sends a request; fails if the stream does, or if the peer answers by an error. */
+  /** Sends a request; fails if the stream does, or the peer responds with an error. */
   <A extends SyncResponse> Future<A> ask(SyncRequest<A> request);
 
   /** Bytes sent and received, with the lengths of the frames; 0 if they are not counted. */

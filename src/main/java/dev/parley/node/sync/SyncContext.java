@@ -32,7 +32,7 @@ record SyncContext(
   /** Some nodes cut a response after the record that exceeds the limit, not before it. */
   private static final long MAX_ANSWER_BYTES = SyncServer.MAX_RECORD_BYTES + Limits.RECORD_BYTES;
 
-  /** Rejects answers that are larger than the memory reserved for them. */
+  /** Rejects a response that exceeds the memory reserved for it. */
   static void requireSize(List<byte[]> records) {
     if (records.stream().mapToLong(record -> record.length).sum() > MAX_ANSWER_BYTES) {
       throw new Malformed("records", "are more than %d bytes".formatted(MAX_ANSWER_BYTES));

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** The sync protocol on a libp2p host: answers peers, and opens sessions with them. */
+/** The anti-entropy sync protocol on a libp2p host, as both responder and initiator. */
 final class SyncProtocol {
 
   /** Version 1, which compares trees. */
@@ -80,9 +80,7 @@ final class SyncProtocol {
     this(host, replica, WorkerPool.INLINE, (peer, records) -> {});
   }
 
-  /**
-   * @param received takes the outcome of the records that a peer has pushed
-   */
+  /** @param received receives the outcome of the records that a peer has pushed */
   SyncProtocol(
       Host host, Replica replica, WorkerPool workers, BiConsumer<PeerId, Stored> received) {
     this.host = host;

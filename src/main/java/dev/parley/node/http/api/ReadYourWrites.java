@@ -95,8 +95,9 @@ public final class ReadYourWrites implements AccessControl {
   private long connectedSiblings;
 
   /**
-   * @param isStranger whether the node serves only its network, and a user is not in it
-   * @param next gets each call after the wait: the write may be the join that lets the user in
+   * @param isStranger whether the node is private, and a user is not a member
+   * @param next the access control, which runs after the wait, since the awaited write may be the
+   * user's join
    */
   public ReadYourWrites(
       Vertx vertx,

@@ -24,8 +24,8 @@ public final class ReplayWaiter {
   private int waiting;
 
   /**
-   * @param maxWaiting how many ops may wait; further ones get {@link Refusal#GROUP_BUSY} at once.
-   *     Anybody can make a slow group, and its ops must not take the place of all other requests.
+   * @param maxWaiting how many ops may wait; further ones fail with {@link Refusal#GROUP_BUSY}.
+   * Anybody can create a slow group, whose ops must not starve other requests
    */
   public ReplayWaiter(Vertx vertx, int maxWaiting) {
     this.vertx = vertx;

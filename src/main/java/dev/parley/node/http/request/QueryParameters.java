@@ -81,8 +81,8 @@ public final class QueryParameters {
   }
 
   /**
-   * Whether the writer is to respond only when the record is durable. With {@code wait=replicated}
-   * it answers earlier, so that the record travels while the disk syncs.
+   * Whether the writer acknowledges a record only once it is durable. With {@code wait=replicated}
+   * it acknowledges earlier, so that replication overlaps the fsync.
    */
   public boolean untilDurable() {
     return waitUntil() == Wait.COMMITTED;

@@ -63,7 +63,7 @@ public final class EndpointRouter {
   public static Router forServer(
       Vertx vertx, Collection<Endpoint> endpoints, Handler<RoutedRequest> handler) {
     EndpointRouter routes = new EndpointRouter(vertx, false, endpoints, handler);
-    // Without this, vertx-web would log each request that it rejects, and answer in plain text.
+    // Handle routing failures here, or vertx-web would log each one and respond in plain text.
     routes.router.route().failureHandler(routes::failed);
     return routes.router;
   }

@@ -446,7 +446,10 @@ public final class MemoryBudget {
       }
     }
 
-    /** Takes memory for another response to the same client; null if there is not enough. */
+    /**
+     * Reserves memory for another response to the same client; returns null if the budget is
+     * exhausted.
+     */
     public @Nullable Lease again() {
       return MemoryBudget.this.take(user.address.key, user.key, 0, false);
     }

@@ -100,8 +100,9 @@ public final class PeerUpgrades {
   }
 
   /**
-   * Browsers let any page open a WebSocket to any address, also inside the visitor's own network.
-   * As a peer, the page could copy the records of an open node there. Only browsers send Origin.
+   * Prevents cross-site WebSocket hijacking by checking Origin, which only browsers send. Any web
+   * page could otherwise become a peer of an open node in its visitor's network, and copy its
+   * records.
    */
   private void refusePages(HttpServerRequest request) {
     String origin = request.getHeader(HttpHeaders.ORIGIN);

@@ -87,7 +87,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Takes tokens for work that is done already. The key may then owe up to a full bucket. */
+  /** Charges tokens for work already done. The bucket may be overdrawn by up to its capacity. */
   public void overdraw(Object key, int tokens) {
     if (off) {
       return;

@@ -49,7 +49,7 @@ public final class Certificates {
     return first.future();
   }
 
-  /** Answers handshakes of the protocol {@code acme-tls/1} (RFC 8737) with this certificate. */
+  /** Sets the certificate for {@code acme-tls/1} validation handshakes (RFC 8737). */
   public void setChallenge(CertifiedKey certified) {
     challenge = certified;
   }

@@ -67,7 +67,7 @@ public record HttpsOptions(
     return port == STANDARD_PORT && !isIpAddress() && !requireNonNull(domain).equals("localhost");
   }
 
-  /** Where people reach the node if it listens on this port. */
+  /** Returns the node's public HTTPS URL for this port. */
   public URI url(int actualPort) {
     String name = requireNonNull(domain).contains(":") ? "[" + domain + "]" : domain;
     return URI.create("https://" + name + (actualPort == STANDARD_PORT ? "" : ":" + actualPort));

@@ -43,9 +43,7 @@ public final class ConfirmServer {
   private final Function<List<SignedRecord>, Future<List<Outcome>>> writer;
   private final MessageBudget budget = new MessageBudget(MAX_HELD_BYTES);
 
-  /**
-   * @param writer submits records as a sibling's, and answers when they are durable
-   */
+  /** @param writer submits a sibling's records, and completes when they are durable */
   public ConfirmServer(
       Host host,
       Predicate<PeerId> isSibling,

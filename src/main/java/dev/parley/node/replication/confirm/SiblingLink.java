@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SiblingLink {
 
-  /** The pause before a record is sent again, while gossip brings the ops of its group. */
+  /** The delay before a record is resent to a sibling that is still missing ops of its group. */
   private static final long MISSING_OPS_RETRY_MILLIS = 50;
 
   private final Connection connection;
@@ -105,7 +105,8 @@ final class SiblingLink {
   }
 
   /**
-   * @param answers null if the stream broke
+   * Handles a sibling's response to a batch.
+   * @param answers one status byte per record; null if the stream failed
    */
   private void answered(List<Unconfirmed> batch, byte @Nullable [] answers) {
     inFlight--;

@@ -179,7 +179,7 @@ final class PeerDownloader {
         .mapEmpty();
   }
 
-  /** Takes part in a download to which the peer's offer was added. */
+  /** Adds a download for which this peer has offered pieces. */
   void join(Download download) {
     Download replaced = downloads.put(download.file().ref(), download);
     if (replaced != null && replaced != download) {

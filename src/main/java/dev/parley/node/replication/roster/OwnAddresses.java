@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which addresses a node publishes, and which published ones it dials. A local address
- * means another machine in each place, and a hostile node could aim one at this node's neighbours.
+ * Decides which addresses a node publishes, and which published ones it dials. A private address
+ * refers to a different machine in each network, and a hostile node could use one to target this
+ * node's LAN.
  */
 record OwnAddresses(Host host, RosterOptions options) {
 

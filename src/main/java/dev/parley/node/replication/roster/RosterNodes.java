@@ -120,8 +120,8 @@ final class RosterNodes {
   }
 
   /**
-   * The store may answer that a key is a node before the roster with that node arrives here. Until
-   * then the key is not known, or it would look like a removed node.
+   * Whether a key's roster status can be relied on. The store may report a node before the updated
+   * roster arrives here, and it would then look like a removed node.
    */
   private boolean isKnown(@Nullable Address key, RosterStatus rosterStatus) {
     return rosterStatus == RosterStatus.NODE

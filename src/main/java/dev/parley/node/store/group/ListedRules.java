@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may be in one listed group, and in which role. The rules are in the documentation of the
- * protocol, under "Listed groups". For one query or op only, since it keeps what it has read.
+ * The membership and role rules of one listed group, documented in the protocol under "Listed
+ * groups". An instance caches its reads, so use it for only one query or op.
  */
 final class ListedRules {
 

@@ -243,7 +243,7 @@ public final class MemberWrites {
     return hasOlderGrant || requireNonNull(groups.row(op.chat())).heads().contains(op.key());
   }
 
-  /** Returns null unless the op is a join that a ban has revoked. */
+  /** Returns the refusal for a join that a ban has revoked; null for any other op. */
   private @Nullable Refusal refusalOfBannedJoin(MemberOp op) {
     Hash chat = op.chat();
     if (LimitedPermissions.namedAdd(groups, chat, GroupOp.of(op)) == null

@@ -117,8 +117,8 @@ final class ReplayLoader {
   }
 
   /**
-   * Only the first admin surely has authority. The others are loaded if it is cheap, to save
-   * rounds.
+   * Loads the ops of the most senior admin, whose authority is certain. The others are loaded
+   * speculatively if that is cheap, to save rounds.
    */
   private void loadAdmins(List<Address> admins) {
     loadAll(rows.signedBy(chat, admins.get(0)));

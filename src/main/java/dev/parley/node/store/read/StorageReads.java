@@ -68,8 +68,8 @@ final class StorageReads {
   }
 
   /**
-   * Returns the open links that do not count as strangers, although the roster lacks them. Their
-   * keys are public, so one that stores too much does count.
+   * Returns the open links whose storage is not attributed to strangers, although they are not in
+   * the roster. Their keys are public, so one that stores too much is excluded.
    */
   private Set<Address> openLinks() {
     return listedGroups

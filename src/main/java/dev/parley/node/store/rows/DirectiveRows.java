@@ -12,7 +12,7 @@ import org.rocksdb.RocksDBException;
  * The index of the messages that have a {@link Directive}:
  *
  * <pre>
- * to       00 place[33] addressee[20] hlc[8] msg_id[32]
+ * to       00 prefix[33] addressee[20] hlc[8] msg_id[32]
  * erases   01 erased_id[32] author[20] chat[32]           to count[8]
  * until    02 until[8] msg_id[32]
  * </pre>

@@ -22,9 +22,8 @@ public final class MerkleTrees {
   }
 
   /**
-   * Computes the trees from all records.
-   *
-   * @param progress takes numbers of records that are done
+   * Rebuilds the Merkle trees from all records.
+   * @param progress receives counts of processed records
    */
   public static MerkleTrees compute(Database database, LongConsumer progress) {
     MerkleTrees trees = new MerkleTrees();

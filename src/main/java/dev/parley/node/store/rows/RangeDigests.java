@@ -75,8 +75,7 @@ public final class RangeDigests {
   }
 
   /**
-   * Brings the saved rows up to date.
-   *
+   * Checkpoints the changed range digests.
    * @param records the number of records in the store
    */
   void save(long records) throws RocksDBException {
@@ -87,9 +86,8 @@ public final class RangeDigests {
   }
 
   /**
-   * Computes all rows from the timeline, after the old ones were deleted.
-   *
-   * @param progress takes numbers of records that are done
+   * Rebuilds all digest rows from the timeline, after the old ones were deleted.
+   * @param progress receives counts of processed records
    */
   void rebuild(long records, LongConsumer progress) throws RocksDBException {
     write(records, row -> progress.accept(DigestWalk.inLeaves(row)));
