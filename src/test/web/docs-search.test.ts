@@ -78,6 +78,7 @@ const TECHNICAL_QUESTIONS: Record<string, string> = {
   'high availability': 'run/high-availability',
   'rate limiting': 'build/errors#rate-limiting',
   'group key rotation': 'protocol/encryption#key-rotation',
+  'send a message with the REST API': 'build/client#4-send-a-message-with-the-rest-api',
   'NAT traversal': 'run/network#nat-and-port-forwarding',
   'RocksDB column families': 'internals/storage#rocksdb-schema-and-key-layout',
 };
