@@ -15,13 +15,13 @@ public final class DiskSpace {
   /** The bytes that this process may still write; empty if the file system doesn't report them. */
   public static OptionalLong free(Path directory) {
     File disk = directory.toFile();
-    // Both methods return 0 on an error.
+    // Treats a total of 0 as unknown, since both File methods return 0 on an error.
     return disk.getTotalSpace() == 0
         ? OptionalLong.empty()
         : OptionalLong.of(disk.getUsableSpace());
   }
 
-  /** The size of the file system; 0 if it doesn't report it. */
+  /** The size of the file system; 0 if the size is unknown. */
   public static long total(Path directory) {
     return directory.toFile().getTotalSpace();
   }

@@ -64,7 +64,7 @@ public record HttpsProxy(String host, int port, @Nullable String user, @Nullable
         .orElse("");
   }
 
-  /** Parses a proxy URL. Errors never quote it, since it may contain a password. */
+  /** Parses a proxy URL. Errors never quote the URL, since it may contain a password. */
   private static HttpsProxy parse(String text) {
     URI url;
     try {

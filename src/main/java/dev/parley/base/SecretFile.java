@@ -24,7 +24,6 @@ public final class SecretFile {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
-  /** Writes the content of a file. */
   public interface Content {
     void writeTo(FileChannel channel) throws IOException;
   }
@@ -78,7 +77,7 @@ public final class SecretFile {
     makeNameDurable(requireNonNull(file.toAbsolutePath().getParent()));
   }
 
-  /** On POSIX systems only the owner can read a temporary file. */
+  /** Creates a temporary file beside the target. On POSIX systems, only the owner can read it. */
   private static Path createTemporary(Path file) throws IOException {
     return Files.createTempFile(
         file.toAbsolutePath().getParent(), "." + file.getFileName(), ".new");
@@ -103,8 +102,8 @@ public final class SecretFile {
   }
 
   /**
-   * Gives the file its final name by a hard link. Unlike a move, a link fails if the name exists,
-   * even in a race with another process.
+   * Gives a temporary file its final name by a hard link. Unlike a move, a link fails if the name
+   * exists, even in a race with another process.
    */
   private static void publish(Path temporary, Path file) throws IOException {
     try {
@@ -125,7 +124,6 @@ public final class SecretFile {
     }
   }
 
-  /** Reads a file of at most {@code maxLength} bytes. */
   public static byte[] read(Path file, int maxLength) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(maxLength + 1);

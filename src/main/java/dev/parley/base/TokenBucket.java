@@ -18,7 +18,6 @@ public final class TokenBucket {
 
   private long filledAt;
 
-  /** Creates a full bucket with {@code burst} tokens. */
   public TokenBucket(int perSecond, int burst, long now) {
     this.perSecond = perSecond;
     this.capacity = burst * MILLIS;
@@ -26,7 +25,6 @@ public final class TokenBucket {
     this.filledAt = now;
   }
 
-  /** Takes one token if there is one. */
   public boolean tryTake(long now) {
     return tryTake(1, now);
   }

@@ -18,7 +18,6 @@ public final class TokenBuckets<K> {
     return tryTake(key, 1, now);
   }
 
-  /** Takes several tokens from the key's bucket, if it has enough. */
   public boolean tryTake(K key, int tokens, long now) {
     return bucketOf(key, now).tryTake(tokens, now);
   }

@@ -22,13 +22,13 @@ public final class Launcher {
               + System.getProperty("java.home"));
       System.exit(1);
     }
-    // Main handles all failures itself.
+    // Catches nothing, since Main handles all failures itself.
     Class.forName("dev.parley.cli.Main")
         .getMethod("main", String[].class)
         .invoke(null, (Object) args);
   }
 
-  /** Before Java 9 the versions are 1.8, 1.7 and so on. */
+  /** Whether a Java version is supported. Versions with a dot, such as 1.8, predate Java 9. */
   static boolean isEnough(String version) {
     return version.indexOf('.') < 0 && Integer.parseInt(version) >= OLDEST;
   }

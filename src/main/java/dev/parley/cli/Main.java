@@ -14,12 +14,13 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    // Some versions of Java return a console without a terminal.
+    // Selects the basic console, since some Java versions otherwise return one without a terminal.
     System.setProperty("jdk.console", "java.base");
-    // By default, the JDK sends no password to the proxy of HTTPS_PROXY.
+    // Enables all proxy authentication schemes, since by default the JDK sends no password to the
+    // proxy of HTTPS_PROXY.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     if ("?".equals(System.getProperty("user.home"))) {
-      // In a container, the user may have no passwd entry, and so no home directory.
+      // Falls back to $HOME, since a container's user may have no passwd entry.
       System.setProperty("user.home", System.getenv().getOrDefault("HOME", "/"));
     }
     int code;
@@ -42,10 +43,11 @@ public final class Main {
       StandardOutput.ofProcess(Terminal.charset()).println("parley " + Parley.version());
       return 0;
     }
-    // No option needs the converters for these types, and picocli would load all their classes.
+    // Excludes unused converters, since picocli would load all their classes.
     System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
     System.setProperty("picocli.disable.closures", "true");
-    // Netty would initialize Java Flight Recorder at its first write, on an event loop.
+    // Disables Netty's Flight Recorder events, which would be initialized on an event loop at the
+    // first write.
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     CommandLine line = RootCommand.commandLine(Terminal.system(), List.of(words));
     line.setExecutionStrategy(new Startup());

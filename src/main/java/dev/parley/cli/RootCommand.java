@@ -128,9 +128,9 @@ final class RootCommand extends Command implements Runnable {
     RootCommand root = new RootCommand();
     CommandLine line = new CommandLine(root.spec());
     root.build(terminal, isNeeded);
-    // Otherwise picocli replaces the text "@name" by the content of the file "name".
+    // Disables argument files, or picocli would replace the text "@name" by a file's content.
     line.setExpandAtFiles(false);
-    // Otherwise the text "-hi" would be -h and -i: it would print the help, and exit with 0.
+    // Disables clustered options, or the text "-hi" would be read as -h -i and print the help.
     line.setPosixClusteredShortOptionsAllowed(false);
     line.registerConverter(Address.class, new Converter<>(Address::parse));
     line.registerConverter(Hash.class, new Converter<>(Hash::parse));
@@ -141,7 +141,6 @@ final class RootCommand extends Command implements Runnable {
     return line;
   }
 
-  /** The version that the build wrote into the jar. */
   private static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {

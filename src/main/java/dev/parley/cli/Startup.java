@@ -34,7 +34,8 @@ final class Startup implements IExecutionStrategy {
     try {
       return new CommandLine.RunLast().execute(parsed);
     } catch (StandardOutput.Broken e) {
-      // Picocli's failure handler doesn't cover the output of help.
+      // Handles broken output here, since picocli's failure handler doesn't cover printing the
+      // help.
       return FailureHandler.outputFailed(e);
     }
   }

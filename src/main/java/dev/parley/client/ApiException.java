@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 @Stable
 public final class ApiException extends RuntimeException {
 
-  /** An invalid field of the request. */
   public interface FieldError {
 
     String field();
@@ -55,7 +54,6 @@ public final class ApiException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** Returns the HTTP status. */
   public int status() {
     return status;
   }

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 @Stable
 public interface ConversationPage {
 
-  /** A conversation in the inbox. */
   interface Conversation {
 
     Hash chat();

@@ -17,7 +17,7 @@ public sealed interface LiveEvent {
 
   /**
    * Returns the cursor for resuming the stream after this event, even after a restart of the
-   * program. Null until a node has answered.
+   * program. Null until a node has responded.
    */
   @Nullable String cursor();
 
@@ -101,8 +101,8 @@ public sealed interface LiveEvent {
   }
 
   /**
-   * No node is reachable, or able to answer. The stream keeps retrying, and emits {@link Ready}
-   * when it is back.
+   * No node is reachable, or able to respond. The stream keeps retrying, and emits {@link Ready}
+   * once it has reconnected.
    */
   non-sealed interface Interrupted extends LiveEvent {
 

@@ -41,7 +41,6 @@ public interface ParleyClient {
     return ParleyClientImpl.blocking(options);
   }
 
-  /** Returns the user's address. */
   Address address();
 
   /**
@@ -89,8 +88,8 @@ public interface ParleyClient {
   ReadStream<Conversation> allConversations(int pageSize);
 
   /**
-   * Marks all messages up to {@code HLC timestamp} as read. If it is in the future, because a
-   * node's clock was ahead, the position is the current time.
+   * Marks all messages up to the HLC timestamp {@code hlc} as read. A timestamp in the future, from
+   * a node whose clock was ahead, is replaced by the current time.
    */
   Future<Receipt> markRead(Recipient with, long hlc);
 
@@ -134,6 +133,5 @@ public interface ParleyClient {
   /** Returns the current time as this client would sign it, in Unix milliseconds. */
   long nowMs();
 
-  /** Closes the client's connections. */
   Future<Void> close();
 }

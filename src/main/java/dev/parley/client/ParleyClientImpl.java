@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParleyClientImpl implements ParleyClient {
 
-  /** A blocking client has no Vert.x instance. */
+  /** The Vert.x instance, unless this is a blocking client. */
   private final @Nullable Vertx vertx;
 
   private final SignedRequests requests;

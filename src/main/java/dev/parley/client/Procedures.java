@@ -45,7 +45,7 @@ public final class Procedures {
     }
   }
 
-  /** A blocking client has no Vert.x instance. */
+  /** The Vert.x instance, unless the client is a blocking one. */
   private final @Nullable Vertx vertx;
 
   /** The number of unfinished procedures that are not blocked in {@link #await}. */

@@ -10,7 +10,6 @@ public interface Receipt {
   /** Returns the record's id, as computed by this client. */
   Hash key();
 
-  /** Returns the chat to which the record belongs. */
   Hash chat();
 
   /** Returns the signed time. */

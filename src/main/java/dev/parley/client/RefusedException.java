@@ -9,7 +9,6 @@ import dev.parley.base.Stable;
 @Stable
 public final class RefusedException extends RuntimeException {
 
-  /** Why the request was refused. */
   public enum Reason {
     /** The message, name, link, group or directory does not exist, or was deleted. */
     NOT_FOUND,

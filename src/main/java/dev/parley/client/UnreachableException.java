@@ -18,7 +18,7 @@ public final class UnreachableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** How Netty and the JDK report a proxy's refusal. */
+  /** Matches the HTTP status in the errors by which Netty and the JDK report a proxy's refusal. */
   private static final Pattern TUNNEL_STATUS =
       Pattern.compile("(?:status: |Proxy returns \"HTTP/1\\.[01] )(\\d{3})");
 
@@ -44,7 +44,10 @@ public final class UnreachableException extends RuntimeException {
     }
   }
 
-  /** This machine resolves the name of the proxy alone, and connects to nothing else. */
+  /**
+   * Describes the failure of a proxied request. DNS and connection errors concern the proxy, the
+   * only host that this machine contacts.
+   */
   private static String reasonWithProxy(Throwable cause) {
     Matcher status = TUNNEL_STATUS.matcher(String.valueOf(cause.getMessage()));
     if (status.find()) {

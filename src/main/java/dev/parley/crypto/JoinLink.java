@@ -25,9 +25,9 @@ public final class JoinLink {
   public enum Form {
     /** The network, and a dialog with the link's creator. */
     PERSON,
-    /** To a group, and to the network if need be. */
+    /** A group, and the network if the invitee is not a member yet. */
     GROUP,
-    /** To the network alone. */
+    /** The network only. */
     NETWORK
   }
 
@@ -65,7 +65,7 @@ public final class JoinLink {
         return node;
       }
     } catch (URISyntaxException notAUrl) {
-      // Refused below.
+      // The invalid URL is reported below.
     }
     throw new Malformed("link", "must begin with https:// or http:// and a host");
   }
@@ -78,13 +78,14 @@ public final class JoinLink {
         return code;
       }
     } catch (IllegalArgumentException notBase64) {
-      // Refused below.
+      // The invalid code is reported below.
     }
     throw new Malformed("link", "is incomplete or damaged: copy all of it");
   }
 
   /**
-   * Returns the address of the node that the link names. It works at the network's other nodes too.
+   * Returns the address of the node that the link names. The link works at the network's other
+   * nodes too.
    */
   public URI node() {
     return node;

@@ -27,14 +27,12 @@ public final class Signatures {
     this.curve = curve;
   }
 
-  /** Whether a record was signed by its author. */
   public boolean verify(SignedRecord record) {
     byte[] text = SigningString.ofRecord(record);
     return signedBy(
         record.author(), record.signed().version(), text, record.signed().requireSignature());
   }
 
-  /** Whether a signal was signed by its author. */
   public boolean verify(Signal signal) {
     Signed signed = signal.signed();
     return signedBy(

@@ -10,7 +10,7 @@ final class WordCorrections {
   private static final int SUGGESTIONS = 3;
   private static final int TYPOS = 2;
 
-  /** No two words of the list begin with the same four letters. */
+  /** The length of the prefix that uniquely identifies a recovery word. */
   private static final int UNIQUE_LETTERS = 4;
 
   private WordCorrections() {}

@@ -20,7 +20,6 @@ public record ConnectionRules(
     List<PeerId> allowedPeers,
     List<PeerId> deniedPeers) {
 
-  /** Rules that allow all peers and networks. */
   public static final ConnectionRules NONE =
       new ConnectionRules(List.of(), List.of(), List.of(), List.of());
 

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 
 /**
  * A connection that the {@link AdmissionPolicy} has not admitted yet. The host does not list it,
- * tells no listener of it, and closes it after a few seconds or a few hundred kilobytes.
+ * notifies no listener, and closes it after a few seconds or a few hundred kilobytes.
  */
 public interface Guest {
 

@@ -49,10 +49,8 @@ public interface Host {
   /** The round trip to a peer in milliseconds, connecting first where needed. */
   Future<Long> ping(PeerId peer);
 
-  /** Registers the handler of a protocol's inbound streams. */
   void handle(String protocol, StreamLimits limits, Handler<Stream> handler);
 
-  /** Removes the handler of a protocol. */
   void unhandle(String protocol);
 
   /** The protocols with a handler, in the order in which they were added. */
@@ -67,7 +65,6 @@ public interface Host {
 
   void unprotect(PeerId peer, String tag);
 
-  /** Closes the connections to a peer. */
   void disconnect(PeerId peer, String reason);
 
   /** Closes the connections to a peer and refuses new ones for a while. */

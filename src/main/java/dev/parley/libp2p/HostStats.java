@@ -32,11 +32,9 @@ public record HostStats(
     long bytesIn,
     long bytesOut) {
 
-  /** Why a connection or stream was refused. */
   public enum Refusal {
     /** The rules deny the IP address or the peer. */
     RULES,
-    /** The peer is banned. */
     BANNED,
     /** An IP address has too many connections. */
     PER_ADDRESS,

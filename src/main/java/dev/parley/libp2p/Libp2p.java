@@ -66,7 +66,6 @@ public final class Libp2p {
             });
   }
 
-  /** Starts a host on a custom transport. */
   public static Future<Host> host(
       Loop loop, Transport transport, Security security, HostOptions options) {
     return host(loop, transport, security, options, host -> {});

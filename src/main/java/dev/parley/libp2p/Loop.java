@@ -39,7 +39,6 @@ public interface Loop extends Executor {
   /** A secure random source; seeded in simulations. */
   Random random();
 
-  /** A handle for cancelling a scheduled task. */
   interface Timer {
 
     void cancel();

@@ -14,12 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Stream extends ReadStream<Buffer>, WriteStream<Buffer> {
 
-  /** Returns the negotiated protocol. */
   String protocol();
 
   Connection connection();
 
-  /** Whether this host opened the stream. */
   boolean isInitiator();
 
   /** Half-closes the stream; the peer may continue to write. */

@@ -8,7 +8,6 @@ import io.vertx.core.Vertx;
  */
 public final class Alarm {
 
-  /** A source of timers. */
   public interface Timers {
 
     /** Schedules a task after a delay, and returns an action that cancels it. */

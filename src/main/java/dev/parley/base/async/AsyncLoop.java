@@ -32,7 +32,6 @@ public final class AsyncLoop {
         () -> condition.getAsBoolean() ? step.get().map(true) : Future.succeededFuture(false));
   }
 
-  /** Runs a step for each item. */
   public static <T> Future<Void> forEach(Iterable<T> items, Function<T, Future<?>> step) {
     Iterator<T> rest = items.iterator();
     return whileTrue(rest::hasNext, () -> step.apply(rest.next()));

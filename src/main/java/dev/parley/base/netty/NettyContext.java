@@ -46,7 +46,9 @@ public final class NettyContext {
     return new NettyContext(owner.createEventLoopContext());
   }
 
-  /** The context of the server that received a request. It is the same for all its requests. */
+  /**
+   * The context of the server that received a request. All requests of a server share one context.
+   */
   public static NettyContext of(HttpServerRequest request) {
     return new NettyContext(((HttpServerRequestInternal) request).context().unwrap());
   }
@@ -103,7 +105,6 @@ public final class NettyContext {
     return context.executeBlocking(task, false);
   }
 
-  /** Resolves a host name with the resolver of Vert.x. */
   public Future<List<InetSocketAddress>> resolveAll(String name) {
     Promise<List<InetSocketAddress>> promise = Promise.promise();
     context

@@ -23,7 +23,7 @@ public final class NativeSecp256k1 implements Secp256k1 {
   @Override
   public boolean verify(byte[] publicKey, byte[] hash, byte[] signature) {
     try {
-      // The library would read a longer signature as DER.
+      // Checks the length first, since the library would read a longer signature as DER.
       return signature.length == SIGNATURE_LENGTH && library.verify(signature, hash, publicKey);
     } catch (Secp256k1Exception notAPoint) {
       return false;

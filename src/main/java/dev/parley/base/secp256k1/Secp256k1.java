@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface Secp256k1 {
 
   /**
-   * The system property that chooses BouncyCastle when it is {@code true}: unpacking the native
+   * The system property that chooses BouncyCastle when set to {@code true}: unpacking the native
    * library takes longer than a few signatures.
    */
   String PORTABLE = "parley.secp256k1.portable";

@@ -158,7 +158,8 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   private static NodeId peerId(URI url) {
     try (BlockingClient link = BlockingClient.anonymous(url)) {
       if (link.isPrivate()) {
-        // Anybody can compute the keys of the benchmark's users, so they must not become members.
+        // Refuses a private node. The benchmark's users must not become members, since anybody can
+        // compute their keys.
         throw new Failure(
             url
                 + " is private, and refuses the benchmark's users. Run it with --spawn on that"
@@ -195,8 +196,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
   }
 
   private Map<String, String> nodeSettings() {
-    // The node's rate limits are off, since they would limit the result. --set comes later and can
-    // set them.
+    // Turns off the node's rate limits, which would cap the result. --set can override this.
     Map<String, String> all = new HashMap<>(LoadReport.LIMITS_OFF);
     if (durability.get() != null) {
       all.put("PARLEY_STORE_DURABILITY", durability.get());

@@ -83,7 +83,6 @@ public final class BenchOptions {
     }
   }
 
-  /** The command line that started the benchmark. */
   public String ownCommand() {
     CommandSpec root = command.spec().root();
     return root.name() + " " + String.join(" ", root.commandLine().getParseResult().originalArgs());

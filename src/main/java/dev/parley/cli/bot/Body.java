@@ -27,7 +27,6 @@ final class Body {
   /** The total size limit of all request bodies that are buffered at one time. */
   static final int MAX_HELD_BYTES = 32_000_000;
 
-  /** A file of a multipart form. */
   record File(String name, Buffer content) {}
 
   /** The files by the names of their fields. */
@@ -128,7 +127,6 @@ final class Body {
     return request.formAttributes();
   }
 
-  /** Returns a non-multipart body as text. */
   String text() {
     return Utf8.decode(content.getBytes(), 0, content.length(), "body");
   }

@@ -171,7 +171,7 @@ public final class BotCommand extends Command implements Callable<Void> {
       SecretFile.create(
           beside, (Bytes.of(random).toHex() + '\n').getBytes(StandardCharsets.US_ASCII));
     }
-    // A generated random passphrase needs no expensive key derivation.
+    // Uses the light key derivation for a generated passphrase, which is random.
     keyFile.create(
         SigningKey.random(),
         beside.equals(passphrasePath()) ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD);

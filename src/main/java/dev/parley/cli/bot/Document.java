@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 /** One value of the gateway in the bot's encrypted storage. The methods block. */
 record Document(ChatStorageImpl storage, DeviceStore store) {
 
-  /** Returns the root of the gateway's documents. */
   static Document rootIn(ChatStorageImpl storage) {
     return new Document(storage, storage.document("bot"));
   }
@@ -34,7 +33,6 @@ record Document(ChatStorageImpl storage, DeviceStore store) {
     return text.isEmpty() ? new JsonObject() : new JsonObject(text);
   }
 
-  /** Stores the value as a text. */
   void set(Object value) {
     setBytes(value.toString().getBytes(StandardCharsets.UTF_8));
   }

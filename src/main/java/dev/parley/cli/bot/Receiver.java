@@ -75,7 +75,6 @@ final class Receiver {
     this.cursor = saved.text().isEmpty() ? null : saved.text();
   }
 
-  /** Returns the cursor from which the event stream resumes. */
   @Nullable String cursor() {
     return cursor;
   }
@@ -159,7 +158,7 @@ final class Receiver {
     return false;
   }
 
-  /** Checks the changed groups if that is due, and returns whether it was. */
+  /** Checks the changed groups if a check is due, and returns whether one ran. */
   private boolean checkChanged() {
     if (changed.isEmpty()
         || Duration.between(checkedAt, clock.instant()).abs().compareTo(CHECK_EVERY) < 0) {

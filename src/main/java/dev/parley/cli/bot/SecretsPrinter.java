@@ -48,7 +48,6 @@ final class SecretsPrinter {
     print(start, withToken ? line.put("token", secrets.token()) : line);
   }
 
-  /** Prints the webhooks that have not been printed yet. */
   void printNewHooks() {
     secrets.joined().stream().filter(group -> printed.add(group.chat())).forEach(this::printHook);
   }

@@ -36,7 +36,7 @@ final class SendQueue implements Outbox.Listener {
 
   /**
    * How long a caller waits for the outcome of its job. Some clients time out after five seconds,
-   * and would then send it again.
+   * and would then send the job again.
    */
   private static final long RESPONSE_TIMEOUT_MS = 3_000;
 

@@ -79,7 +79,7 @@ final class TelegramApi {
       case "setmessagereaction" -> setMessageReaction(given);
       case "deletewebhook", "setwebhook" -> deleteWebhook(given);
       case "setmycommands" -> true;
-      // Not 404, which python-telegram-bot reports as an invalid token.
+      // Responds with 400, since python-telegram-bot reports a 404 as an invalid token.
       default ->
           throw CallRefused.badRequest("unsupported method " + method + ". " + Gateway.GUIDE);
     };

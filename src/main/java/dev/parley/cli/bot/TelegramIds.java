@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps users, groups and messages to the numeric ids of Telegram's API. The methods block.
  *
- * <p>Bot programs authorize users by number, so it is derived with the bot's private key. Nobody
- * can brute-force an address with a given number, and numbers survive a loss of the storage.
+ * <p>Bot programs authorize users by number, so the number is derived with the bot's private key.
+ * Nobody can brute-force an address with a given number, and numbers survive a loss of the storage.
  */
 final class TelegramIds {
 

@@ -25,7 +25,7 @@ final class Updates {
 
   /**
    * @param record the id of the text, the edit or the vote
-   * @param file which of the text's files it is about; Telegram has one in each message
+   * @param file which of the text's files the update is about; Telegram has one in each message
    */
   record Update(int id, Recipient chat, Hash record, int file) {}
 

@@ -62,7 +62,7 @@ final class Webhook {
     Webhook message = new Webhook();
     message.addBlocks(payload);
     if (message.lines.isEmpty()) {
-      // If a Slack payload has blocks, its text is only a fallback for them.
+      // Uses a Slack payload's text only as a fallback for its blocks.
       message.add(payload.getValue("text"));
     }
     objects(payload, "attachments").forEach(message::addAttachment);

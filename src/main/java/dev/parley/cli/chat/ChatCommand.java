@@ -104,7 +104,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
         .forEach(group -> err().println(ListedGroupText.joined(group)));
   }
 
-  /** Connects as the key file's user. */
   BlockingClient open() {
     return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }

@@ -48,9 +48,9 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
     JsonObject json = RecordJson.message(ChatMessages.read(message).message());
-    // A repeat has the id and the HLC timestamp of its first attempt.
+    // Reports a repeat under the id and the HLC timestamp of its first attempt.
     json.put("msg_id", message.id().toHex()).put("hlc", Long.toString(message.hlc()));
-    // A message that 1.0.0-rc.1 restored from an archive has zeros in the place of its signature.
+    // Omits the all-zero signature of a message that 1.0.0-rc.1 restored from an archive.
     if (json.getString("sig").matches("0+")) {
       List.of("origin", "sig", "sig_version").forEach(json::remove);
     }

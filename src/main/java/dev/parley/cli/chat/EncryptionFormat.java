@@ -64,7 +64,6 @@ final class EncryptionFormat {
     return remarks;
   }
 
-  /** Adds the encryption state to a message's JSON. */
   static JsonObject put(JsonObject json, Protection protection) {
     if (protection instanceof Protection.Unreadable unreadable) {
       return json.put("encryption", "unreadable").put("reason", unreadable.reason().toString());

@@ -137,7 +137,7 @@ final class LineChat implements Outbox.Listener {
   private void execute(String line) {
     try {
       if (line.contains("\n")) {
-        // A pasted text is never a command.
+        // Sends a multi-line paste as a text, even if it starts with a slash.
         send(line, null);
       } else if (line.startsWith("//")) {
         send(line.substring(1), null);

@@ -11,9 +11,6 @@ final class PageOptions {
   private final Argument<Integer> limit;
   private final Argument<@Nullable String> after;
 
-  /**
-   * @param items what the list holds, for the help
-   */
   PageOptions(Command command, String items) {
     limit =
         command

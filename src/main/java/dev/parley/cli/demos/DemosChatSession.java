@@ -30,9 +30,7 @@ final class DemosChatSession implements Callable<Integer> {
   private final AtomicReference<@Nullable String> current;
   private volatile boolean over;
 
-  /**
-   * @param current the recipient
-   */
+  /** @param current holds the recipient of typed lines */
   DemosChatSession(
       DemosLink<SignalingClient> link,
       AtomicReference<@Nullable String> current,

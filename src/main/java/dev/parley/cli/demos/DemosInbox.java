@@ -30,7 +30,6 @@ final class DemosInbox {
   /** The minimum disk space that a file is assumed to occupy. */
   private static final long BLOCK = 4_096;
 
-  /** A stored message. */
   record Kept(Path file, JsonObject message) {
 
     void remove() {

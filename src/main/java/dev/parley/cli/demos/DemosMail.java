@@ -47,13 +47,12 @@ final class DemosMail {
       inbox.keep(message);
       output.wake();
     } catch (IOException e) {
-      // It is better to show the message out of order than to lose it.
+      // Prints a message that cannot be stored, since showing it out of order beats losing it.
       output.say(format.apply(message));
     }
     return null;
   }
 
-  /** Stops showing messages. */
   void end() {
     output.end();
   }

@@ -27,13 +27,11 @@ final class DemosOutput {
   private static final int MAX_LINES = 1_024;
   private static final long LOCK_TIMEOUT_MS = 1_000;
 
-  /** A line of output, as text and as JSON. */
   record Line(String text, JsonObject json) {}
 
   /**
    * A queued line.
-   *
-   * @param done completes when it was printed; null for notices
+   * @param done completes when the line was printed; null for notices
    */
   private record Queued(@Nullable Line line, @Nullable Promise<Void> done) {}
 

@@ -33,7 +33,6 @@ final class DemosSeed {
     return file.get();
   }
 
-  /** The file with the keys of peers. */
   Path peersPath() {
     return path().resolveSibling(path().getFileName() + ".peers");
   }

@@ -50,12 +50,10 @@ final class DirectInput {
     return "!! " + Printable.of(text);
   }
 
-  /** The goodbye at the end of a session. */
   String farewell() {
     return nickname.leaves();
   }
 
-  /** Sets the session for commands. */
   void switchTo(@Nullable DirectSession session) {
     this.session = session;
     proven = null;

@@ -35,7 +35,7 @@ public final class ListenCommand extends Command implements Callable<Integer> {
     HostPort where = flags.address(address.get());
     Nickname nickname = flags.nickname();
     DirectOptions chosen = flags.options();
-    // One session at a time, since there is one terminal.
+    // Allows one session at a time, since there is one terminal.
     DirectOptions options = chosen.withLimits(chosen.limits().withSessions(1));
     Vertx vertx = Await.vertx();
     try (LineConsole screen = flags.screen()) {

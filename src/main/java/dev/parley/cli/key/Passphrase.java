@@ -28,7 +28,6 @@ final class Passphrase {
     this.file = file;
   }
 
-  /** The passphrase of an existing file. */
   char[] existing() {
     return provided().or(() -> terminal.secret("Passphrase: ")).orElseThrow(this::noTerminal);
   }

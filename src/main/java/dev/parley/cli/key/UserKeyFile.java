@@ -111,7 +111,6 @@ public final class UserKeyFile {
     return account;
   }
 
-  /** Returns the storage of the account, with its internal parts. */
   public ChatStorageImpl storage() {
     return ChatStorageImpl.of(account().storage());
   }

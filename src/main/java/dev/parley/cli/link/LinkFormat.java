@@ -87,7 +87,6 @@ public final class LinkFormat {
     return lines;
   }
 
-  /** An address with its user's name. */
   public static String user(Address address, @Nullable String name) {
     return name == null ? address.toString() : address + "  " + Printable.quoted(name);
   }

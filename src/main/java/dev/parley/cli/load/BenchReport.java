@@ -79,7 +79,6 @@ public record BenchReport(
     }
   }
 
-  /** Prints the report as text. */
   public void print(PrintWriter out) {
     out.println("machine      " + BenchMachine.here());
     out.println("command      " + command);
@@ -100,7 +99,6 @@ public record BenchReport(
         .formatted(mode, plan.connections(), target.usesTls() ? "over" : "without");
   }
 
-  /** Returns the report as JSON, for scripts. */
   public JsonObject json() {
     BenchMachine machine = BenchMachine.here();
     return new JsonObject()

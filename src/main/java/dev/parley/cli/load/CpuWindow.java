@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /**
  * Measures CPU time per request, between the first and the last sample. Both numbers are sampled at
- * the same moments, so work outside of the window doesn't count.
+ * the same moments, so work outside of the window is excluded.
  */
 public final class CpuWindow {
 

@@ -27,7 +27,6 @@ public record LoadPlan(
     int prefill,
     long seed) {
 
-  /** The workload of a load test. */
   public enum Mode {
     /** Sends messages between random users. */
     WRITES,

@@ -128,7 +128,6 @@ public record LoadReport(
     peakKib.ifPresent(value -> json.put("node_peak_rss_kib", value));
   }
 
-  /** Whether the run hit the node's rate limits. */
   public boolean rateLimited() {
     return statuses.containsKey(TOO_MANY_REQUESTS);
   }

@@ -27,9 +27,6 @@ public final class LoadRun {
   private final RequestBytes requests;
   private int leadInSeconds;
 
-  /**
-   * @param progress receives progress messages
-   */
   public LoadRun(LoadPlan plan, LoadTarget target, PrintWriter progress) {
     this.plan = plan;
     this.target = target;
@@ -93,7 +90,7 @@ public final class LoadRun {
       recorder.measure(from, to);
       loop.run(start, to, rate, sample);
     }
-    // Closing the loop has counted the requests in flight as unanswered.
+    // Builds the report after closing the loop, which counts the requests in flight as unanswered.
     return LoadReport.of(recorder, seconds, node, self);
   }
 
@@ -202,7 +199,10 @@ public final class LoadRun {
     return (one(chat) + distance) % users.count();
   }
 
-  /** Two runs must not send the same messages, so time is part of the seed. */
+  /**
+   * Creates a random generator whose seed includes the time, so that two runs send different
+   * messages.
+   */
   private static SplittableRandom random(long index) {
     return new SplittableRandom(System.nanoTime() ^ index * 0x9e3779b97f4a7c15L);
   }

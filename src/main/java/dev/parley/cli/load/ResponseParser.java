@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResponseParser {
 
-  /** Receives each parsed response. */
   interface Sink {
     /** Receives one response. The error code is empty unless the body is an API error. */
     void answered(int status, String errorCode, long bodyBytes);

@@ -121,7 +121,7 @@ final class RemoveCommand extends Command implements Runnable {
     }
   }
 
-  /** Removes a person or a node; returns the people who were removed with it. */
+  /** Removes a person or a node; returns the people who were removed as well. */
   private List<Address> remove(Session session, Address target, List<Address> alsoRemoved) {
     List<Address> invitees = removeInvitees.get() ? removeInvitees(session, target) : List.of();
     if (!removeInvitees.get()) {
@@ -144,8 +144,8 @@ final class RemoveCommand extends Command implements Runnable {
   }
 
   /**
-   * Revokes a link, or handles a target that is already removed. Returns the people removed with
-   * it.
+   * Revokes a link, or handles a target that is already removed. Returns the people removed as
+   * well.
    */
   private List<Address> revoke(Session session, Address target) {
     Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);

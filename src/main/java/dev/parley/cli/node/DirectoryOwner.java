@@ -68,8 +68,7 @@ final class DirectoryOwner {
 
   /**
    * Runs the command again as the owner, and returns its exit code.
-   *
-   * @param input its standard input
+   * @param input the command's standard input
    * @param omitted options that are not passed on
    */
   int run(Command command, Redirect input, String... omitted)

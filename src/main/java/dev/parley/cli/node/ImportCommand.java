@@ -70,7 +70,7 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(settings);
     try (InputStream in = from.get() == null ? System.in : Files.newInputStream(from.get())) {
       if (owner.isPresent()) {
-        // Root opens the file, which the owner may not be allowed to read.
+        // Opens the file as root, since the data directory's owner may not be allowed to read it.
         Redirect input = from.get() == null ? Redirect.INHERIT : Redirect.from(from.get().toFile());
         return owner.get().run(this, input, FROM);
       }

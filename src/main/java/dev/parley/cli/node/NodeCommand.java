@@ -250,7 +250,8 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     VertxOptions options =
         new VertxOptions()
             .setPreferNativeTransport(true)
-            // Vert.x's file cache isn't needed, and would use the temporary directory.
+            // Disables Vert.x's file cache, which isn't needed and would use the temporary
+            // directory.
             .setFileSystemOptions(
                 new FileSystemOptions()
                     .setFileCachingEnabled(false)

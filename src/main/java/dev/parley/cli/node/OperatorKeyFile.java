@@ -65,7 +65,6 @@ final class OperatorKeyFile {
     return data.named();
   }
 
-  /** The data directory, or its default. */
   Path directory() {
     return data.path();
   }

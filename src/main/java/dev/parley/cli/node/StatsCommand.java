@@ -124,7 +124,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     StoreInspection inspection = StoreInspection.of(options);
     FileInspection files = new FileInspection(FileDirectory.in(data));
     Usage usage = files.usage();
-    // A damaged database may not be able to list its files.
+    // Skips counting the missing bytes, if the database may be too damaged to list its files.
     long missing = inspection.stats().warnings().isEmpty() ? files.missingBytes(options) : -1;
     JsonObject ofFiles = new JsonObject().put("count", usage.files()).put("bytes", usage.bytes());
     ofFiles.put("held_bytes", usage.heldBytes());

@@ -14,7 +14,7 @@ import picocli.CommandLine.ScopeType;
 /** An option or a positional parameter of a {@link Command}, and its value after parsing. */
 public final class Argument<T extends @Nullable Object> implements Supplier<T> {
 
-  /** Exactly one of the two builders is null. */
+  /** The builder of an option; null exactly if this argument is a positional parameter. */
   private final OptionSpec.@Nullable Builder option;
 
   private final PositionalParamSpec.@Nullable Builder parameter;
@@ -56,7 +56,6 @@ public final class Argument<T extends @Nullable Object> implements Supplier<T> {
     return this;
   }
 
-  /** Sets the parser of the value. */
   public Argument<T> parsedBy(Function<String, T> parse) {
     if (option == null) {
       requireNonNull(parameter).converters(new Converter<>(parse));

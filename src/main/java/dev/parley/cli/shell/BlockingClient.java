@@ -35,7 +35,7 @@ public final class BlockingClient implements AutoCloseable {
   private final ParleyClientImpl client;
   private final EncryptedClient encrypted;
 
-  /** Only a command that chats has a chat client. */
+  /** The chat client, which only commands that chat have. */
   private final @Nullable ChatClientImpl chat;
 
   private @Nullable PrintWriter err;

@@ -17,7 +17,6 @@ public final class BlockingEvents implements AutoCloseable {
     this.stream = stream.pause().exceptionHandler(next::add).handler(next::add);
   }
 
-  /** Waits for the next event. */
   public ChatEvent next() throws InterruptedException {
     stream.fetch(1);
     Object taken = next.take();

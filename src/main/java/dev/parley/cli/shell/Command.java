@@ -45,7 +45,6 @@ public abstract class Command {
     spec.usageMessage().description(description);
   }
 
-  /** Declares an option without a value. */
   public final Argument<Boolean> flag(String name, String... help) {
     return flag(OptionSpec.builder(name).description(help));
   }
@@ -162,7 +161,6 @@ public abstract class Command {
     }
   }
 
-  /** Picocli's model of this command. */
   public final CommandSpec spec() {
     return spec;
   }

@@ -14,7 +14,6 @@ public final class DataDirectory {
   private final Argument<@Nullable Path> option;
   private @Nullable DataSettings settings;
 
-  /** Declares the {@code --data} option on a command. */
   public DataDirectory(Command command) {
     this(command, command.option("--data", "DIR", Path.class, HELP));
   }

@@ -38,7 +38,7 @@ final class LineEditor implements LineConsole {
     this.terminal = terminal;
     this.splitsPaste = splitsPaste;
     if (terminal.getWidth() == 0) {
-      // Without a known size, JLine would show only dots.
+      // Assumes 80 × 24 if the size is unknown, since JLine would otherwise show only dots.
       terminal.setSize(new Size(80, 24));
     }
     this.reader =

@@ -96,13 +96,13 @@ public final class Logging {
   /** Raises the log level of noisy libraries. */
   private static void silenceLibraries(LoggerContext context, Level level) {
     if (level.isGreaterOrEqual(Level.INFO)) {
-      // Infinispan warns of data loss whenever a cluster member dies, but it stores only event bus
-      // routes.
+      // Silences Infinispan, which warns of data loss whenever a cluster member dies, but stores
+      // only event bus routes.
       context.getLogger("org.infinispan").setLevel(Level.ERROR);
       context.getLogger("org.infinispan.CLUSTER").setLevel(Level.OFF);
       context.getLogger("org.jboss").setLevel(Level.WARN);
       context.getLogger("org.jgroups").setLevel(Level.WARN);
-      // BlockedThreads replaces Vert.x's own blocked-thread warnings.
+      // Turns off Vert.x's blocked-thread warnings, which BlockedThreads replaces.
       context.getLogger("io.vertx.core.internal.threadchecker").setLevel(Level.OFF);
       context.getLogger("io.vertx.core.impl.BlockedThreadChecker").setLevel(Level.OFF);
     }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StandardOutput extends OutputStream {
 
-  /** Writing to standard output has failed. */
   public static final class Broken extends RuntimeException {
 
     private static final long serialVersionUID = 1;

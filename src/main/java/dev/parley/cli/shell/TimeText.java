@@ -24,7 +24,7 @@ public final class TimeText {
   }
 
   public static String of(DateTimeFormatter form, Instant time) {
-    // ZoneId.systemDefault() would read Java's time zone database a second time.
+    // Avoids ZoneId.systemDefault(), which would read Java's time zone database a second time.
     return form.format(localTime(time, TimeZone.getDefault()));
   }
 

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 @Stable
 public final class Account {
 
-  /** The environment variable with the passphrase. */
   public static final String PASSPHRASE_VARIABLE = "PARLEY_PASSPHRASE";
 
   private static final String SECRET = "parley";
@@ -52,7 +51,7 @@ public final class Account {
 
   private volatile @Nullable Object node;
 
-  /** Opened lazily. */
+  /** The device's storage, which is opened lazily. */
   private @Nullable ChatStorage storage;
 
   private Account(Path file, byte[] content, SigningKey key) {
@@ -160,7 +159,10 @@ public final class Account {
     return storage;
   }
 
-  /** Tolerates a read-only key file, because the database also holds the secret. */
+  /**
+   * Writes the encrypted secret to the key file. Tolerates a read-only file, because the database
+   * also holds the secret.
+   */
   private void saveSecret(JsonObject copy) {
     try {
       write(SECRET, copy);
@@ -170,7 +172,10 @@ public final class Account {
     }
   }
 
-  /** Uses a separate lock, because the storage calls this method while holding its own. */
+  /**
+   * Updates a field of the key file. Uses a separate lock, because the storage calls this method
+   * while holding its own.
+   */
   private void write(String field, Object value) throws IOException {
     synchronized (opened) {
       replace(field, value);
@@ -204,7 +209,7 @@ public final class Account {
         return json;
       }
     } catch (DecodeException e) {
-      // Reported below, without quoting the file's content.
+      // The parse error is reported below, without quoting the file's content.
     }
     throw new InvalidKey("a wallet is a JSON object, this is not");
   }

@@ -132,7 +132,8 @@ final class Backfill {
             .collect(Collectors.toSet());
     requests.removeAll(new CoMemberChats(reader.client).among(requests));
     return rows.stream()
-        // The user's own dialog may contain nothing but device-to-device messages.
+        // Skips the user's own dialog unless it is accepted, since it may contain only
+        // device-to-device messages.
         .filter(
             row ->
                 !plain.address().equals(row.peer())

@@ -62,7 +62,6 @@ public interface ChatClient {
     return ChatClientImpl.of(client, storage);
   }
 
-  /** Returns the user's address. */
   Address address();
 
   /** Creates and changes groups and channels. */
@@ -86,10 +85,9 @@ public interface ChatClient {
   /**
    * Sends a text, files or both. To keep the order of messages, wait for each before the next. The
    * message gets the chat's {@link #timer}.
-   *
    * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key (see
-   *     {@link Outgoing#unencrypted}), and with {@link MissingKeysException} if this device lacks
-   *     the user's keys
+   * {@link Outgoing#unencrypted}), and with {@link MissingKeysException} if this device does not
+   * have the user's keys
    */
   Future<Sent> send(Recipient to, Outgoing message);
 
@@ -100,20 +98,19 @@ public interface ChatClient {
   Future<Sent> send(Recipient to, Content content);
 
   /**
-   * Reacts to a message. It replaces the user's earlier reaction to it.
-   *
+   * Reacts to a message. The reaction replaces the user's earlier one.
    * @param emoji one emoji, or empty to retract the reaction
    * @return fails with {@link RefusedException} if the {@link #message} is not found, or if other
-   *     clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
+   * clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
   Future<Sent> react(Recipient chat, Hash id, String emoji);
 
   /**
-   * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. It replaces the user's earlier vote.
-   *
+   * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. The vote replaces the user's earlier
+   * one.
    * @param options the indexes of the chosen options, from 0; none retracts the vote
    * @return fails with {@link RefusedException} if the {@link #message} is not found or is no poll,
-   *     and with {@link Malformed} if the poll does not allow these options
+   * and with {@link Malformed} if the poll does not allow these options
    */
   Future<Sent> vote(Recipient chat, Hash id, List<Integer> options);
 
@@ -236,9 +233,8 @@ public interface ChatClient {
   Future<Void> fetchAll();
 
   /**
-   * Searches the stored messages of all chats, without those of blocked users. It makes no request.
-   * An edited message is found by its latest words.
-   *
+   * Searches the stored messages of all chats, without those of blocked users. Makes no request. An
+   * edited message is found by its latest words.
    * @param words a message must contain all of them, ignoring case and accents
    */
   Future<ChatPage> search(String words, MessageFilter filter);
@@ -280,8 +276,7 @@ public interface ChatClient {
 
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
-   *
-   * @return fails with {@link Malformed} if it has control or invisible characters
+   * @return fails with {@link Malformed} if the name has control or invisible characters
    */
   Future<Void> setName(String name);
 
@@ -296,9 +291,8 @@ public interface ChatClient {
 
   /**
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
-   *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link Malformed} if it is not
+   * @return fails with {@link Malformed} if the file is not such a picture
    */
   Future<Void> setPicture(byte[] file);
 
@@ -326,8 +320,8 @@ public interface ChatClient {
   Future<Receipt> unpin(Hash group, Hash id);
 
   /**
-   * Returns the pinned messages of a group, the newest pin first. It fetches those that the device
-   * lacks, and leaves out those that are gone or unreadable.
+   * Returns the pinned messages of a group, the newest pin first. Fetches those that the device is
+   * missing, and omits those that are gone or unreadable.
    */
   Future<List<ChatMessage>> pinned(Hash group);
 

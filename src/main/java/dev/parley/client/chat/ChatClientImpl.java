@@ -662,7 +662,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.run(
         () -> {
           List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
-          // The user may have been blocked under an earlier signing key.
+          // Also unblocks the user's earlier signing keys, whose blocks extend to their successors.
           keys.removeIf(one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
           keys.add(user);
           await(devices.setBlocked(keys, false));

@@ -147,7 +147,7 @@ final class ChatFeed {
     if (!mustPropagate(failure)) {
       return false;
     }
-    // The HTTP layer may already have exhausted its own retries.
+    // Allows no further attempt if the HTTP layer has already exhausted its own retries.
     int allowed =
         Retries.wasGivenUp(failure) ? 1 : givenUp.containsKey(chat) ? 2 : Retries.MAX_FAILURES;
     if (!await(client.plain().isServed()) || ++failures < allowed) {
@@ -256,7 +256,7 @@ final class ChatFeed {
     } else if (event instanceof GroupChangeImpl it && !it.isOfNetwork()) {
       Recipient group = new Recipient.Group(it.op().chat());
       if (it.op().target().equals(self)) {
-        // A new membership has to be accepted again.
+        // Clears the cached acceptance, since a new membership has to be accepted again.
         accepted.remove(group);
       }
       return blocking.hides(it.op()) || isHiddenGroup(group, it.op().author(), blocking);

@@ -187,7 +187,9 @@ public final class ChatMessage implements Comparable<ChatMessage> {
     return timeOrNull(view.disappearsAt());
   }
 
-  /** Returns whether its author's previous message is missing: the node does not list it. */
+  /**
+   * Returns whether the author's previous message is missing, because the node does not list it.
+   */
   public boolean missingBefore() {
     return missing() != null;
   }
@@ -221,7 +223,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
 
   /** Returns whether this message is visible to users, as opposed to a control message. */
   public boolean isShown() {
-    // A group's timer is in its ops.
+    // Hides a timer message in a group, since only ops set a group's timer.
     boolean isMisplaced = content() instanceof Content.Timer && chat instanceof Recipient.Group;
     return !read.isSilent() && !isMisplaced;
   }

@@ -68,7 +68,6 @@ final class ChatReader {
     return client.plain().nowMs();
   }
 
-  /** Returns a view of the store's current state. */
   StoreView view() {
     return view(blocking());
   }

@@ -139,7 +139,7 @@ final class ChatWriter {
     if (Retries.isTemporary(failure)) {
       throw failure;
     }
-    // The node may have been restored in the meantime.
+    // Checks again, since the node may have been restored from a backup in the meantime.
     return history.has(to.chat(self), id) || await(client.plain().isStored(id));
   }
 
@@ -156,7 +156,8 @@ final class ChatWriter {
               message.files(),
               text,
               message.isEncrypted(),
-              // The upload may complete on an event loop, where sending must not block.
+              // Sends in a new procedure, since sending blocks and the upload may complete on an
+              // event loop.
               uploaded ->
                   client
                       .plain()
@@ -178,7 +179,8 @@ final class ChatWriter {
       try {
         Sent sent = attempt(to, text, how, attempts);
         if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
-          // The note-to-self dialog appears in the chat list once it has a message.
+          // Accepts the note-to-self dialog, so that it appears in the chat list once it has a
+          // message.
           accept(to);
         }
         return sent;
@@ -235,7 +237,10 @@ final class ChatWriter {
         && !state.requireGroup().mayWrite(state.membership(self).role());
   }
 
-  /** Returns null if the timer must come from the group ops that the text is encrypted for. */
+  /**
+   * Returns the timer for a text; null if the timer must come from the group ops that the text is
+   * encrypted for.
+   */
   private @Nullable Duration knownTimer(Recipient to, Content.Text text, Outgoing how) {
     if (!text.timer().isZero()) {
       return text.timer();
@@ -290,9 +295,8 @@ final class ChatWriter {
 
   /**
    * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
-   *
    * @return null if an earlier attempt has arrived
-   * @throws RefusedException if other clients would ignore it
+   * @throws RefusedException if other clients would ignore the change
    */
   @Nullable Sent change(Recipient chat, Content change, Attempts attempts) {
     Consumer<Message> check = record -> attempts.signed(change, Repeats.Attempt.of(record));
@@ -302,7 +306,7 @@ final class ChatWriter {
           change.targets().stream().distinct().map(id -> deletable(chat, id, attempts)).toList(),
           check);
     } else if (attempts.first != null && hasArrived(chat, attempts.first)) {
-      // A new attempt would undo what another device has changed since.
+      // Skips the retry, which would undo what another device has changed since the first attempt.
       return null;
     } else if (change instanceof Content.Timer timer) {
       return setTimer(chat, timer, check);

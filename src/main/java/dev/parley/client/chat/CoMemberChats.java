@@ -54,7 +54,8 @@ record CoMemberChats(EncryptedClient client) {
     if (!strangers.isEmpty()) {
       strangers.removeAll(
           await(NetworkClient.of(client.plain()).peopleAmong(Set.copyOf(strangers))));
-      // A chat that a co-member started stays accepted after that co-member changes keys.
+      // Treats retired keys of the network as co-members, so that a chat stays accepted after the
+      // user who started it changes keys.
       KeyChanges changes = await(client.keyChanges());
       strangers.removeIf(key -> changes.wasIn(key) && changes.isRetired(key));
     }

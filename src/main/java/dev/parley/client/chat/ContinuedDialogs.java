@@ -36,7 +36,7 @@ final class ContinuedDialogs {
     }
   }
 
-  /** Whether the user has accepted this new key. It blocks. */
+  /** Whether the user has accepted this new key. Blocks. */
   boolean contains(NewKey change) {
     return keysOf(change.key(), accepted()).contains(change.old());
   }
@@ -67,15 +67,13 @@ final class ContinuedDialogs {
     return keys;
   }
 
-  /**
-   * A chat, and then the dialogs with the earlier keys of its peer, the latest first. It blocks.
-   */
+  /** A chat, and then the dialogs with the earlier keys of its peer, the latest first. Blocks. */
   List<Recipient> partsOf(Recipient chat) {
     if (!(chat instanceof Recipient.Peer peer)
         || !map.read().newKeys().containsValue(peer.address())) {
       return List.of(chat);
     }
-    // Another device may have accepted a key of which this one has not heard yet.
+    // Refreshes the roster, since another device may have accepted a key that is unknown here.
     await(client.keyChanges().otherwiseEmpty());
     return keysOf(peer.address(), accepted()).stream().<Recipient>map(Recipient.Peer::new).toList();
   }

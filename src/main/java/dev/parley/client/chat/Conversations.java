@@ -98,7 +98,8 @@ final class Conversations {
   private void fetch(Listing listing, InboxFilter only, boolean isFirstPage) {
     reader.prepare();
     listing.fetch(only, only == InboxFilter.REQUESTS && isFirstPage ? LATEST_REQUESTS : MAX_CHATS);
-    // A node that has deleted all of the user's messages lists a contact as a request.
+    // Also fetches the message requests if an accepted chat is missing: a node that has deleted all
+    // of the user's messages lists a contact as a request.
     if (only == InboxFilter.ACCEPTED
         && sorted(only).stream().anyMatch(one -> !listing.has(one.chat.recipient))) {
       listing.fetch(InboxFilter.REQUESTS, LATEST_REQUESTS);
@@ -197,11 +198,12 @@ final class Conversations {
     Recipient with = positioned.chat.recipient;
     StoredChat chat = storage.chats().get(with);
     Conversation row = view.row(chat);
-    // The user's own dialog may contain nothing but device-to-device messages.
+    // Hides the user's own dialog while it contains only device-to-device messages.
     boolean hasNoNotes =
         self.equals(row.peer()) && row.last() == null && !settings.isAccepted(with, 0);
     GroupState group = view.facts(with).group();
-    // A restored node may still list a group although the local ops show that the user was removed.
+    // Checks the local ops too, since a restored node may still list a group from which the user
+    // was removed.
     if (chat.isRemoved
         || group != null && !group.membership(self).isMember()
         || hasNoNotes

@@ -66,7 +66,8 @@ final class Homoglyphs {
         .replaceAll(INVISIBLE, "")
         // Strips trailing punctuation, which is easy to overlook.
         .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1")
-        // The Greek capital looks like a Y, but its small letter like a u.
+        // Maps the Greek capital upsilon to Y before lowercasing, which would make it look like a
+        // u.
         .replace('Υ', 'Y')
         .toLowerCase(Locale.ROOT)
         .codePoints()

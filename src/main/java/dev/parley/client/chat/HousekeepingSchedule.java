@@ -57,7 +57,9 @@ final class HousekeepingSchedule {
     return client.plain().procedures().start(() -> runRound(nowMs)).otherwiseEmpty();
   }
 
-  /** A clock that was set back makes a round due too. */
+  /**
+   * Whether a housekeeping round is due: the clock has moved by a period, forwards or backwards.
+   */
   private static boolean isDue(long lastMs, long nowMs) {
     return Math.abs(nowMs - lastMs) >= PERIOD_MS;
   }
@@ -78,8 +80,8 @@ final class HousekeepingSchedule {
         run(chat);
       }
     }
-    // Recorded only on success, so that the next process repeats a round that could not reach the
-    // node.
+    // Stores the time only on success, so that the next process repeats a round that could not
+    // reach the node.
     stored.update(old -> encode(nowMs));
   }
 

@@ -178,7 +178,8 @@ public final class KeyChangeClient {
         steps.add(Change.add(change.key(), role));
       }
     }
-    // An admin who has left can still sign authorized ops, until a more senior admin signs any op.
+    // Checks whether the old key still needs a terminator: an admin who has left can sign
+    // authorized ops until a more senior admin signs any op.
     boolean terminatesAuthority =
         old.grants().stream()
             .anyMatch(

@@ -41,17 +41,20 @@ public interface Outbox {
    */
   interface Listener {
 
-    /** The entry failed permanently, for example because the user was removed from its group. */
+    /**
+     * Called when an entry has failed permanently, for example because the user was removed from
+     * its group.
+     */
     void rejected(Entry entry, Throwable cause);
 
     /**
-     * Returns a node has committed a text under this message id, or a change, for which the id is
-     * null.
+     * Called when a node has committed an entry. The message id is null if the entry is a change.
      */
     default void sent(Entry entry, @Nullable Hash messageId) {}
 
     /**
-     * Returns an attempt failed and will be retried, or the entry was added behind one that failed.
+     * Called when an attempt has failed and will be retried, or the entry was added behind one that
+     * failed.
      */
     default void delayed(Entry entry, Throwable cause) {}
   }
@@ -84,8 +87,8 @@ public interface Outbox {
   /**
    * Queues a message. A file that was given as a path must stay there until it is sent; other files
    * are copied into the storage. To keep the order of messages, wait for each call before the next.
-   *
-   * @return completes when the entry is stored; fails with {@link FullException} if it does not fit
+   * @return completes when the entry is stored; fails with {@link FullException} if the outbox is
+   * full
    */
   Future<Entry> add(Recipient chat, Outgoing message);
 

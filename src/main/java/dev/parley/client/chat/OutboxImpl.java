@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 /** Implements {@link Outbox}, and adds the methods that only Parley itself uses. */
 public final class OutboxImpl implements Outbox {
 
-  /** Limits the threads, and the files that are in memory at the same time. */
+  /** The maximum number of concurrent sends, which bounds the threads and the files in memory. */
   private static final int MAX_CONCURRENT_SENDS = 2;
 
   private static final Backoff BACKOFF = new Backoff(250, 15_000);
@@ -126,8 +126,7 @@ public final class OutboxImpl implements Outbox {
   }
 
   /**
-   * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. It blocks.
-   *
+   * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. Blocks.
    * @param journal the job's signed attempt; empty if it has none
    */
   public void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {
@@ -159,7 +158,7 @@ public final class OutboxImpl implements Outbox {
       delays.clear();
       dispatch();
     }
-    // Another process may have queued entries in the meantime.
+    // Reloads the queues, since another process may have added entries in the meantime.
     return start();
   }
 
@@ -190,7 +189,7 @@ public final class OutboxImpl implements Outbox {
   }
 
   private void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
-    // The handlers of flush() must not run under the lock.
+    // Completes the promise of flush() here, so that its handlers run outside the lock.
     advance(chat, hadEntry).ifPresent(Promise::complete);
   }
 
@@ -202,7 +201,7 @@ public final class OutboxImpl implements Outbox {
       Recipient chat, AsyncResult<Boolean> hadEntry) {
     sending.remove(chat);
     if (hadEntry.succeeded()) {
-      // An entry that was added during a delay has not been scheduled.
+      // Reschedules a delayed chat, since an entry added during the delay has not been scheduled.
       boolean wasDelayed = delays.remove(chat) != null;
       if (wasDelayed || hadEntry.result()) {
         ready.add(chat);

@@ -160,7 +160,7 @@ final class OutboxSender {
     if (failure instanceof ClosedException || Thread.currentThread().isInterrupted()) {
       throw failure;
     } else if (!store.isFirst(item)) {
-      // The entry was cancelled, or sent by another program.
+      // Ignores the failure of an entry that was cancelled, or sent by another program.
       return;
     } else if (isTransient(item.entry().chat(), failure)) {
       listener.delayed(item.entry(), failure);

@@ -56,10 +56,9 @@ final class OutboxStore {
   /** The placeholder path of an attachment whose content was copied into the storage. */
   private static final String NO_PATH = "";
 
-  /** Vert.x's default codec initializes all of Jackson, which is slow. */
+  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
   private static final JacksonCodec JSON = new JacksonCodec();
 
-  /** An entry as it is stored. */
   record Item(Recipient chat, long sequence, JsonObject json) {
 
     Entry entry() {
@@ -149,7 +148,10 @@ final class OutboxStore {
     return entry;
   }
 
-  /** One chat may fill half of the outbox, so that it cannot starve the others. */
+  /**
+   * Throws unless the outbox has room for an entry. One chat may fill only half of the outbox, so
+   * that no chat can starve the others.
+   */
   private void requireRoom(Recipient chat, long bytes) {
     Map<Recipient, Queue> all = queues();
     Queue own = all.getOrDefault(chat, Queue.EMPTY);
@@ -254,8 +256,7 @@ final class OutboxStore {
 
   /**
    * Records the attempt that is about to be sent.
-   *
-   * @param content as it was signed, with the ids and keys of its files
+   * @param content the signed content, with the ids and keys of its files
    * @return false if the entry is gone, or has another attempt than the expected one
    */
   boolean compareAndSetAttempt(

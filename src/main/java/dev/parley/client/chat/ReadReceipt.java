@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The peer of a dialog has read a message.
- *
- * @param time when it was read; known only for the message at the peer's read position
+ * @param time when the message was read; known only for the message at the peer's read position
  */
 public record ReadReceipt(@Nullable Instant time) {
 

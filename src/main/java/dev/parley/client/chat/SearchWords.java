@@ -29,7 +29,6 @@ record SearchWords(List<String> folded) {
     return new SearchWords(folded);
   }
 
-  /** Whether a text contains all words. */
   boolean areIn(String words) {
     String text = fold(words);
     for (String word : folded) {
@@ -46,7 +45,7 @@ record SearchWords(List<String> folded) {
    * words; if the text gets too long, its end is cut off.
    */
   private static String fold(String text) {
-    // Normalizing sorts each run of marks, which takes quadratic time.
+    // Strips combining marks first, since normalization sorts each run of them in quadratic time.
     String decomposed =
         Normalizer.normalize(MARKS.matcher(text).replaceAll(""), Normalizer.Form.NFKD);
     String folded = MARKS.matcher(decomposed).replaceAll("").toUpperCase(Locale.ROOT);

@@ -290,7 +290,7 @@ final class StoreView {
   /** Whether a change has an effect, or may have one when its target arrives. */
   boolean mayApply(Recipient chat, Posted change) {
     if (change.content() instanceof Content.Response) {
-      // This version interprets only votes.
+      // Ignores responses other than votes, which this version does not interpret.
       return false;
     }
     // Avoids loading all other votes for each vote, which would take quadratic time.
@@ -349,7 +349,6 @@ final class StoreView {
             && settings.isAccepted(chat.recipient, joined(chat.recipient));
   }
 
-  /** The row of a chat in the list of conversations. */
   Conversation row(StoredChat chat) {
     Recipient with = chat.recipient;
     GroupState group = facts(with).group();

@@ -74,7 +74,6 @@ public record AttachmentImpl(
     name = clean(shortened(clean(name)));
   }
 
-  /** A file without a thumbnail. */
   public AttachmentImpl(
       Bytes key,
       Hash id,

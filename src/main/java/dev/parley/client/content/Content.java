@@ -53,7 +53,7 @@ public sealed interface Content {
     private final int number;
     private final Use use;
 
-    /** Returns empty for malformed fields. */
+    /** Parses content of this type, and returns empty for malformed fields. */
     private final Function<Draft, Optional<Content>> parser;
 
     Type(int number, Use use, Function<Draft, Optional<Content>> parser) {
@@ -202,7 +202,8 @@ public sealed interface Content {
     }
 
     /**
-     * Returns empty if there is neither text nor a file: the message may be from a newer version.
+     * Parses a text; empty if there are neither words nor a file, since the message may be from a
+     * newer version.
      */
     private static Optional<Content> parse(Draft fields) {
       if (fields.control().isEmpty()) {
@@ -371,8 +372,7 @@ public sealed interface Content {
 
   /**
    * The author's last text in the same chat. With it, readers notice that a message is missing.
-   *
-   * @param ts its signed time, in Unix milliseconds
+   * @param ts the signed time of that text, in Unix milliseconds
    */
   record Previous(Hash id, long ts) {}
 
@@ -544,7 +544,7 @@ public sealed interface Content {
   }
 
   /**
-   * A structured answer to a text. Each author's latest one for a target, kind and sub-key counts.
+   * A structured answer to a text. Each author's latest one for a target, kind and sub-key wins.
    * This version interprets only a {@link Vote}, and stores all other responses without showing
    * them.
    */
@@ -553,7 +553,10 @@ public sealed interface Content {
     private static final int MAX_KIND = 255;
     static final int MAX_SUB_KEY_BYTES = 16;
 
-    /** What one item leaves for the sub-key and the payload. */
+    /**
+     * The maximum combined size of the sub-key and the payload, which must fit into one control
+     * item.
+     */
     private static final int MAX_BYTES = 255 - 2 - Hash.LENGTH;
 
     private final Hash target;
@@ -825,7 +828,7 @@ public sealed interface Content {
       return Type.MOVED;
     }
 
-    /** Derived from the chat id, so that the text cannot name a different group. */
+    /** Returns a text derived from the chat id, so that the text cannot name a different group. */
     @Override
     public String text() {
       return "This group goes on as " + chat;

@@ -86,7 +86,10 @@ final class ContentItems {
                     Instant.ofEpochMilli(in.getLong()), Duration.ofMinutes(in.getInt())));
   }
 
-  /** The short form of a vote takes precedence, since 1.0.0-rc.1 reads only that. */
+  /**
+   * Parses a response. The short form of a vote takes precedence, since 1.0.0-rc.1 reads only that
+   * form.
+   */
   Optional<Content.Response> response(Hash target) {
     return first(VOTE, VOTE_BYTES)
         .map(in -> shortResponse(target, in))

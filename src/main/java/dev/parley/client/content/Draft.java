@@ -29,12 +29,10 @@ public final class Draft {
     return new Draft(text, type, control, Directive.NONE);
   }
 
-  /** Creates the fields of a plain text message. */
   public static Draft text(String text) {
     return of(text, Content.Type.TEXT.number(), Bytes.EMPTY);
   }
 
-  /** Extracts the fields of a signed message. */
   public static Draft of(SignedMessage message) {
     Directive directive = message instanceof Message record ? record.directive() : Directive.NONE;
     return new Draft(message.text(), message.type(), message.control(), directive);

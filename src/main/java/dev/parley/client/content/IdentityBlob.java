@@ -155,7 +155,6 @@ public record IdentityBlob(List<Item> items) {
     return (isBot() ? EMPTY.asBot() : EMPTY).withName(name().orElse(""));
   }
 
-  /** Whether the identity declares its user to be a bot. */
   public boolean isBot() {
     return item(BOT).isPresent();
   }

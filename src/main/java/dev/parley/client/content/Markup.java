@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Stable
 public final class Markup {
 
-  /** Further mentions in a message stay plain text. */
+  /** The maximum number of mentions in a message. Further ones stay plain text. */
   public static final int MAX_MENTIONS = 64;
 
   /** Plain text. */
@@ -38,7 +38,6 @@ public final class Markup {
     return mentions.stream().anyMatch(mention -> mention.isAll() || mention.user().equals(user));
   }
 
-  /** Returns whether the text is Markdown. */
   public boolean markdown() {
     return markdown;
   }

@@ -165,9 +165,8 @@ public final class Poll {
   }
 
   /**
-   * Empty if the lines of the text are no poll.
-   *
-   * @param event it is left out if the poll cannot be one
+   * Parses a poll from the lines of a text; empty if they are not a valid poll.
+   * @param event the event's time, which is dropped if the poll cannot be an event
    */
   static Optional<Poll> parse(String text, boolean several, @Nullable Event event) {
     String[] lines = text.split("\n", MAX_OPTIONS + 2);
@@ -213,7 +212,7 @@ public final class Poll {
     return options;
   }
 
-  /** Returns whether a vote may choose more than one. */
+  /** Returns whether a vote may choose more than one option. */
   public boolean several() {
     return several;
   }

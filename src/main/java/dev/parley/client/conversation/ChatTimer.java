@@ -13,8 +13,8 @@ import java.util.Optional;
 public final class ChatTimer {
 
   /**
-   * A timer message signed further in the future is ignored until then, since no other message
-   * could supersede it.
+   * How far in the future a timer message may be signed. A later one is ignored for now, since no
+   * other message could supersede it.
    */
   private static final long MAX_AHEAD_MS = 10 * 60_000;
 

@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A verified, locally stored message, as input to the display rules. Times are Unix milliseconds.
- *
  * @param ts the signed time
  * @param hlc the HLC timestamp
- * @param isText whether its type is 0, even if it is undecryptable or erased
+ * @param isText whether the message's type is 0, even if it is undecryptable or erased
  * @param receivedAt when this device received it; needed only for an admin's delete
  * @param erased the tombstone, if the device has erased the content
  * @param isShared whether its key may be granted to later members

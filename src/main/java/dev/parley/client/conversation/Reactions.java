@@ -22,7 +22,6 @@ public interface Reactions {
     boolean own();
   }
 
-  /** One user's reaction. */
   interface Reactor {
 
     Address user();

@@ -44,7 +44,10 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     return new VotesImpl(byOption.stream().map(List::copyOf).toList(), own);
   }
 
-  /** Only current members may vote, or a user who has changed keys would have two votes. */
+  /**
+   * Whether a user may vote. Only current members may, or a user who has changed keys would have
+   * two votes.
+   */
   private static boolean mayVote(ChatFacts facts, Address user) {
     return facts.isMember(user) && facts.mayRespond(user, Actions.NOW) && !facts.isHidden(user);
   }

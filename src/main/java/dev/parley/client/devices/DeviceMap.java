@@ -106,7 +106,8 @@ public final class DeviceMap {
         merge(entries, nowMs);
       }
     } catch (UncheckedIOException e) {
-      // Ignored: a full disk must not prevent chatting, and the entries will be inferred again.
+      // Ignores the failure: a full disk must not prevent chatting, and the entries will be
+      // inferred again.
     }
   }
 

@@ -62,8 +62,7 @@ public final class DevicesClient {
   /**
    * Reads the changes of the other devices, and sends those of this one. If there are none, it
    * usually takes one request.
-   *
-   * @return fails with {@link MissingKeysException} if this device lacks the user's keys
+   * @return fails with {@link MissingKeysException} if this device does not have the user's keys
    */
   public Future<Void> sync() {
     return procedures.run(this::readAndSend);
@@ -81,7 +80,7 @@ public final class DevicesClient {
     }
   }
 
-  /** Syncs if something is unsent, or the last check was hours ago. It never fails. */
+  /** Syncs if something is unsent, or the last check was hours ago. Never fails. */
   public Future<Void> syncIfDue() {
     return procedures.run(this::readAndSendIfDue).otherwiseEmpty();
   }
@@ -148,8 +147,8 @@ public final class DevicesClient {
                   ? MapEntry.LATEST
                   : Math.max(0, until.toEpochMilli());
           state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
-          // A new message may have implicitly unarchived the chat, and muting must not archive it
-          // again.
+          // Clears the archive flag, so that muting does not re-archive a chat that a new message
+          // has implicitly unarchived.
           state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
         });
   }
@@ -185,7 +184,6 @@ public final class DevicesClient {
         state -> state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
   }
 
-  /** Sets {@link SharedSettings#readReceipts}. */
   public Future<Void> setReadReceipts(boolean isOn) {
     return change(
         state ->

@@ -19,7 +19,8 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
   static final long LATEST = (1L << 47) - 1;
 
   /**
-   * Entries dated further in the future are ignored, since no later change could supersede them.
+   * How far in the future an entry may be dated. Later entries are ignored, since no change could
+   * supersede them.
    */
   static final long AHEAD_MS = 10 * 60_000;
 
@@ -41,7 +42,7 @@ public record MapEntry(int kind, Bytes key, long time, Bytes value) {
     value = Bytes.of(value.view());
   }
 
-  /** Entries with the same id replace each other. */
+  /** Returns the entry's kind and key as one id. Entries with the same id replace each other. */
   Bytes id() {
     return id(kind, key);
   }

@@ -13,7 +13,7 @@ final class MapState {
 
   private static final int MAX_ENTRIES = 100_000;
 
-  /** Stays below the document limit of 8 MiB, to leave room for local changes. */
+  /** The size limit for merging entries, which leaves room for local changes. */
   private static final int MAX_BYTES = 7 * 1024 * 1024;
 
   /**

@@ -89,7 +89,8 @@ record Audience(
     Set<Address> admins =
         new HashSet<>(group.requireGroup().kind() == ChatKind.CHANNEL ? readers : Set.of());
     admins.removeIf(user -> !group.membership(user).isAdmin());
-    // No op removes the strangers, but no key that they may hold must be treated as current.
+    // Treats strangers as removed although no op removes them, so that no key that they may hold
+    // stays current.
     List<Hash> removals =
         Stream.concat(
                 Removals.of(ops, group, roster).stream(), strangers.stream().map(Audience::asId))

@@ -91,7 +91,7 @@ final class Audiences {
       refreshDialog(peer.address());
       return ofDialog(peer.address(), roster.view());
     } catch (RuntimeException e) {
-      // Messages can be read without the peer's key.
+      // Falls back to the cached audience, since reading does not need the peer's key.
       return known;
     }
   }

@@ -99,7 +99,6 @@ record Contact(
     return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
   }
 
-  /** Replaces the identity by a newer one. */
   Contact learn(Bytes newBlob, long newTs) {
     Optional<Hash> key =
         IdentityBlob.parse(newBlob).flatMap(IdentityBlob::key).map(Contact::digestOf);

@@ -136,7 +136,7 @@ final class Contacts {
     try {
       storeOf(chat).update(stored -> stored.equals(content) ? stored : content);
     } catch (UncheckedIOException | Malformed | RefusedException e) {
-      // The keys are in memory, and a later run fetches them again.
+      // Ignores the failed write: the keys are in memory, and a later run fetches them again.
     }
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts a {@link DeviceState} from and to JSON. */
 final class DeviceStateJson {
 
-  /** Vert.x's default codec initializes all of Jackson, which is slow. */
+  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
   private static final JacksonCodec CODEC = new JacksonCodec();
 
   private DeviceStateJson() {}

@@ -104,7 +104,6 @@ public final class EncryptedClient {
     sender = new MessageSender(client, device, contacts, audiences, exchange, reader);
   }
 
-  /** Creates a client for one device. */
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store) {
     return of(client, store, new GroupCache(DeviceStore.inMemory()));
   }
@@ -187,9 +186,8 @@ public final class EncryptedClient {
 
   /**
    * Encrypts and sends a message. A text with a timer is deleted by the nodes too.
-   *
    * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key, and
-   *     with {@link MissingKeysException} if this device lacks the user's keys
+   * with {@link MissingKeysException} if this device does not have the user's keys
    */
   public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
     return send(to, timer -> draft, new Delivery(concern, 0, false));
@@ -398,7 +396,7 @@ public final class EncryptedClient {
     return roster.known();
   }
 
-  /** The id of the roster of this device's network. It blocks on the disk. */
+  /** The id of the roster of this device's network. Blocks on disk I/O. */
   public @Nullable Hash knownNetwork() {
     return roster.network();
   }
@@ -467,12 +465,12 @@ public final class EncryptedClient {
     return procedures.call(() -> groups.read(chat).state());
   }
 
-  /** The state of a group as this device last saw it. It blocks on the disk. */
+  /** The state of a group as this device last saw it. Blocks on disk I/O. */
   public @Nullable GroupState knownGroupState(Hash chat) {
     return groups.knownState(chat);
   }
 
-  /** The ops of a group that this device has; empty if it has none. It blocks on the disk. */
+  /** The ops of a group that this device has; empty if it has none. Blocks on disk I/O. */
   public List<MemberOp> knownGroupOps(Hash chat) {
     return groups.known(chat).ops();
   }
@@ -546,8 +544,7 @@ public final class EncryptedClient {
 
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
-   *
-   * @return fails with {@link Malformed} if it has control or invisible characters
+   * @return fails with {@link Malformed} if the name has control or invisible characters
    */
   public Future<Void> setName(String name) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withName(name)));
@@ -555,9 +552,8 @@ public final class EncryptedClient {
 
   /**
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
-   *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
-   * @return fails with {@link Malformed} if it is not
+   * @return fails with {@link Malformed} if the file is not such a picture
    */
   public Future<Void> setPicture(byte[] file) {
     return procedures.run(() -> keys.publishProfile(identity -> identity.withPicture(file)));
@@ -571,7 +567,6 @@ public final class EncryptedClient {
     return procedures.call(() -> contacts.names(users));
   }
 
-  /** Sets the bot flag in the user's identity. */
   public Future<Void> markAsBot() {
     return procedures.run(
         () -> {

@@ -44,7 +44,10 @@ final class GrantReader {
    */
   private static final long RESTART_SEARCH_MS = Duration.ofMinutes(1).toMillis();
 
-  /** For this long, a restore or the end of a partition may still bring an old grant. */
+  /**
+   * For this long after a key request, searches still cover earlier grants, since a restore or the
+   * end of a partition may deliver one late.
+   */
   private static final long LATE_GRANTS_MS = Duration.ofDays(7).toMillis();
 
   private final ParleyClientImpl client;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A group has a snapshot and a journal, so that a single op does not rewrite all others. The
  * journal is a count, with a child document for each op. Writes are nested in the update of that
- * count, which makes them atomic.
+ * count, which acts as the lock and makes them atomic.
  */
 public final class GroupCache {
 
@@ -39,7 +39,6 @@ public final class GroupCache {
     this.store = store;
   }
 
-  /** Resolves the state of a group from its cached ops. */
   public @Nullable GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
     return ops.isEmpty() ? null : GroupState.of(ops).forClients(ops);

@@ -94,7 +94,6 @@ final class KeyExchange {
     return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
   }
 
-  /** The keys that the device has for a chat. */
   Keyring known(Recipient chat) {
     Keyring ring = keyrings.get(chat.chat(client.address()));
     UserSecret secret = isOwnDialog(chat) ? device.state().secret() : null;

@@ -195,7 +195,8 @@ final class Keyring {
     if (!audience.readers().contains(user) || stored.writers.isEmpty()) {
       return false;
     }
-    // A device that is missing ops known to the key's writers may be unaware of the user's removal.
+    // Checks for missing ops that the key's writers knew, since one of them may be the user's
+    // removal.
     boolean knowsEnough =
         !stored.readers.isEmpty()
             || stored.awaits != null && audience.unknown(stored.awaits).isEmpty();

@@ -68,7 +68,7 @@ final class Keyrings {
     return copy;
   }
 
-  /** Like {@link #update}, but it fails if the store does. */
+  /** Like {@link #update}, but fails if the store does. */
   synchronized Keyring save(Hash chat, Consumer<Keyring> change) {
     AtomicReference<Keyring> changed = new AtomicReference<>();
     storeOf(chat)

@@ -38,7 +38,7 @@ final class KnownOps {
     return ids.containsAll(ops);
   }
 
-  /** Returns whether the op is new. */
+  /** Adds an op, and returns whether it is new. */
   synchronized boolean add(MemberOp op) {
     if (!ids.add(op.key())) {
       return false;

@@ -15,7 +15,7 @@ final class NodeRetention {
 
   private final ParleyClientImpl client;
 
-  /** The retention is assumed to be unlimited until the node reports it. */
+  /** The cached retention, which is assumed to be unlimited until the node reports one. */
   private volatile long retentionMs = Long.MAX_VALUE;
 
   private volatile long queriedMs;

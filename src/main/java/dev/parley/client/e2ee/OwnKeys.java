@@ -114,9 +114,9 @@ public final class OwnKeys {
   }
 
   /**
-   * Does what {@link #check} does. If the node has no identity of the user, it also publishes the
-   * last one again, if this device has its key. It is for a user who has just joined a network,
-   * where a missing identity is expected and no sign that the node hides one.
+   * Like {@link #check}, but also republishes the last identity if the node has none and this
+   * device has its key. Use this right after joining a network, where a missing identity is
+   * expected, and no sign that the node hides one.
    */
   public Future<KeyStatus> restore() {
     return client.procedures().call(this::queryNodeAndRestore);
@@ -221,7 +221,8 @@ public final class OwnKeys {
     Contact own = device.state().own();
     Bytes blob = change.apply(own).encode();
     Receipt receipt = await(client.putIdentity(blob, own.ts()));
-    // The status "known" may mean that the node has a newer identity from another device.
+    // Fetches the identity after the status "known", since the node may have a newer one from
+    // another device.
     if (receipt.status().equals("known")) {
       return status(fetch());
     }
@@ -301,8 +302,7 @@ public final class OwnKeys {
 
   /**
    * Imports the keys from the user's newest mnemonic, which is the second one after a reset.
-   *
-   * @return fails with {@link Malformed} if the user's current keys do not derive from it
+   * @return fails with {@link Malformed} if the user's current keys do not derive from the mnemonic
    */
   public Future<KeyStatus> importMnemonic(Mnemonic words) {
     return client.procedures().call(() -> importSecret(UserSecret.of(words)));

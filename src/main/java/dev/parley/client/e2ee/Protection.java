@@ -16,7 +16,6 @@ public sealed interface Protection {
   /** The message is encrypted, and this device cannot decrypt it. */
   record Unreadable(Reason reason) implements Protection {}
 
-  /** Why a message is undecryptable. */
   enum Reason {
     /** The key is missing until a device that may grant it sees the key request. */
     WAITING("waiting for another member to come online"),

@@ -77,7 +77,7 @@ final class ReaderLog {
                       rows.put(user, new Row(Access.READER, nowMs));
                     } else if (row == null
                         && !membership.grants().stream().allMatch(state::isIneffectiveJoin)) {
-                      // The user has joined and left since the last comparison.
+                      // Records a user who has both joined and left since the last comparison.
                       rows.put(user, new Row(Access.NONE, nowMs));
                     }
                   });
@@ -139,8 +139,8 @@ final class ReaderLog {
                 return encode(rows);
               });
     } catch (UncheckedIOException | RefusedException e) {
-      // A full disk must not keep the user from chatting. The next comparison finds the same
-      // change.
+      // Ignores the failed write, so that a full disk does not prevent chatting. The next
+      // comparison finds the same change.
     }
   }
 

@@ -53,7 +53,8 @@ final class Removals {
     for (Membership membership : state.users().values()) {
       membership.grants().forEach(add -> ids.add(state.revokers().get(add.seniority().op())));
     }
-    // The creator of a listed group may be absent from the state's users.
+    // Checks the create op separately, since a listed group's creator may be absent from the
+    // state's users.
     ops.stream()
         .filter(op -> op.type() == OpType.CREATE)
         .forEach(create -> ids.add(state.revokers().get(create.key())));

@@ -137,7 +137,8 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     boolean hasResigned =
         ops.stream()
             .anyMatch(old -> old.author().equals(op.author()) && GroupOp.of(old).isSteppingDown());
-    // Any op of a senior admin can terminate the authority of a junior admin who has resigned.
+    // Checks the other admins' grants too, since any op of a senior admin can terminate the
+    // authority of a junior admin who has resigned.
     Seniority rank = requireNonNull(author.seniorGrant()).seniority();
     return !hasResigned
         && state.users().values().stream()

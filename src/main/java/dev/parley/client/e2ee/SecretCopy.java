@@ -26,7 +26,10 @@ public final class SecretCopy implements DeviceStore {
 
   private static final int SALT_BYTES = 16;
 
-  /** A legacy field. Earlier versions wrote other values, which are equally readable. */
+  /**
+   * The value written to the legacy field "epoch". Other values, from earlier versions, are equally
+   * readable.
+   */
   private static final long EPOCH = 1;
 
   private final DeviceStore store;

@@ -30,9 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a group, computed from its signed ops without trusting the node.
- *
  * @param state the state, excluding the node of a listed group
- * @param history the ops that it was computed from
+ * @param history the ops that the state was computed from
  * @param resolved the basis for resolving later ops incrementally
  */
 record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
@@ -121,7 +120,7 @@ record VerifiedGroup(GroupState state, History history, ResolvedOps resolved) {
     Grant origin = requireNonNull(its.origin());
     boolean isJoin = state.limitedOps().contains(origin.seniority().op());
     if (state.requireGroup().isListed() && (isJoin || !state.users().containsKey(origin.by()))) {
-      // The user has no inviter: neither a listed group's open link nor its node is one.
+      // Reports no inviter for a user added by a listed group's open link or by its node.
       return new MemberImpl(user, requireNonNull(its.role()), its.since(), user, null, rank, read);
     }
     Address inviter = isJoin ? makers.get(origin.by()) : null;

@@ -113,7 +113,7 @@ final class VerifiedGroups {
     }
   }
 
-  /** Whether all these ops are in memory. It does not read the disk. */
+  /** Whether all these ops are in memory. Does not read the disk. */
   boolean hasAll(Hash chat, List<Hash> ops) {
     Entry entry = memory.get(chat);
     return entry != null && entry.ops.hasAll(ops);

@@ -71,7 +71,6 @@ final class VerifiedRoster {
     return isElsewhere ? now.elsewhere() : now.roster();
   }
 
-  /** The id of this device's network. */
   @Nullable Hash network() {
     return load().network();
   }

@@ -78,7 +78,7 @@ final class EventSource {
         .recover(reason -> Future.succeededFuture(lost(reason)));
   }
 
-  /** Connects to the node that was used last or, if it does not answer, to the next. */
+  /** Connects to the node that was used last or, if it does not respond, to the next. */
   private Future<List<LiveEvent>> connect(int untried) {
     if (closed) {
       return Future.succeededFuture(List.of());

@@ -8,7 +8,6 @@ public final class FileException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** The cause of a failed transfer. */
   public enum Reason {
     /** The file exceeds the size limit of the network or of the method. */
     TOO_LARGE,

@@ -6,7 +6,6 @@ import dev.parley.base.Stable;
 @Stable
 public interface FileProgress {
 
-  /** The current phase of a transfer. */
   enum Stage {
     /** An upload reads its file once before it sends anything, to compute the file id. */
     ENCRYPTING,

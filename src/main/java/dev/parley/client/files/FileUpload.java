@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @Stable
 public final class FileUpload {
 
-  /** Pictures are limited because their metadata is stripped in memory. */
+  /** The size limit of a picture, whose metadata is stripped in memory. */
   private static final int MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 
   private static final int MAX_SIDE = 0xffff;
@@ -66,9 +66,8 @@ public final class FileUpload {
   /**
    * Creates an upload of a file on this machine, which must not change until it is sent. This
    * method blocks.
-   *
-   * @throws Malformed if it is empty
-   * @throws FileException if it is too large
+   * @throws Malformed if the file is empty
+   * @throws FileException if the file is too large
    */
   public static FileUpload of(Path file) throws IOException {
     if (Files.isDirectory(file)) {
@@ -85,8 +84,9 @@ public final class FileUpload {
   }
 
   /**
-   * Creates an upload from a stream. This method blocks: it copies all of it into an encrypted
-   * temporary file, because an upload reads its content twice. It does not close the stream.
+   * Creates an upload from a stream. This method blocks: it copies the whole stream into an
+   * encrypted temporary file, because an upload reads its content twice. It does not close the
+   * stream.
    */
   public static FileUpload of(String name, InputStream content) throws IOException {
     return of(name, Spool.of(content), null);
@@ -198,7 +198,7 @@ public final class FileUpload {
     return Optional.ofNullable(path);
   }
 
-  /** Reads the whole content into memory. It blocks. */
+  /** Reads the whole content into memory. Blocks. */
   public byte[] readAll() {
     try {
       return content.readAll();

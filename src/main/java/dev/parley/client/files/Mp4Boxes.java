@@ -15,7 +15,7 @@ final class Mp4Boxes {
   private static final int HEADER_BYTES = 8;
   private static final int LONG_HEADER_BYTES = 16;
 
-  /** Enough for the fields that are read from one box. */
+  /** How many bytes are read from a movie or track header: enough for all fields that are used. */
   private static final int FIELD_BYTES = 96;
 
   private final Slices content;

@@ -19,7 +19,7 @@ interface Slices {
   /** Reads one slice. May block. */
   byte[] read(int index) throws IOException;
 
-  /** Returns the whole content, which the caller must not modify. It may block. */
+  /** Returns the whole content, which the caller must not modify. May block. */
   default byte[] readAll() throws IOException {
     ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(size()));
     for (int index = 0; whole.hasRemaining(); index++) {

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class UploadJournal {
 
-  /** Older uploads are not resumed, since a file's retention runs from the time of its record. */
+  /**
+   * The maximum age of a resumable upload, since a file's retention runs from the time of its
+   * record.
+   */
   private static final Duration MAX_AGE = Duration.ofDays(1);
 
   private static final int MAX_ENTRIES = 256;
@@ -78,8 +81,8 @@ final class UploadJournal {
             all.subList(0, Math.max(0, all.size() - MAX_ENTRIES)).clear();
           });
     } catch (UncheckedIOException e) {
-      // Ignored, so that a full disk does not prevent sending. The upload just cannot be resumed
-      // after a restart.
+      // Ignores the failed write, so that a full disk does not prevent sending. The upload just
+      // cannot be resumed after a restart.
     }
   }
 

@@ -64,7 +64,7 @@ final class Uploader {
         files.forEach(file -> takeBack(file).ifPresent(it -> withdraw(it.chat(), it.id())));
       }
     } catch (RuntimeException e) {
-      // The files stay in the journal, and are withdrawn when they count as abandoned.
+      // The files stay in the journal, and are withdrawn once they are considered abandoned.
     }
   }
 
@@ -117,7 +117,7 @@ final class Uploader {
         }
       }
     } catch (RuntimeException e) {
-      // A failed cleanup must not mask the outcome of the send.
+      // Ignores a failed cleanup, which must not mask the outcome of the send.
     }
   }
 

@@ -409,7 +409,6 @@ public final class GroupClientImpl implements GroupClient {
     return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
   }
 
-  /** Sends a prepared undo. */
   public Future<Receipt> send(Undo undo) {
     return sender.post(undo.removal(), true);
   }
@@ -445,7 +444,6 @@ public final class GroupClientImpl implements GroupClient {
     return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
   }
 
-  /** Whether a chat is a group or a channel. */
   public Future<ChatKind> kindOf(Hash chat) {
     ChatKind kind = kinds.get(chat);
     return kind != null

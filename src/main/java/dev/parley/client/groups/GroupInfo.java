@@ -90,7 +90,6 @@ public record GroupInfo(String description, List<Pin> pins) {
     return Terms.NONE.with(Term.DESCRIPTION, Bytes.of(value));
   }
 
-  /** The terms that set the pins. */
   public static Terms termsOf(List<Pin> pins) {
     ByteBuffer value = ByteBuffer.allocate(pins.size() * Term.PINS.length());
     pins.forEach(pin -> value.put(pin.id.view()).putLong(pin.ts));

@@ -110,8 +110,7 @@ public final class OpSender {
 
   /**
    * Sends a change with exactly these parents.
-   *
-   * @param undo whether it is meant to invalidate ops that are not its ancestors
+   * @param undo whether the op is meant to invalidate ops that are not its ancestors
    */
   public Future<Receipt> sendAfter(
       Hash chat, ChatKind kind, List<Hash> prev, Change change, boolean undo) {
@@ -273,7 +272,7 @@ public final class OpSender {
     }
     return store
         .read(op.chat())
-        // Without its ancestors, the locally stored op would have no effect.
+        // Requires all ancestors, without which the locally stored op would have no effect.
         .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
         .compose(complete -> post(List.of(op), undo));
   }

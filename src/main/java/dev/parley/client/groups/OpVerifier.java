@@ -31,7 +31,10 @@ final class OpVerifier {
   /** Limits the ids in a query, to keep the HTTP request line short. */
   private static final int IDS_PER_REQUEST = 50;
 
-  /** A download is retried, since a load balancer may pick a node that does not have an op yet. */
+  /**
+   * The maximum number of consecutive downloads without progress. Retries help because a load
+   * balancer may pick a node that does not have an op yet.
+   */
   private static final int ATTEMPTS = 3;
 
   private record OpId(Hash chat, Hash id) {}

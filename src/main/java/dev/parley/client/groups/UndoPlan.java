@@ -54,7 +54,6 @@ final class UndoPlan {
     }
   }
 
-  /** Signs the removal. */
   Future<Undo> sign() {
     GroupState before = GroupState.of(ops);
     if (before.group() == null) {
@@ -72,8 +71,8 @@ final class UndoPlan {
         .compose(
             removal -> {
               GroupState after = with(removal);
-              // An admin who was removed and added again stays unless the removal references that
-              // add.
+              // Signs again if the admin is still a member: an admin who was added again stays
+              // unless the removal references that add.
               return after.membership(admin).isMember() && keepAdds(after)
                   ? sign(before)
                   : Future.succeededFuture(new Undo(removal, before, after));

@@ -171,7 +171,7 @@ public final class BlockingHttp implements HttpTransport.Http {
     }
   }
 
-  /** The JDK closes idle connections itself. */
+  /** Does nothing, since the JDK closes idle connections itself. */
   @Override
   public Future<Void> close() {
     return Future.succeededFuture();

@@ -10,7 +10,10 @@ import java.time.InstantSource;
  */
 final class ConfirmedClock {
 
-  /** The Date header has a resolution of one second, and the response takes a moment to arrive. */
+  /**
+   * How far this clock may run ahead of the node's last reported time. The margin covers the Date
+   * header's one-second resolution and the response's transit time.
+   */
   private static final long TOLERANCE_MS = 2_000;
 
   private final InstantSource clock;

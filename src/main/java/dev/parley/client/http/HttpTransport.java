@@ -71,7 +71,7 @@ public final class HttpTransport {
   private static final String BYTES = "application/octet-stream";
   private static final String EVENTS = "text/event-stream";
 
-  /** Vert.x's default codec initializes all of Jackson, which no command needs. */
+  /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
   public static final JacksonCodec JSON = new JacksonCodec();
 
   /** Sends requests, and runs work that would block an event loop. */
@@ -91,7 +91,6 @@ public final class HttpTransport {
 
     <T> Future<T> compute(Callable<T> work);
 
-    /** Completes after a delay. */
     Future<Void> pause(long ms);
 
     Future<Void> close();
@@ -312,7 +311,7 @@ public final class HttpTransport {
       }
       json = new JsonObject();
     }
-    // A batch of rejected ops has an error status, but also a result for each op.
+    // Also returns the body of a rejected batch of ops, which has a result for each op.
     if (success || json.containsKey("results")) {
       return json;
     }

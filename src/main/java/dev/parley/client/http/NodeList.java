@@ -83,7 +83,6 @@ public final class NodeList {
     return Stream.concat(given.stream(), learned.keySet().stream()).distinct().toList();
   }
 
-  /** The node to try after this one. */
   public URI after(URI node) {
     List<URI> all = all();
     return all.get((all.indexOf(node) + 1) % all.size());

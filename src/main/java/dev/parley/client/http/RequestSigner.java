@@ -39,7 +39,6 @@ public final class RequestSigner {
     return key.address();
   }
 
-  /** The node that the signatures are for. */
   public NodeId node() {
     return node;
   }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class Retries {
 
   /**
-   * How often a read may fail while the node answers other requests. Another user may have made it
+   * How often a read may fail while the node serves other requests. Another user may have made it
    * too expensive, for example with a huge group, and must not be able to hold up a client forever.
    */
   public static final int MAX_FAILURES = 5;
@@ -52,7 +52,8 @@ public final class Retries {
   public static boolean isTemporary(@Nullable Throwable failure) {
     if (failure instanceof ApiException refusal && !refusal.isDailyLimit()) {
       int status = refusal.status();
-      // An application answers 404 while the node that it embeds is not mounted.
+      // Treats a 404 without a code as temporary: an application sends it while its embedded node
+      // is not mounted.
       boolean isAbsent = status == 404 && refusal.code().isEmpty();
       boolean isFull = refusal.code().equals("disk_low");
       return status >= 500 && !isFull || status == 408 || status == 429 || isAbsent;

@@ -439,7 +439,6 @@ public final class SignedRequests {
     return transport.compute(work);
   }
 
-  /** Builds the query string of a paginated request. */
   public static String page(int limit, @Nullable String after) {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Picture(@Nullable Format format, int width, int height) {
 
-  /** Larger pictures are not shown: a file of a few kilobytes can decode to a gigabyte. */
+  /**
+   * The pixel limit for showing a picture, since a file of a few kilobytes can decode to a
+   * gigabyte.
+   */
   private static final long MAX_PIXELS = 40_000_000;
 
   private static final int SEGMENT = 0xff;
@@ -21,7 +24,6 @@ public record Picture(@Nullable Format format, int width, int height) {
   private static final int FIRST_WITHOUT_LENGTH = 0xd0;
   private static final int SCAN = 0xda;
 
-  /** A format that clients show. */
   public enum Format {
     PNG("\u0089PNG\r\n\u001a\n"),
     JPEG("\u00ff\u00d8\u00ff"),

@@ -71,9 +71,8 @@ public final class Housekeeping {
   private final Set<Hash> named;
 
   /**
-   * Fetches the chat's new ops, so it must run in a procedure.
-   *
-   * @param isOut whether a key is out of the network
+   * Fetches the chat's new ops. Call this constructor only in a procedure.
+   * @param isOut whether a key is excluded from the network
    */
   public Housekeeping(ParleyClientImpl client, Hash chat, Predicate<Address> isOut) {
     List<MemberOp> ops = await(client.groups().ops(chat));
@@ -140,7 +139,7 @@ public final class Housekeeping {
 
   private void send(Task task) {
     OpSender sender = client.groups().sender();
-    // A node accepts the removal of somebody who has left only as an undo.
+    // Sends the removal of somebody who has left as an undo, the only form that a node accepts.
     boolean isUndo = task.change().type() == OpType.REMOVE && task.change().role() == Role.MEMBER;
     await(
         isUndo
@@ -204,7 +203,7 @@ public final class Housekeeping {
               .max()
               .orElse(link.from()));
     }
-    // A timestamp in the future must not postpone the revocation.
+    // Treats a timestamp in the future as 0, so that it cannot postpone the revocation.
     return ends.build()
         .map(Hlc::physicalMs)
         .map(ms -> ms > nowMs + GRACE_MS ? 0 : ms)

@@ -133,7 +133,7 @@ final class Joining {
 
   private MemberOp add(Destination to, Role role) {
     Change add = Change.add(newcomer.key().address(), role);
-    // A new signer inherits the latest clock correction.
+    // Creates a new signer for each op, to pick up the latest clock correction.
     SignedRequests signer = newcomer.signedBy(linkKey);
     return await(signer.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
   }
@@ -184,10 +184,11 @@ final class Joining {
 
   /** Accepts a group by setting a read position, so that it is not listed as a message request. */
   static void accept(ParleyClientImpl client, Hash group, long joined) {
-    // An earlier join may have lost its response, and left the group unaccepted.
+    // Falls back to an earlier join, which may have lost its response and left the group
+    // unaccepted.
     long since = joined != 0 ? joined : joinedEarlier(client, group);
     if (since != 0) {
-      // Best-effort, since the join has already succeeded.
+      // Ignores a failure to set the read position, since the join has already succeeded.
       await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
     }
     await(client.groups().added(group, client.address()));

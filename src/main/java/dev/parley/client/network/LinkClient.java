@@ -71,7 +71,7 @@ public final class LinkClient {
 
   /**
    * Joins the network and the group that a link leads to, and accepts that group. Fails with {@link
-   * LinkRefusedException} if the link does not let the user in.
+   * LinkRefusedException} if the link does not admit the user.
    */
   public Future<LinkPreview> join(JoinLink link) {
     return procedures.call(
@@ -91,7 +91,7 @@ public final class LinkClient {
     try {
       await(client.groups().verifyJoin(group));
     } catch (ApiException e) {
-      // A user who waits for approval cannot read the group yet.
+      // Skips the verification for a user who awaits approval, and so cannot read the group yet.
       if (!ApiException.isWaiting(e)) {
         throw e;
       }

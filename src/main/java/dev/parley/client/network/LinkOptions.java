@@ -5,8 +5,7 @@ import java.time.Duration;
 
 /**
  * The limits of a new link.
- *
- * @param uses how many may join by it
+ * @param uses the maximum number of joins
  * @param lifetime at most ten years
  */
 public record LinkOptions(int uses, Duration lifetime) {

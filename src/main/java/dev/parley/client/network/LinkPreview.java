@@ -39,7 +39,6 @@ public record LinkPreview(
     nodes = List.copyOf(nodes);
   }
 
-  /** Whether a newcomer to the network waits for an admin. */
   public boolean needsApproval() {
     return network != null && network.needsApproval();
   }

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 @Stable
 public final class LinkRefusedException extends RuntimeException {
 
-  /** Why the link was refused. */
   public enum Reason {
     /** The node does not know the link. */
     UNKNOWN(

@@ -194,7 +194,6 @@ final class ListReader {
     return listedGroups().stream().map(GroupListing::chat).collect(Collectors.toSet());
   }
 
-  /** The user's groups and channels. */
   List<Conversation> groups() {
     return all(
         after -> {

@@ -34,12 +34,10 @@ public record Network(
     nodes = List.copyOf(nodes);
   }
 
-  /** Whether the user is an admin of the network. */
   public boolean isAdmin() {
     return role == Role.ADMIN;
   }
 
-  /** Whether an address belongs to one of the network's nodes. */
   public boolean hasNode(Address address) {
     return nodes.stream().anyMatch(node -> requireNonNull(node.address()).equals(address));
   }

@@ -144,7 +144,7 @@ public final class NetworkClient {
     return lists.members(network.id(), member -> !member.address().equals(network.root()));
   }
 
-  /** The verified names of those users who have one. It works at a node of any kind. */
+  /** The verified names of those users who have one. Works at a node of any kind. */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return procedures.call(() -> namesOf(users));
   }

@@ -181,7 +181,6 @@ final class NetworkResponses {
             .toList());
   }
 
-  /** An entry of a chat's list of invitations. */
   static Link link(JsonObject json, Hash chat) {
     String group = json.getString("group");
     return new Link(

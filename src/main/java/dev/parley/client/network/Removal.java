@@ -221,7 +221,6 @@ final class Removal {
         .filter(key -> !key.equals(client.address()) && !key.equals(network.root()));
   }
 
-  /** The verified ops of the roster. */
   private List<MemberOp> rosterOps() {
     read = await(client.groups().history(network.id(), read));
     return read.with(lists.successors(network.id())).requireComplete().ops();
@@ -260,7 +259,7 @@ final class Removal {
             .toList();
     return withFollowers(guests, changes)
         .filter(key -> !key.equals(target) && (changes.isIn(key) || changes.isWaiting(key)))
-        // Admins are last: removing one may be refused.
+        // Sorts admins last, since the removal of one may be refused.
         .sorted(Comparator.comparing(key -> roster.membership(key).isAdmin()))
         .toList();
   }
@@ -336,7 +335,7 @@ final class Removal {
   private void invalidateNode(Address node) {
     await(sender.sendAfterHeadsOnly(network.id(), Change.remove(node, Role.NODE)));
     if (lists.requireNetwork().hasNode(node)) {
-      // The node has another add, which was not an ancestor of the heads.
+      // Removes the node again, since it has another add that was not an ancestor of the heads.
       removeNode(node);
     }
   }

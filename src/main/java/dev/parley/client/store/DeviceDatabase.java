@@ -85,7 +85,6 @@ final class DeviceDatabase {
       CREATE INDEX signed_by_time ON signed (stamp)
       """;
 
-  /** Reads the current row of a result. */
   interface RowReader<T> {
     @Nullable T read(ResultSet row) throws SQLException;
   }

@@ -27,7 +27,7 @@ public record FetchProgress(
     missing = List.copyOf(missing);
   }
 
-  /** Whether the history has all that the node had when it listed the chats. */
+  /** Whether the history has all that the node had when the chats were listed. */
   public boolean isComplete() {
     return listed != null && done == chats;
   }

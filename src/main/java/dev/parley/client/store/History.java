@@ -183,7 +183,8 @@ public final class History {
       erase(message, view.erased());
       return;
     }
-    // A delete may become authorized later, when the ops that make its author an admin arrive.
+    // Schedules a check for each delete too, which may become authorized when the ops that make its
+    // author an admin arrive.
     long dueMs =
         LongStream.concat(
                 LongStream.of(view.eraseAt()),

@@ -217,7 +217,6 @@ final class MessageTable {
     inventory.remove(cipher.tag(message.chat()), message.position());
   }
 
-  /** Adds a message, or replaces it. */
   void put(StoredMessage message) {
     Hash chat = message.chat();
     Position position = message.position();
@@ -254,7 +253,10 @@ final class MessageTable {
     return isBesideVote ? otherResponsesSlot(change) : typeSlot(change);
   }
 
-  /** All responses that cannot replace a vote share one slot, so that they do not hide the vote. */
+  /**
+   * Returns the slot shared by an author's responses that cannot replace a vote, which keeps them
+   * from hiding the vote.
+   */
   private long otherResponsesSlot(Posted response) {
     byte[] form = {(byte) Content.Type.RESPONSE.number(), (byte) (response.isEncrypted() ? 3 : 2)};
     return cipher.tag(response.author(), Bytes.of(form));

@@ -92,7 +92,7 @@ public record Position(long hlc, long prefix) implements Comparable<Position> {
     return order == 0 ? Long.compareUnsigned(prefix, other.prefix) : order;
   }
 
-  // Handwritten, since linking a record's generated methods would slow down short commands.
+  // Compares by hand, since linking a record's generated methods would slow down short commands.
   @Override
   public boolean equals(Object other) {
     return other instanceof Position that && compareTo(that) == 0;

@@ -114,7 +114,6 @@ public final class StoredMessage {
     return kind() == Kind.CHANGE;
   }
 
-  /** Whether this message is of a user-visible kind. */
   public boolean isShown() {
     return kind() == Kind.SHOWN || kind() == Kind.TIMER;
   }

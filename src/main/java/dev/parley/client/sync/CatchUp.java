@@ -223,8 +223,8 @@ public final class CatchUp {
             stored -> {
               boolean isAtBeginning = isDone() && sinceMs == 0;
               if (isAtBeginning && stored.completeTo < from.hlc()) {
-                // The node's history now begins after the synced range, so the gap can never be
-                // closed.
+                // Discards the synced range: the node's history now begins after it, so the gap can
+                // never be closed.
                 stored.completeTo = 0;
               }
               stored.addComplete(from.hlc(), Math.max(1, newestListed));

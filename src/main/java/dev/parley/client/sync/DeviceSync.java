@@ -134,7 +134,7 @@ public final class DeviceSync {
     GroupState state =
         known == null || !known.membership(self).isMember() ? readGroup(chat) : known;
     long joined = state.membership(self).grants().stream().mapToLong(Grant::from).min().orElse(0);
-    // A timestamp in the future does not say when the user joined.
+    // Ignores a join timestamp in the future, which does not show when the user joined.
     boolean isInFuture = Hlc.physicalMs(joined) > plain.nowMs() + Limits.MAX_HLC_DISTANCE_MS;
     return isInFuture || state.hasHistory(client.knownGroupOps(group.chat()))
         ? cutoff
@@ -296,7 +296,7 @@ public final class DeviceSync {
               .otherwiseEmpty());
     }
     if (hasRefused) {
-      // The new op may make the node accept a re-upload that it has rejected.
+      // Retries a rejected re-upload, which the new op may make the node accept.
       scheduleReupload(0, 0);
     }
   }
@@ -327,7 +327,7 @@ public final class DeviceSync {
             });
   }
 
-  /** Decrypts the stored messages of a chat whose keys have come. */
+  /** Decrypts the stored messages of a chat whose keys have arrived. */
   public void decryptWaiting(Recipient chat) {
     inGroup(chat, () -> ingest.decryptWaiting(chat));
   }

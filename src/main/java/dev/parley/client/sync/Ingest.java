@@ -147,7 +147,8 @@ final class Ingest {
     long nowMs = client.plain().nowMs();
     boolean hasTimer =
         messages.stream().anyMatch(read -> read.message().type() == Content.Type.TIMER.number());
-    // Only for accepted dialogs, so that strangers cannot fill up the shared settings.
+    // Shares only the timers of accepted dialogs, so that strangers cannot fill up the shared
+    // settings.
     if (hasTimer
         && chat instanceof Recipient.Peer peer
         && storage.shared().read().isAccepted(chat, 0)) {

@@ -101,7 +101,6 @@ public final class Listing {
     return row.readPosition() < before.readPosition && (row.accepted() || row.peer() != null);
   }
 
-  /** Whether the node has listed a chat. */
   public boolean has(Recipient chat) {
     return listed.containsKey(chat);
   }
@@ -128,7 +127,7 @@ public final class Listing {
    */
   public void fetchPreview(Recipient chat, Supplier<@Nullable Position> newestShown) {
     StoredChat known = storage.chats().get(chat);
-    // The message of an earlier preview may have disappeared.
+    // Checks that the message of an earlier preview is still stored, since it may have disappeared.
     boolean hasPreview =
         known.previewedHlc == known.listedHlc
             && (known.listedHlc == 0 || known.hasBeginning || newestShown.get() != null);

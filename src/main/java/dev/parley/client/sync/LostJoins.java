@@ -88,13 +88,13 @@ final class LostJoins {
    */
   boolean isLost(Hash chat, ApiException refusal) {
     if (ApiException.isWaiting(refusal)) {
-      // The node may have lost the approval.
+      // Treats the approval as lost if the local roster already admits the user.
       return client.knownKeyChanges().isIn(client.plain().address());
     }
     GroupState known = client.knownGroupState(chat);
     boolean knowsRemoval = refusal.problem().containsKey("reason");
     if (known == null) {
-      // The device has not read the ops since the join.
+      // Decides by the stored invite link, since the device has not read the ops since the join.
       return !knowsRemoval && linkOf(chat).isPresent();
     }
     List<Hash> adds = ownAdds(chat, known);

@@ -72,7 +72,7 @@ final class ReplicaApi {
     }
 
     /**
-     * Returns the message if its author has signed it for this chat, and otherwise adds a line to
+     * Returns the message if its author has signed it for this chat, and otherwise adds an entry to
      * {@code rejected}.
      */
     @Nullable Message verify(Recipient chat, Address self, List<Rejected> rejected) {

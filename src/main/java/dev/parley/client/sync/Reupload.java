@@ -132,7 +132,7 @@ final class Reupload {
 
   private boolean offerMessages(List<Message> copies, Set<Hash> missing) {
     SignedCopies signed = sync.storage.signed();
-    // The user may have deleted a text since its copy was read.
+    // Checks that each copy is still stored, since the user may have deleted its text meanwhile.
     List<List<JsonObject>> units =
         copies.stream()
             .filter(copy -> missing.contains(copy.key()) && signed.has(copy))

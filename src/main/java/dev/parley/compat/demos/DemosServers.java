@@ -141,7 +141,7 @@ final class DemosServers implements Extension.Servers {
       return Future.succeededFuture();
     }
     return mail.undeploy(vertx)
-        // When Vert.x closes, it has undeployed the verticles already.
+        // Tolerates verticles that a closing Vert.x has already undeployed.
         .recover(
             failure ->
                 failure instanceof IllegalStateException

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Detects damaged, replayed and reflected frames. */
 final class FrameClassifier {
 
-  /** Why a frame is rejected. */
   enum Flaw {
     TOO_SHORT("too short to be one"),
     UNREADABLE("damaged, or not by the other side"),

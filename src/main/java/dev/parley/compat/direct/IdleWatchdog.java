@@ -13,7 +13,6 @@ final class IdleWatchdog {
 
   private static final int SILENCES = 3;
 
-  /** The outcome of a timeout check. */
   enum Result {
     NOTHING,
     ASK,

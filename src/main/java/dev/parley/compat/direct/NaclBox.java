@@ -67,7 +67,7 @@ final class NaclBox {
     byte[] output = new byte[KEY_LENGTH];
     for (int i = 0; i < HSALSA_OUTPUT.length; i++) {
       int word = HSALSA_OUTPUT[i];
-      // BouncyCastle's core adds the input at the end, which HSalsa20 does not.
+      // Subtracts the input, which BouncyCastle's core adds at the end but HSalsa20 does not.
       Pack.intToLittleEndian(mixed[word] - input[word], output, 4 * i);
     }
     return output;
@@ -124,7 +124,10 @@ final class NaclBox {
     return cipher;
   }
 
-  /** The authenticator's key is the first 32 bytes of the key stream; the text uses the rest. */
+  /**
+   * Creates the Poly1305 authenticator, keyed with the first 32 bytes of the key stream. The text
+   * uses the rest.
+   */
   private static Poly1305 authenticator(XSalsa20Engine cipher) {
     byte[] once = new byte[KEY_LENGTH];
     cipher.processBytes(once, 0, once.length, once, 0);

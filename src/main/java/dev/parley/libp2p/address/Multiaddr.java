@@ -57,7 +57,6 @@ public final class Multiaddr {
     }
   }
 
-  /** Parses a multiaddress from text. */
   public static Multiaddr parse(String text) {
     if (text.length() > 3 * MAX_LENGTH || !text.startsWith("/")) {
       throw new Malformed("an address looks like /ip4/127.0.0.1/tcp/4001");
@@ -89,7 +88,6 @@ public final class Multiaddr {
     }
   }
 
-  /** Decodes a binary multiaddress. */
   public static Multiaddr decode(byte[] encoded) {
     if (encoded.length > MAX_LENGTH) {
       throw new Malformed("an address has at most " + MAX_LENGTH + " bytes");

@@ -71,7 +71,7 @@ final class Authenticity {
     }
   }
 
-  /** Describes a message without {@linkplain #hasRightFields the right fields}. */
+  /** Describes the violation of the signing policy when {@link #hasRightFields} fails. */
   String wrongFields() {
     return signed
         ? "its gossip messages are not signed, and this network's are"

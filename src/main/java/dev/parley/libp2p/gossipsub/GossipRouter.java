@@ -174,18 +174,20 @@ final class GossipRouter {
     }
   }
 
-  /** A partially received RPC was dropped for lack of memory, which other peers may have caused. */
+  /**
+   * Records that a partially received RPC was dropped for lack of memory. The peer is excused,
+   * since others may have caused the shortage.
+   */
   void rpcDropped(Peer peer) {
     counters.throttled++;
     peer.excusedAt = loop.now();
   }
 
-  /** An RPC above the size limit was skipped. */
+  /** Handles an RPC that was skipped because it exceeds the size limit. */
   void tooLong(Peer peer, long length) {
     incoming.tooLong(peer, length);
   }
 
-  /** A malformed RPC was received. */
   void malformed(Peer peer, Malformed reason) {
     incoming.malformed(peer, reason);
   }

@@ -150,7 +150,7 @@ final class MeshCheck {
       return false;
     }
     if (!mayReconnect(peer, now) || !reconnect(peer, now)) {
-      // The peer may be grafted again after a backoff.
+      // Prunes the peer instead of reconnecting. It may be grafted again after a backoff.
       topics.all().forEach(topic -> topic.mesh().drop(peer));
     }
     return true;

@@ -122,7 +122,7 @@ final class MessageDispatcher {
       }
     }
     forwardToSome(message, served);
-    // Direct and FloodSub peers are few, and usually absent.
+    // Also forwards to direct and FloodSub peers, which are few and usually absent.
     for (Peer peer : topic.outsideMesh()) {
       if (isTrusted(peer) && !has(peer, message, source, others)) {
         forward(message, peer);

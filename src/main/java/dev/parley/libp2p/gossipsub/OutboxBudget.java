@@ -55,7 +55,7 @@ final class OutboxBudget {
 
   /**
    * Drops queued data until the budget is met. No peer is penalized, since others may have
-   * exhausted it.
+   * exhausted the budget.
    */
   void enforce(long now) {
     if (!isExceeded()) {

@@ -11,7 +11,6 @@ interface PeerLink {
   /** Sends RPCs with their length prefixes. */
   void write(ByteBuf frames);
 
-  /** Pauses or resumes reading from the peer. */
   void pause(boolean paused);
 
   /** Resets the peer's streams after a malformed RPC. */

@@ -133,9 +133,9 @@ final class PeerStreams implements PeerLink {
   }
 
   /**
-   * The peer has half-closed the outbound stream. Most implementations do so when they stop reading
-   * it, so later messages would be lost: the stream is reopened. Some half-close every stream at
-   * once and go on reading; they are recognised by doing so repeatedly.
+   * Reopens the outbound stream after the peer has half-closed it, which in most implementations
+   * means that they have stopped reading. Some half-close every stream at once and go on reading,
+   * so repeated early half-closes are ignored.
    */
   private void ended(Stream stream) {
     if (outbound != stream) {

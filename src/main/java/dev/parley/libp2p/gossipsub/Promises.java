@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 /** Tracks IHAVE promises: one random message of each IWANT must arrive in time, from any peer. */
 final class Promises {
 
-  /** The maximum number of tracked IHAVE promises. */
   static final int MAX_PROMISES = 10_000;
 
   private final long timeoutMillis;
@@ -34,7 +33,6 @@ final class Promises {
     }
   }
 
-  /** Removes the promises for a message that has arrived. */
   void fulfilled(MessageId id) {
     if (count > 0) {
       List<Promise> promises = byId.remove(id);

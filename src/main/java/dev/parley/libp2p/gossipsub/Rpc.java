@@ -23,9 +23,8 @@ final class Rpc {
 
   /**
    * A SUBSCRIBE or UNSUBSCRIBE.
-   *
-   * @param topic null if this host hasn't joined it
-   * @param hash the hash of its name
+   * @param topic null if this host hasn't joined the topic
+   * @param hash the hash of the topic's name
    */
   record Subscription(@Nullable JoinedTopic topic, long hash, boolean subscribe) {}
 

@@ -171,8 +171,8 @@ final class RpcHandler {
   }
 
   /**
-   * An RPC above the size limit was skipped. An honest peer with a higher limit may forward such a
-   * message, and will announce it again: so nothing is requested from it for some time.
+   * Penalizes a peer slightly for an oversized RPC, and suspends requests to that peer. An honest
+   * peer with a higher limit may forward such a message, and will announce it again.
    */
   void tooLong(Peer peer, long length) {
     if (peer.gone || closed) {
@@ -185,7 +185,6 @@ final class RpcHandler {
     banIfHostile(peer);
   }
 
-  /** Penalizes a peer for a malformed RPC. */
   void malformed(Peer peer, Malformed reason) {
     LOG.debug("{} sent an unreadable RPC: {}", peer, reason.getMessage());
     peer.fault = "its gossip cannot be read";

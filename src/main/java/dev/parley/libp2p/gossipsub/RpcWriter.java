@@ -30,7 +30,6 @@ final class RpcWriter {
     target = Unpooled.buffer(expectedLength);
   }
 
-  /** Returns the number of bytes encoded so far. */
   int length() {
     return target.writerIndex() + length;
   }

@@ -30,7 +30,6 @@ final class SeenCache {
     young.add(hash);
   }
 
-  /** Drops an expired generation. */
   void expire(long now) {
     if (now - youngSince >= lifetimeMillis) {
       turn(now);

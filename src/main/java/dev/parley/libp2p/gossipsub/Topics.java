@@ -109,7 +109,6 @@ final class Topics {
     }
   }
 
-  /** Handles a SUBSCRIBE or UNSUBSCRIBE of a peer. */
   void onSubscription(Peer peer, Subscription subscription) {
     JoinedTopic topic = subscription.topic();
     if (topic == null) {

@@ -52,7 +52,6 @@ final class ConnectionGater {
     this.rules = rules;
   }
 
-  /** Whether the rules allow a connection that exists. */
   boolean allows(Connection connection) {
     return rules.allows(connection.remotePeer()) && rules.allows(connection.remoteAddress());
   }

@@ -37,7 +37,6 @@ final class Connections {
    */
   private static final int MAX_PER_PEER = 4;
 
-  /** A listener for opened and closed connections. */
   interface Watcher {
 
     void opened(PeerConnection connection, boolean first);

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Remembers failed dials, for backoff. Addresses come from untrusted peers: after many failed dials
- * to one IP address we pause, so that nobody can use us for a DDoS attack.
+ * to one IP address the host backs off, so that nobody can use it for a DDoS attack.
  */
 final class FailedDials {
 

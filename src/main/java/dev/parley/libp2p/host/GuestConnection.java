@@ -72,7 +72,6 @@ final class GuestConnection implements Guest {
     return protocol;
   }
 
-  /** Whether the guest may open a stream in this protocol. */
   boolean mayUse(String wanted) {
     return welcome || protocol.equals(wanted);
   }

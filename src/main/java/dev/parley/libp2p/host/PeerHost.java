@@ -101,7 +101,9 @@ public final class PeerHost implements Host, Connections.Watcher {
     sweep = loop.every(SWEEP_MILLIS, this::sweep);
   }
 
-  /** The stream limit applies to each direction, so yamux gets twice that number. */
+  /**
+   * Builds the yamux options, with twice the host's stream limit, which applies to each direction.
+   */
   private YamuxOptions yamux() {
     return YamuxOptions.DEFAULT
         .withMaxStreams(2 * options.limits().streamsPerConnection())

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Upgrader {
 
-  /** Accepts or rejects peers by their authenticated id. */
   @FunctionalInterface
   interface Admission {
 

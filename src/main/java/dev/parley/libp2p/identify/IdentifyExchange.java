@@ -32,7 +32,6 @@ final class IdentifyExchange {
   /** The version of this host's info that the peer has; 0 for none. */
   int told;
 
-  /** Whether a push to the peer is under way. */
   boolean pushing;
 
   /** The number of consecutive failed pushes to the peer. */

@@ -19,7 +19,7 @@ public record IdentifyOptions(
     long addressLifetimeMillis,
     boolean believePrivateAddresses) {
 
-  /** The protocol version is the one of the public libp2p network. */
+  /** The default options, with the protocol version of the public libp2p network. */
   public static final IdentifyOptions DEFAULT =
       new IdentifyOptions("ipfs/0.1.0", "parley", 5_000, 1_000, 3_600_000, false);
 

@@ -149,7 +149,10 @@ final class Pinger {
     }
   }
 
-  /** The peer may close a kept stream at any time, so the ping is repeated once on a new one. */
+  /**
+   * Handles a closed stream. A ping on a reused stream is retried once on a new one, since the peer
+   * may close an idle stream at any time.
+   */
   private void closed(Stream closed, @Nullable Throwable cause) {
     if (closed != stream) {
       return;

@@ -44,7 +44,6 @@ final class Candidate {
   private int reportedAndAnswered;
   private int reportedAndFailed;
 
-  /** The progress of the query to this peer. */
   enum State {
     HEARD_OF,
     ASKED,

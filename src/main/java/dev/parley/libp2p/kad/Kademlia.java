@@ -66,14 +66,14 @@ public final class Kademlia {
   }
 
   /**
-   * Finds the k peers closest to a key, the closest first. Only peers that answered are returned.
+   * Finds the k peers closest to a key, the closest first. Only peers that responded are returned.
    * Other implementations expect a peer id (a multihash) as the key.
    */
   public Future<List<PeerAddresses>> closest(byte[] key) {
     return lookups.closest(key.clone());
   }
 
-  /** Finds the k peers closest to a peer, including the peer itself if it answers. */
+  /** Finds the k peers closest to a peer, including the peer itself if it responds. */
   public Future<List<PeerAddresses>> closest(PeerId peer) {
     return lookups.closest(peer.bytes());
   }
@@ -87,8 +87,7 @@ public final class Kademlia {
   }
 
   /**
-   * Joins the network through bootstrap peers, and retries until one answers.
-   *
+   * Joins the network through bootstrap peers, and retries until one responds.
    * @return completes when this node has found its closest peers
    */
   public Future<Void> bootstrap(List<Multiaddr> seeds) {

@@ -2,9 +2,8 @@ package dev.parley.libp2p.kad;
 
 /**
  * Options of a Kademlia node. The defaults suit a network of up to a million nodes.
- *
  * @param protocol the protocol's id; networks with different ids are separate
- * @param mode whether this node answers others
+ * @param mode whether this node serves queries
  * @param k the size of a bucket, of a response and of a lookup's result
  * @param lookups limits of a lookup
  * @param requests the rate limit for requests of peers

@@ -13,7 +13,6 @@ import io.vertx.core.buffer.Buffer;
 /** Serves Kademlia requests within a rate limit. A peer that exceeds it has its stream reset. */
 final class KademliaServer {
 
-  /** The maximum size of a Kademlia request. */
   private static final int MAX_REQUEST = 16 << 10;
 
   private static final int MAX_STREAMS = 1_000;
@@ -49,7 +48,6 @@ final class KademliaServer {
     this.total = new TokenBucket(rate.totalPerSecond(), rate.totalPerSecond(), loop.now());
   }
 
-  /** Serves an inbound stream. */
   void serve(Stream stream) {
     if (streams >= MAX_STREAMS) {
       counters.refusedRequests++;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An iterative lookup of the peers closest to a key (kad-dht, section "Peer routing"). It ends when
- * the k closest eligible peers have answered, at its deadline, or after a maximum number of
+ * the k closest eligible peers have responded, at its deadline, or after a maximum number of
  * queries.
  */
 final class Lookup {
@@ -74,7 +74,6 @@ final class Lookup {
     return queries;
   }
 
-  /** The number of known candidates. */
   int size() {
     return shortlist.size();
   }
@@ -136,7 +135,6 @@ final class Lookup {
     shortlist.add(new Candidate(reported, source, source.path, subnets.of(reported.addresses())));
   }
 
-  /** A query in progress. */
   private final class Query {
 
     private final Candidate candidate;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Kademlia routing table: many contacts close to this node, few far away. Only peers that have
- * answered a query are added.
+ * responded to a query are added.
  *
  * <p>There are 256 buckets of k contacts; a network of n nodes fills about log2(n/k) of them. So a
  * million nodes give about 320 contacts; the maximum is 5120.

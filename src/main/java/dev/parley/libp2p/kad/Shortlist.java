@@ -99,7 +99,7 @@ final class Shortlist {
     return true;
   }
 
-  /** The closest candidates that answered. */
+  /** The closest candidates that responded. */
   List<Candidate> answered() {
     return front(candidate -> candidate.state == State.ANSWERED);
   }

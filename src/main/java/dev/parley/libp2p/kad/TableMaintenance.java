@@ -19,8 +19,8 @@ final class TableMaintenance {
   private static final long SETTLE_MILLIS = 200;
 
   /**
-   * A random id for bucket <i>i</i> takes about 2^i tries, so only the first 10 buckets are
-   * refreshed in this way. The lookup of this node's own id fills the others.
+   * How many buckets are refreshed by looking up a random id, which for bucket <i>i</i> takes about
+   * 2^i tries to find. The lookup of this node's own id fills the others.
    */
   private static final int DEEPEST_BY_CHANCE = 10;
 
@@ -150,7 +150,7 @@ final class TableMaintenance {
 
   private void refreshed(boolean wasAlone) {
     if (wasAlone) {
-      // Contacts added in the meantime haven't been queried yet.
+      // Checks the table again, since contacts added during the refresh haven't been queried yet.
       tableChanged();
     } else {
       entered();
@@ -158,7 +158,7 @@ final class TableMaintenance {
   }
 
   /**
-   * Checks contacts that haven't answered since the last refresh, and removes those that fail for
+   * Checks contacts that haven't responded since the last refresh, and removes those that fail for
    * too long.
    */
   private void checkContacts() {
@@ -186,8 +186,8 @@ final class TableMaintenance {
   }
 
   /**
-   * Buckets beyond the k-th closest contact need no refresh. Its own bucket does: Sybil nodes
-   * around this node may have filled it.
+   * Returns how many buckets to refresh: those up to and including the bucket of the k-th closest
+   * contact, which Sybil nodes around this node may have filled.
    */
   private int bucketsToRefresh() {
     List<TableEntry> nearest = table.closest(self, options.k(), contact -> !contact.isSuspect());

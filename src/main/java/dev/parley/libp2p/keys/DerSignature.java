@@ -39,7 +39,7 @@ final class DerSignature {
     try {
       numbers = StandardDSAEncoding.INSTANCE.decode(ORDER, der);
     } catch (IOException | RuntimeException malformed) {
-      // The decoder reports other ASN.1 structures by several unchecked exceptions.
+      // Catches unchecked exceptions too, by which the decoder reports other ASN.1 structures.
       return null;
     }
     BigInteger r = numbers[0];

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Negotiation {
 
-  /** One side of the negotiation. */
   interface Side {
 
     void onMessage(String message, Negotiation negotiation);

@@ -70,7 +70,6 @@ final class SocketNames {
         Reason.UNREACHABLE, "DNS gave no address for the name " + address.host(), cause);
   }
 
-  /** The socket address of an IP multiaddress. */
   static InetSocketAddress socket(Multiaddr address) {
     try {
       byte[] ip = NetUtil.createByteArrayFromIpAddressString(address.host());
@@ -130,7 +129,7 @@ final class SocketNames {
     } catch (SocketException e) {
       found.add(InetAddress.getLoopbackAddress());
     }
-    // A link-local address means nothing without naming the interface.
+    // Drops multicast addresses, and link-local ones, which are unusable without an interface name.
     found.removeIf(ip -> ip.isLinkLocalAddress() || ip.isMulticastAddress());
     return found;
   }

@@ -44,7 +44,6 @@ final class TcpListener implements Transport.Listener {
     return reachable;
   }
 
-  /** Updates the reachable addresses. */
   Future<TcpListener> refreshAddresses() {
     refreshedAt = System.nanoTime();
     Promise<TcpListener> promise = Promise.promise();
@@ -72,7 +71,7 @@ final class TcpListener implements Transport.Listener {
   public Future<Void> close() {
     Promise<Void> promise = Promise.promise();
     Runnable complete = () -> context.execute(() -> promise.tryComplete());
-    // NIO frees the port at the event loop's next select, which comes before a scheduled task.
+    // Completes in a scheduled task, which runs after the select at which NIO frees the port.
     channel
         .close()
         .addListener(done -> channel.eventLoop().schedule(complete, 1, TimeUnit.MILLISECONDS));

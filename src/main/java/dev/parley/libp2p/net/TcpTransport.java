@@ -171,8 +171,9 @@ public final class TcpTransport implements Transport {
   }
 
   /**
-   * By default sockets are dual-stack, and 0.0.0.0 would also listen on every IPv6 address, which a
-   * firewall for IPv4 does not cover. With kqueue and io_uring it still does.
+   * Returns the factory of listening channels, IPv4-only for an IPv4 address. A dual-stack socket
+   * on 0.0.0.0 would also listen on IPv6, bypassing an IPv4 firewall. With kqueue and io_uring,
+   * sockets stay dual-stack.
    */
   private ChannelFactory<? extends ServerChannel> serverChannels(InetSocketAddress socket) {
     if (socket.getAddress() instanceof Inet4Address) {
@@ -220,7 +221,6 @@ public final class TcpTransport implements Transport {
     }
   }
 
-  /** Connects to a socket address. */
   @FunctionalInterface
   interface Connect {
     Future<Channel> to(InetSocketAddress socket, long timeoutMillis);

@@ -90,7 +90,8 @@ public final class WebSocketListener implements Transport.Listener {
                 waiting.add(upgrade);
                 context.dispatch(this::answerWaiting);
               } else {
-                // Netty has closed the channel.
+                // Only frees the backlog slot, since Netty has closed the channel that failed to
+                // register.
                 unanswered.decrementAndGet();
               }
             });

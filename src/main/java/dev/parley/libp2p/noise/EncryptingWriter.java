@@ -50,7 +50,6 @@ final class EncryptingWriter {
     }
   }
 
-  /** Encrypts and sends the buffered plaintext. */
   void flush() {
     if (size > 0) {
       send((int) size);

@@ -33,7 +33,6 @@ final class NativeX25519 implements X25519 {
   private final KeyFactory keys;
   private final KeyAgreement agreement;
 
-  /** The base point of the curve. */
   private final PublicKey base;
 
   NativeX25519(Provider provider) {

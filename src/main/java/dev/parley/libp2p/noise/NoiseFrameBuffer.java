@@ -38,7 +38,6 @@ final class NoiseFrameBuffer {
     return whole;
   }
 
-  /** Whether a Noise message is partially received. */
   boolean isInside() {
     return length != NONE || firstByte != NONE;
   }

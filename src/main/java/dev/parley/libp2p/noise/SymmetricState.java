@@ -17,7 +17,7 @@ final class SymmetricState {
   private byte[] chainingKey;
   private @Nullable CipherState state;
 
-  /** The protocol name has the length of a hash, so it is used directly. */
+  /** Uses the protocol name as the initial hash, since the name has exactly that length. */
   SymmetricState(String protocolName, Sha256 sha256, ChaChaPoly cipher) {
     this.sha256 = sha256;
     this.cipher = cipher;

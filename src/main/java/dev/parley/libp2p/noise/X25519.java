@@ -25,7 +25,6 @@ interface X25519 {
     byte[] agree(byte[] other);
   }
 
-  /** The fastest implementation on this machine. */
   static X25519 fastest() {
     return NativeX25519.WORKS
         ? new NativeX25519(requireNonNull(NativeProvider.INSTANCE))

@@ -77,7 +77,6 @@ final class XxPattern {
     return state.decryptAndHash(message, SEALED_KEY, message.length - SEALED_KEY);
   }
 
-  /** The static Noise key of the other side. */
   byte[] remoteStatic() {
     return remoteStatic;
   }

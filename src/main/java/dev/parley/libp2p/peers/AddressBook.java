@@ -25,7 +25,6 @@ public interface AddressBook {
   /** Records a successful dial, which moves the address to the front. */
   void reached(PeerId peer, Multiaddr address);
 
-  /** Records a failed dial to an address. */
   void failed(PeerId peer, Multiaddr address);
 
   void forget(PeerId peer);

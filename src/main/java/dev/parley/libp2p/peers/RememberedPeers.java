@@ -123,7 +123,8 @@ public final class RememberedPeers implements PeerListener {
     if (closed) {
       return;
     }
-    // The list is sorted by age; peers reached in the meantime are newer than the file.
+    // Inserts the loaded peers first to keep the order by age, since peers reached meanwhile are
+    // newer than the file.
     List<Entry> newer = List.copyOf(entries.values());
     entries.clear();
     for (int i = loaded.size() - 1; i >= 0; i--) {

@@ -13,7 +13,6 @@ public interface PubSub {
    */
   Topic join(String topic, TopicOptions options);
 
-  /** Joins a topic with default options. */
   default Topic join(String topic) {
     return join(topic, TopicOptions.DEFAULT);
   }

@@ -17,10 +17,9 @@ public interface Topic {
   String name();
 
   /**
-   * Publishes to the peers of the topic.
-   *
-   * @return the number of peers that it is sent to, which may be 0; fails if it is too long, was
-   *     published already, or the topic was left
+   * Publishes a message to the peers of the topic.
+   * @return the number of recipients, which may be 0; fails if the message is too long or was
+   * published already, or if the topic was left
    */
   Future<Integer> publish(Buffer data);
 

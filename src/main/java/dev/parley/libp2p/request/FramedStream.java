@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FramedStream {
 
-  /** The encoding of a message's length prefix. */
   public enum Prefix {
     VARINT,
     INT32
@@ -75,8 +74,8 @@ public final class FramedStream {
   }
 
   /**
-   * Charges partial messages to a shared memory budget; call it first. The stream's owner must call
-   * {@link #reset()} on close, or the budget leaks.
+   * Charges partial messages to a shared memory budget; call this method first. The stream's owner
+   * must call {@link #reset()} on close, or the budget leaks.
    */
   public FramedStream within(MessageBudget shared) {
     this.shared = shared;

@@ -21,7 +21,6 @@ public final class MessageBudget {
     this.maxBytes = maxBytes;
   }
 
-  /** The memory in use. */
   public long bytes() {
     return held;
   }
@@ -37,7 +36,6 @@ public final class MessageBudget {
     }
   }
 
-  /** Releases the memory of a stream. */
   void released(FramedStream stream) {
     Integer room = rooms.remove(stream);
     held -= room == null ? 0 : room;

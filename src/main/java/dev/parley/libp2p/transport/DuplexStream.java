@@ -41,7 +41,7 @@ public final class DuplexStream implements Stream {
   private @Nullable Handler<Void> drainHandler;
   private long demand = Long.MAX_VALUE;
 
-  /** Completes when the duplex is writable again. All waiting writes share it. */
+  /** Completes when the duplex is writable again. All waiting writes share this promise. */
   private @Nullable Promise<Void> room;
 
   private boolean remoteEnded;

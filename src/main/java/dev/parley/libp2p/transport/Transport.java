@@ -21,7 +21,6 @@ public interface Transport {
   /** Listens on an address, and passes each accepted connection to the handler. */
   Future<Listener> listen(Multiaddr address, Consumer<RawConnection> accepted);
 
-  /** A listening socket. */
   interface Listener {
 
     /** Returns the bound address, with the actual port. */

@@ -56,7 +56,6 @@ public final class ProtoReader {
     return true;
   }
 
-  /** Returns the current field's number. */
   public int field() {
     return field;
   }
@@ -122,7 +121,6 @@ public final class ProtoReader {
     }
   }
 
-  /** The number of unread bytes. */
   public int remaining() {
     return end - position;
   }

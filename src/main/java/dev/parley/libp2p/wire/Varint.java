@@ -6,7 +6,6 @@ import io.netty.buffer.ByteBuf;
 /** Unsigned varints (LEB128). */
 public final class Varint {
 
-  /** The maximum length of a 64-bit varint. */
   public static final int MAX_LENGTH = 10;
 
   /** The result of {@link #tryRead} when more bytes are needed. */
@@ -14,7 +13,6 @@ public final class Varint {
 
   private Varint() {}
 
-  /** Returns the length of a value's varint encoding. */
   public static int length(long value) {
     return (63 - Long.numberOfLeadingZeros(value | 1)) / 7 + 1;
   }
@@ -31,9 +29,8 @@ public final class Varint {
 
   /**
    * Reads a number of at most {@code maxBytes} bytes, at most 9, so never a negative one.
-   *
-   * @return {@link #INCOMPLETE}, with nothing consumed, if the source ends inside it
-   * @throws Malformed if it is longer, or longer than its value needs
+   * @return {@link #INCOMPLETE}, with nothing consumed, if the source ends inside the varint
+   * @throws Malformed if the varint is longer, or longer than its value needs
    */
   public static long tryRead(ByteBuf source, int maxBytes) {
     long value = 0;

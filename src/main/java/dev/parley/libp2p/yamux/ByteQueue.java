@@ -64,7 +64,6 @@ final class ByteQueue {
     return bytes.hasArray() && bytes.readableBytes() >= bytes.array().length / 2;
   }
 
-  /** Adds a copy of a buffer. */
   void copy(ByteBuf bytes) {
     length += bytes.readableBytes();
     while (bytes.isReadable()) {
@@ -118,7 +117,6 @@ final class ByteQueue {
     }
   }
 
-  /** Whether there is another chunk after {@link #first}. */
   boolean hasSecond() {
     return chunks.size() > 1;
   }

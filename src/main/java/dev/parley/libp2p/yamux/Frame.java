@@ -22,7 +22,6 @@ final class Frame {
   static final int PROTOCOL_ERROR = 1;
   static final int INTERNAL_ERROR = 2;
 
-  /** The initial receive window of a stream. */
   static final int INITIAL_WINDOW = 256 << 10;
 
   /** The largest window, the same as in other implementations. */

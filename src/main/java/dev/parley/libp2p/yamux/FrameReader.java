@@ -9,7 +9,6 @@ import io.netty.buffer.ByteBuf;
  */
 final class FrameReader {
 
-  /** The receiver of decoded frames. */
   interface Target {
 
     /** A data frame begins; its body follows in pieces. */
@@ -35,7 +34,6 @@ final class FrameReader {
     this.target = target;
   }
 
-  /** Whether the body of a frame is incomplete. */
   boolean isInsideBody() {
     return bodyLeft > 0;
   }

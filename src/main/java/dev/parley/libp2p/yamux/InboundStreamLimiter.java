@@ -52,7 +52,6 @@ final class InboundStreamLimiter {
     return over;
   }
 
-  /** Handles a new inbound stream. */
   void opened(int id) {
     if ((id & 1) != parity) {
       throw new Malformed("a stream was opened with a number of this side");

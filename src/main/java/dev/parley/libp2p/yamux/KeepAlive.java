@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends pings to measure the round trip and to detect a dead connection. */
 final class KeepAlive {
 
-  /** A peer that sends data but no ping responses counts as dead after this many timeouts. */
+  /** A peer that sends data but no ping responses is considered dead after this many timeouts. */
   private static final int MAX_TIMEOUT_FACTOR = 4;
 
   /** The rate limit on a peer's pings, far above what measuring the round trip needs. */

@@ -49,7 +49,6 @@ final class Streams {
     }
   }
 
-  /** Handles the peer's ACK of an outbound stream. */
   void acknowledged(YamuxStream stream) {
     if (stream.isOpened() && !stream.isAcknowledged()) {
       stream.acknowledged();

@@ -20,7 +20,10 @@ public final class Notices {
 
   private Notices() {}
 
-  /** Explains why a dialog with a blocked user is empty, and names the command that undoes it. */
+  /**
+   * Explains why a dialog with a blocked user is empty, and names the command that unblocks the
+   * user.
+   */
   public static String hidden(Recipient dialog) {
     return "You have blocked this person, so their answers are hidden. To see the conversation:"
         + " parley chat unblock "

@@ -21,7 +21,6 @@ public final class TimerText {
     return timer;
   }
 
-  /** Says what a timer means for the chat. */
   public static String state(Duration timer) {
     return timer.isZero()
         ? "New messages don't disappear."

@@ -10,7 +10,6 @@ import java.util.List;
  */
 public record LetterPage(List<Kept> letters, boolean more) {
 
-  /** The delivery status of a message. */
   public enum Status {
     /** The message was delivered directly to a connected recipient. */
     DELIVERED,

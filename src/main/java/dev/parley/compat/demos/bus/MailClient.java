@@ -32,7 +32,6 @@ public final class MailClient {
   /** The maximum number of messages in one response. */
   public static final int MAX_LETTERS = 500;
 
-  /** The maximum size of the value stored for a name. */
   public static final int MAX_VALUE_BYTES = 64 << 10;
 
   private static final DeliveryOptions HERE = new DeliveryOptions().setLocalOnly(true);
@@ -45,8 +44,8 @@ public final class MailClient {
   private int inFlight;
 
   /**
-   * @param maxInFlight how many changes and how many queries may wait; above it they fail with
-   *     {@link Refusal#OVERLOADED}
+   * @param maxInFlight how many changes and how many queries may wait; further ones fail with
+   * {@link Refusal#OVERLOADED}
    */
   public MailClient(Vertx vertx, Addresses addresses, int maxInFlight) {
     this.vertx = vertx;
@@ -68,8 +67,7 @@ public final class MailClient {
   /**
    * Queues a message that was posted as not {@code away}, because its recipient has disconnected or
    * not confirmed it. Quotas don't apply, since it was accepted before.
-   *
-   * @param posted the result of posting it
+   * @param posted the result of posting the message
    */
   public Future<Void> enqueue(Letter letter, PostResult posted) {
     return change(new MailChange.Enqueue(letter, posted)).mapEmpty();
@@ -106,7 +104,6 @@ public final class MailClient {
     return ask(new MailQuery.History(realm, one, other, beforeMs, beforeId, limit));
   }
 
-  /** Reads the value stored for a name. */
   public Future<Optional<Bytes>> value(String realm, String name) {
     return this.<MailQuery.NameValue>ask(new MailQuery.ValueOf(realm, name))
         .map(fact -> Optional.ofNullable(fact.value()));
@@ -114,8 +111,7 @@ public final class MailClient {
 
   /**
    * Stores a value for a name, replacing the old one. The number of names in a realm is limited:
-   * above it the oldest value is evicted, preferably of a name without waiting messages.
-   *
+   * beyond the limit, the oldest value is evicted, preferably of a name without waiting messages.
    * @param name as in {@link Letter}
    * @param value at most {@link #MAX_VALUE_BYTES}
    */

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record PostResult(
     @Nullable Kind kind, String id, long sequence, long timeMs, boolean waits) {
 
-  /** Whether a message was stored, and why not. */
   public enum Kind {
     /** The message was stored, and appended to the audit log. */
     KEPT,
@@ -27,7 +26,6 @@ public record PostResult(
     BOX_FULL
   }
 
-  /** The result for a message that wasn't stored. */
   public static PostResult refused(@Nullable Kind kind) {
     return new PostResult(kind, "", 0, 0, false);
   }

@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 /** A request to a Demos server, with the logic that correlates its response frames. */
 interface DemosCall<T> {
 
-  /** How a frame relates to a request. */
   enum Part {
     /** The frame is not part of the response. */
     OTHERS,

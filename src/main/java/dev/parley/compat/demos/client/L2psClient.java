@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /**
  * A client of an L2PS server, as a member of one network. Any thread may use it. Failures are
  * {@link DemosException} if the server refuses and {@link dev.parley.client.UnreachableException}
- * if it does not answer.
+ * if it does not respond.
  */
 public final class L2psClient {
 

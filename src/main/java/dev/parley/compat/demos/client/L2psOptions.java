@@ -6,9 +6,8 @@ import java.time.InstantSource;
 
 /**
  * Identity options of an L2PS client.
- *
  * @param connection the connection options
- * @param key its Ed25519 key: the public half, in hex, is its address
+ * @param key the client's Ed25519 key: the public half, in hex, is its address
  * @param network the network that it joins
  * @param clock the clock for signed times
  */

@@ -223,7 +223,6 @@ final class ReconnectingSession implements ServerConnection.Owner {
     }
   }
 
-  /** Drops an unusable connection. */
   private void drop(Throwable reason) {
     ServerConnection dropped = connection;
     LOG.debug("demos_connection_dropped url={}", options.url(), reason);

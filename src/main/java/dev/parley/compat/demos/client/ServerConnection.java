@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerConnection {
 
-  /** Receives a connection's frames and lifecycle events. */
   interface Owner {
     /** Handles a frame; the next one follows when the future completes. */
     Future<Void> received(ServerConnection from, JsonObject frame);

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * A client of a signaling server. Any thread may use it. Failures are {@link DemosException} if the
- * server refuses, {@link dev.parley.client.UnreachableException} if it does not answer, {@link
+ * server refuses, {@link dev.parley.client.UnreachableException} if it does not respond, {@link
  * KeyChangedException} if it reports another key for a peer than before, {@link
  * UnknownPeerException} if there is no key for a peer.
  *
@@ -92,8 +92,7 @@ public final class SignalingClient {
 
   /**
    * Encrypts a text and sends it.
-   *
-   * @return the result, when the server has handled it
+   * @return the result, when the server has handled the message
    */
   public Future<SendResult> send(String peer, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

@@ -20,7 +20,6 @@ import org.rocksdb.RocksIterator;
 /** Reads the audit log of the Demos servers, also of a running node, and detects tampering. */
 public final class AuditLog implements AutoCloseable {
 
-  /** Verifies the signatures of audit log checkpoints. */
   public interface Signatures {
     /** Returns what is wrong with a signature, null if it is valid. */
     @Nullable String findError(Bytes signer, byte[] message, byte[] signature);

@@ -80,7 +80,6 @@ final class AuditLogWriter {
     return written.sequence();
   }
 
-  /** Appends an entry for a message. */
   AuditEntry append(MailBatch batch, long timeMs, Letter letter, byte[] content)
       throws RocksDBException {
     AuditEntry entry =

@@ -44,7 +44,6 @@ record LetterRow(long timeMs, boolean wasAway, byte[] id, byte[] record, Letter 
     return new LetterRow(timeMs, away, id, record, letter);
   }
 
-  /** The time of an encoded message. */
   static long timeOf(byte[] encoded) {
     return ByteBuffer.wrap(encoded).getLong();
   }

@@ -63,7 +63,6 @@ public final class Mail implements AutoCloseable {
     return open(options, clock, System::nanoTime);
   }
 
-  /** Opens the mail store with an injected monotonic clock. */
   static Mail open(MailOptions options, InstantSource clock, LongSupplier nanoTime) {
     Database database = Database.open(options.store(), MailColumn.LAYOUT);
     try {
@@ -74,7 +73,6 @@ public final class Mail implements AutoCloseable {
     }
   }
 
-  /** Repairs the mail store's database. */
   public static boolean repair(StoreOptions options, boolean always, Consumer<String> out) {
     return Repair.database(
         options, MailColumn.LAYOUT, fresh -> new MailSalvage(fresh, options), always, out);

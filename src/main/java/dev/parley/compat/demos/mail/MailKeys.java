@@ -26,7 +26,6 @@ final class MailKeys {
     return name('s', realm, name);
   }
 
-  /** The key of the conversation of two users. */
   static byte[] pair(String realm, String one, String other) {
     return one.compareTo(other) <= 0 ? name('p', realm, one, other) : name('p', realm, other, one);
   }

@@ -37,7 +37,6 @@ final class MailVerticle extends VerticleBase {
   private static final long EXPIRY_SOON_MS = 5_000;
   private static final int EXPIRY_CHUNK = 500;
 
-  /** The byte limit of the write queue. */
   private static final int QUEUE_BYTES = 32 << 20;
 
   private final StoreOptions options;
@@ -112,7 +111,7 @@ final class MailVerticle extends VerticleBase {
       disk.syncIfAlways();
       health.recovered();
     } catch (RocksDBException | RuntimeException e) {
-      // Only a bug needs a stack trace.
+      // Logs a stack trace only for a runtime exception, which indicates a bug.
       LOG.error(
           "cannot write the mail: {}", e.getMessage(), e instanceof RuntimeException ? e : null);
       writes.reset();

@@ -28,8 +28,8 @@ import org.rocksdb.RocksIterator;
 final class MailWrites implements AutoCloseable {
 
   /**
-   * The times of a conversation's messages are distinct, so that a client can page by time alone.
-   * They may run ahead of the clock by this much; above it, messages get equal times.
+   * How far a message's time may run ahead of the clock to stay distinct within its conversation,
+   * so that a client can page by time alone. Beyond this limit, messages get equal times.
    */
   private static final long AHEAD_MS = 1_000;
 
@@ -148,7 +148,8 @@ final class MailWrites implements AutoCloseable {
   private long after(long lastMs) {
     long now = clock.millis();
     if (lastMs < now || lastMs > now + Hlc.DAY_MS) {
-      // The last message is older, or the clock was far ahead and has been corrected.
+      // Uses the current time if the last message is older, or dates from a clock that was far
+      // ahead.
       return now;
     }
     return Math.max(lastMs, Math.min(lastMs + 1, now + AHEAD_MS));
@@ -161,7 +162,7 @@ final class MailWrites implements AutoCloseable {
     }
     byte[] kept = batch.get(LETTERS, key);
     if (letter.hasHistory() && kept == null) {
-      // The message has expired meanwhile.
+      // Skips a message that has expired meanwhile.
       return;
     }
     LetterRow row =
@@ -212,8 +213,7 @@ final class MailWrites implements AutoCloseable {
 
   /**
    * Deletes expired messages, at most {@code limit}, and writes the change.
-   *
-   * @return how many
+   * @return the number of deleted messages
    */
   int expire(int limit) throws RocksDBException {
     long end = endOfOld(expiryClock.nowMs() - options.keepLetters().toMillis(), limit);

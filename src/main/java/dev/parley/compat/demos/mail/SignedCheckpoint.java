@@ -17,10 +17,8 @@ import java.util.function.UnaryOperator;
 public record SignedCheckpoint(
     long sequence, long timeMs, Bytes hash, Bytes signer, Bytes signature) {
 
-  /** Signs checkpoints. */
   public record Signer(Bytes key, UnaryOperator<byte[]> sign) {}
 
-  /** The meaning of a checkpoint. */
   enum Kind {
     /** The checkpoint attests that the log contains all entries up to it. */
     END("parley/demos-log/end/1\0"),

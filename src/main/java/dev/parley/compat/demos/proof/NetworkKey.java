@@ -11,7 +11,6 @@ public final class NetworkKey {
 
   public static final int LENGTH = 32;
 
-  /** An AES-GCM ciphertext with its nonce. */
   public record Sealed(Bytes nonce, Bytes ciphertext) {}
 
   private final byte[] key;

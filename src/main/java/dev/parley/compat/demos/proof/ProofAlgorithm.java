@@ -58,7 +58,6 @@ public enum ProofAlgorithm {
     this.publicKeyBytes = publicKeyBytes;
   }
 
-  /** Finds an algorithm by its name in the protocol. */
   public static Optional<ProofAlgorithm> named(String wireName) {
     return Arrays.stream(values()).filter(it -> it.wireName.equals(wireName)).findFirst();
   }
@@ -74,9 +73,8 @@ public enum ProofAlgorithm {
 
   /**
    * Verifies a signature.
-   *
-   * @throws InvalidProof if the key or signature is malformed; the original server answers
-   *     INTERNAL_ERROR then
+   * @throws InvalidProof if the key or signature is malformed; the original server responds with
+   * INTERNAL_ERROR then
    */
   public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
     if (publicKey.length != publicKeyBytes) {

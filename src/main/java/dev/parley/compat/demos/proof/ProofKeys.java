@@ -36,7 +36,6 @@ public final class ProofKeys {
     return new ProofKeys(master.clone());
   }
 
-  /** Derives the signing key of an algorithm. */
   public ProofKey signing(ProofAlgorithm algorithm) {
     String name = algorithm.wireName();
     return switch (algorithm) {
@@ -46,7 +45,6 @@ public final class ProofKeys {
     };
   }
 
-  /** Derives the encryption key. */
   public KemKey kem() {
     return new KemKey(derive(SealedMessage.ALGORITHM, KEM_SEED_BYTES));
   }

@@ -15,8 +15,7 @@ final class AttemptWindow {
 
   /**
    * Counts an attempt, unless the window already has {@code most}.
-   *
-   * @return 0 if it is allowed, otherwise the nanoseconds until the next one is
+   * @return 0 if the attempt is allowed, otherwise the nanoseconds until the next one is
    */
   long take(int most, long now) {
     if (isOver(now)) {

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Counts sockets, messages and buffered bytes by IP address. */
 final class ClientsByIp {
 
-  /** IPv6 clients are counted by /64, since one subscriber has at least that. */
+  /**
+   * The prefix length in bytes by which IPv6 clients are counted, since one subscriber has at least
+   * a /64.
+   */
   private static final int IPV6_PREFIX = 8;
 
   /** The counters of an IP address or IPv6 /64. */
@@ -72,7 +75,6 @@ final class ClientsByIp {
                     && visitor.registrations.isOver(now));
   }
 
-  /** Returns the number of tracked IP addresses. */
   int size() {
     return visitors.size();
   }

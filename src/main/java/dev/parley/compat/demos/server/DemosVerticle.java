@@ -44,7 +44,6 @@ public abstract class DemosVerticle extends VerticleBase {
     this.node = node;
   }
 
-  /** Creates the protocol handler for this server's sockets. */
   protected abstract SocketHandler server(MailClient mail, WorkerExecutor workers);
 
   /** Registers the server's own metrics, when it listens. */

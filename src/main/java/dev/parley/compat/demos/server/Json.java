@@ -62,7 +62,7 @@ public final class Json {
    * @param bytes the message; not copied, so it must not change
    */
   public static Json parse(byte[] bytes) throws InvalidJson {
-    // Strings are forwarded to other clients, which must not get invalid UTF-8.
+    // Rejects invalid UTF-8, since strings are forwarded to other clients.
     if (!ByteBufUtil.isText(Unpooled.wrappedBuffer(bytes), StandardCharsets.UTF_8)) {
       throw new InvalidJson("Invalid UTF-8");
     }
@@ -87,7 +87,9 @@ public final class Json {
     }
   }
 
-  /** The parser reads each byte as one character, so that its offsets are those of the bytes. */
+  /**
+   * Creates a parser that reads each byte as one character, so that its offsets are byte offsets.
+   */
   private JsonParser parser() throws IOException {
     return FACTORY.createParser(
         StandardCharsets.ISO_8859_1.decode(ByteBuffer.wrap(bytes, from, length())).array());
@@ -138,12 +140,10 @@ public final class Json {
     return to - from;
   }
 
-  /** Returns a copy of the value's raw bytes. */
   public Bytes raw() {
     return Bytes.of(Arrays.copyOfRange(bytes, from, to));
   }
 
-  /** Returns the value's JSON source text. */
   public String source() {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
@@ -189,7 +189,6 @@ public final class Json {
     return new Members(found);
   }
 
-  /** The fields extracted from a JSON object. */
   public record Members(Map<String, Json> byName) {
 
     /** Returns an extracted field, or {@link Json#ABSENT}. */
@@ -202,7 +201,10 @@ public final class Json {
     return from == to ? 0 : bytes[from];
   }
 
-  /** JavaScript rounds numbers that are too small for a double to zero. */
+  /**
+   * Whether a number is non-zero in JavaScript, which rounds numbers too small for a double to
+   * zero.
+   */
   private boolean isMoreThanZero() {
     for (int i = from; i < to && bytes[i] != 'e' && bytes[i] != 'E'; i++) {
       if (bytes[i] >= '1' && bytes[i] <= '9') {

@@ -51,7 +51,6 @@ public final class OrderedReplies {
     return place;
   }
 
-  /** The number of pending replies. */
   public int size() {
     return places.size();
   }

@@ -29,7 +29,6 @@ public final class QueueDelivery {
 
   private static final long RETRY_MS = 1_000;
 
-  /** The client to which an offline queue is delivered. */
   public interface Recipient {
 
     /** Whether the recipient is still connected. */

@@ -85,7 +85,6 @@ public final class Socket {
     return new TokenBucket(perSecond, 2 * perSecond, TimeUnit.NANOSECONDS.toMillis(nanoTime));
   }
 
-  /** Whether the socket is open for sending. */
   public boolean isOpen() {
     return !closing && !gone && channel.isActive();
   }
@@ -127,12 +126,10 @@ public final class Socket {
     return server.unconfirmedBudget().allows(after, before);
   }
 
-  /** Updates the memory of unconfirmed messages. */
   void updateUnconfirmed(long before, long after) {
     server.unconfirmedBudget().changed(before, after);
   }
 
-  /** Releases reserved memory. */
   void release(long bytes) {
     unsent(-bytes);
   }
@@ -208,7 +205,7 @@ public final class Socket {
 
   /** Releases a completed frame's bytes from the count of partially received data. */
   void frameArrived(int bytes) {
-    // Bytes that arrived with the upgrade request weren't counted.
+    // Clamps at zero, since bytes that arrived with the upgrade request weren't counted.
     halfArrived = Math.max(0, halfArrived - bytes);
     lastReceivedAt = server.now();
     arrivingSince = NOTHING;

@@ -40,7 +40,6 @@ public final class SocketCounters {
     }
   }
 
-  /** The number of open sockets. */
   public long open() {
     return open.sum();
   }

@@ -36,7 +36,6 @@ final class SocketFrames extends ChannelInboundHandlerAdapter {
     this.messageBytes = messageBytes;
   }
 
-  /** Installs this handler in the pipeline of a new WebSocket. */
   static void install(ChannelPipeline pipeline, Socket socket, int messageBytes) {
     pipeline.addFirst(new ArrivingBytes(socket));
     Channels.addBeforeVertx(pipeline, new SocketFrames(socket, messageBytes));

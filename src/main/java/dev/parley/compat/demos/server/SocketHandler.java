@@ -22,7 +22,6 @@ public interface SocketHandler {
     }
   }
 
-  /** Called when a client has connected. */
   void opened(Socket socket);
 
   /**

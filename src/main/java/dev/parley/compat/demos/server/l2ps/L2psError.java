@@ -20,7 +20,6 @@ final class L2psError extends RuntimeException {
       return new L2psError(this, message, 0);
     }
 
-    /** Creates a retryable error. */
     L2psError because(String message, long retryAfterMs) {
       return new L2psError(this, message, retryAfterMs);
     }
@@ -45,7 +44,6 @@ final class L2psError extends RuntimeException {
     return code;
   }
 
-  /** Converts any failure to an error response. */
   static L2psError of(Throwable failure) {
     return failure instanceof L2psError refused
         ? refused

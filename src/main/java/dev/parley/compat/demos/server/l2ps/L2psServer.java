@@ -52,7 +52,7 @@ final class L2psServer implements SocketHandler {
     return letters;
   }
 
-  /** The approximate number of connected addresses; any thread may call it. */
+  /** The approximate number of connected addresses. Thread-safe. */
   int present() {
     return rooms.values().stream().mapToInt(room -> room.addresses().size()).sum();
   }

@@ -37,12 +37,10 @@ final class L2psSession {
     return socket;
   }
 
-  /** Returns the network in which this connection is registered. */
   @Nullable Room room() {
     return room;
   }
 
-  /** Returns the member as which this connection is registered. */
   @Nullable Member member() {
     return member;
   }

@@ -67,7 +67,6 @@ final class Member implements QueueDelivery.Recipient {
     return from + '/' + hash;
   }
 
-  /** Sends a frame to all connections. */
   void send(byte[] frame) {
     List.copyOf(sessions).forEach(session -> session.pushes().push(frame));
   }

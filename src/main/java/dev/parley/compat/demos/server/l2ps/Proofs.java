@@ -79,7 +79,6 @@ final class Proofs {
     return isHex ? HexFormat.of().parseHex(hex, 0, digits) : new byte[digits / 2];
   }
 
-  /** Whether the time of a proof is recent. */
   boolean isFresh(Request request) {
     long ms = request.timestampMs();
     return ms >= 0 && Math.abs(clock.millis() - ms) <= WINDOW_MS;

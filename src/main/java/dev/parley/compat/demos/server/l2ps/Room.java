@@ -22,7 +22,6 @@ final class Room {
   private final L2psReplies answers;
   private final Map<String, Member> members = new LinkedHashMap<>();
 
-  /** Keeps the order of messages to each recipient. */
   final DeliveryOrder order = new DeliveryOrder();
 
   Room(Vertx vertx, Network network, MailClient mail, L2psReplies answers) {

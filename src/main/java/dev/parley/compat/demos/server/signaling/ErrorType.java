@@ -10,7 +10,6 @@ enum ErrorType {
   PEER_NOT_FOUND,
   INTERNAL_ERROR;
 
-  /** Creates an error with the text for the client. */
   Refused because(String details) {
     return new Refused(this, details);
   }

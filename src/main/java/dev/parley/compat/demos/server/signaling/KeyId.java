@@ -16,7 +16,6 @@ final class KeyId {
 
   private KeyId() {}
 
-  /** Returns the client id derived from a signing key. */
   static String of(byte[] signingKey) {
     return "0x" + HexFormat.of().formatHex(signingKey);
   }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 
 /**
  * The stored registration of a client id, kept until it is evicted.
- *
- * @param challenged whether it used a challenge, as later registrations then should too
+ * @param challenged whether the registration used a challenge, as later registrations then should
+ * too
  * @param fingerprint identifies the signing key of its last registration
  * @param publicKey the registered key, as raw JSON
  */

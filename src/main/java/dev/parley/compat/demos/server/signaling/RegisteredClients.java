@@ -62,7 +62,7 @@ final class RegisteredClients {
     changed();
   }
 
-  /** The number of clients; any thread may call it. */
+  /** The number of clients. Thread-safe. */
   int size() {
     return size;
   }

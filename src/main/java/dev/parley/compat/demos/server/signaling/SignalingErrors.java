@@ -18,7 +18,6 @@ final class SignalingErrors {
     session.answer(refusal(refused, messageId));
   }
 
-  /** Encodes an error frame. */
   byte[] refusal(ErrorType.Refused refused, @Nullable String messageId) {
     errors.increment();
     return ServerFrames.error(refused, messageId, clock.instant());

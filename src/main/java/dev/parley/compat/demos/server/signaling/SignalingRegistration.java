@@ -124,7 +124,7 @@ final class SignalingRegistration {
     }
   }
 
-  /** A connection can register only once. */
+  /** Throws if the connection has already registered. */
   static void requireFirst(SignalingSession session) {
     if (session.id() != null) {
       throw INVALID_MESSAGE.because("This connection has registered already");

@@ -5,17 +5,15 @@ import dev.parley.compat.demos.server.SocketOptions;
 
 /**
  * Options of the signaling server. Start from {@link #DEFAULT}.
- *
  * @param sockets the listen address and the limits for clients
  * @param registerMode what a registration must prove; transitional by default
  * @param offlineKeys whether clients can get the last public key of an offline id; on by default,
- *     since the common client needs it to write to offline ids
- * @param offlineLimit how many letters of one sender may wait for others, 100
+ * since the common client needs it to write to offline ids
+ * @param offlineLimit how many messages of one sender may be queued for offline recipients, 100
  */
 public record SignalingServerOptions(
     SocketOptions sockets, RegisterMode registerMode, boolean offlineKeys, int offlineLimit) {
 
-  /** The authentication that a registration requires. */
   public enum RegisterMode {
     /**
      * A chosen id needs a signature of the public key; an id that is a key needs a signature by

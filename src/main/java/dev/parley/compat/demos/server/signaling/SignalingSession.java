@@ -63,7 +63,6 @@ final class SignalingSession {
     socket.send(frame);
   }
 
-  /** Delivers queued messages. */
   List<Future<Void>> deliver(List<WaitingLetter> letters) {
     List<byte[]> frames = new ArrayList<>(letters.size());
     List<String> ids = new ArrayList<>(letters.size());
