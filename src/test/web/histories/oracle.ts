@@ -18,7 +18,7 @@ export class GuaranteeViolation extends Error {
     const kinds = [...new Set(findings.map(({ kind }) => kind))];
     const counts = kinds.map(kind => `${findings.filter(one => one.kind === kind).length} ${kind}`);
     const firsts = kinds.map(kind => findings.find(one => one.kind === kind)!).slice(0, MAX_REPORTED_FINDINGS);
-    super([`the promise is broken: ${counts.join(', ')}`, ...firsts.map(one => storyOf(world, one))].join('\n\n'));
+    super([`guarantee violated: ${counts.join(', ')}`, ...firsts.map(one => storyOf(world, one))].join('\n\n'));
     Object.defineProperty(this, 'findings', { enumerable: false });
     findings.forEach(one => world.trace(headOf(one)));
   }

@@ -113,7 +113,7 @@ public final class ChatClient {
     return single(() -> delegate.react(chat, id, emoji));
   }
 
-  /** Votes in a poll; no option retracts the vote. */
+  /** Votes in a poll; an empty list retracts the vote. */
   public Single<Sent> vote(Recipient chat, Hash id, List<Integer> options) {
     return single(() -> delegate.vote(chat, id, options));
   }

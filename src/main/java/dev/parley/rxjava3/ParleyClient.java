@@ -111,7 +111,7 @@ public final class ParleyClient {
     return flowable(() -> delegate.allConversations(pageSize));
   }
 
-  /** Marks all messages up to {@code HLC timestamp} as read. */
+  /** Marks all messages up to {@code hlc} as read. */
   public Single<Receipt> markRead(Recipient with, long hlc) {
     return single(() -> delegate.markRead(with, hlc));
   }
