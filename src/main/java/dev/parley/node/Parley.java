@@ -40,7 +40,10 @@ public final class Parley {
   private final String deployment;
   private final AtomicBoolean isCloseRequested = new AtomicBoolean();
 
-  /** Has no Vert.x context, so its handlers still run after Vert.x is closed. */
+  /**
+   * Completes when the node has closed. The promise has no Vert.x context, so its handlers still
+   * run after Vert.x is closed.
+   */
   private final Promise<Void> closed = Promise.promise();
 
   private Parley(Vertx vertx, NodeParts parts, Closers closers, String deployment) {
@@ -68,7 +71,9 @@ public final class Parley {
         .recover(failure -> Future.failedFuture(stable(failure)));
   }
 
-  /** An application cannot catch the store's own exception, which is internal. */
+  /**
+   * Converts the internal StoreException, which applications cannot catch, to a public exception.
+   */
   private static Throwable stable(Throwable failure) {
     return failure instanceof StoreException
         ? new CannotStart(

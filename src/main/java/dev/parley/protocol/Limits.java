@@ -19,7 +19,9 @@ public final class Limits {
    */
   public static final long MAX_HLC_DISTANCE_MS = REQUEST_WINDOW_MS + MAX_DRIFT_MS;
 
-  /** Gossip may still be delivering newer records, so nodes do not compare them. */
+  /**
+   * The age below which records are excluded from sync, since gossip may still be delivering them.
+   */
   public static final long LIVE_EDGE_MS = 10_000;
 
   public static final int TEXT_BYTES = 64 * 1024;

@@ -15,7 +15,7 @@ public final class NodeId extends Bytes {
   private static final byte[] PREFIX = {0x00, 0x25, 0x08, 0x02, 0x12, 0x21};
   private static final int KEY_LENGTH = LENGTH - PREFIX.length;
 
-  /** Cached, since every record's signing string needs it and Base58 takes microseconds. */
+  /** The Base58 form, cached because every record's signing string needs it. */
   private @Nullable String text;
 
   private NodeId(byte[] value) {

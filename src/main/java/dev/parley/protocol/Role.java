@@ -25,7 +25,7 @@ public enum Role {
     return ALL[number];
   }
 
-  /** Returns whether it is {@link #INVITATION} or {@link #NODE}. */
+  /** Returns whether this role is {@link #INVITATION} or {@link #NODE}. */
   public boolean isLimited() {
     return this == INVITATION || this == NODE;
   }

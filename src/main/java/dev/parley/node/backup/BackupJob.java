@@ -200,7 +200,10 @@ public record BackupJob(
     return others.attachments();
   }
 
-  /** The node replaces these files by renaming, so an open one does not change. */
+  /**
+   * Copies a file if it exists. The copy is consistent, since the node replaces such files by
+   * renaming.
+   */
   private static void copyIfPresent(String name, Path file, UnfinishedBackup draft)
       throws IOException {
     FileChannel opened;

@@ -26,7 +26,7 @@ final class DataFiles {
       Pattern.compile(
           String.join(
               "|",
-              // Purged records must be gone when the node deletes its copies of them.
+              // Exclude the undo copies of purged records, so that they do not survive in backups.
               "purged",
               "url",
               RecoveryNotes.LAST_BACKUP,

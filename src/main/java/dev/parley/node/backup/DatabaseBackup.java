@@ -76,7 +76,7 @@ final class DatabaseBackup {
     }
   }
 
-  /** A new table is read twice: to copy it, and to verify the copy. */
+  /** Adds a file to the progress total. A new table counts twice: once to copy, once to verify. */
   private void expect(Version file) {
     boolean isNewTable = file.isTable() && !draft.canShare(path(file.name()), file);
     transfer.expect(isNewTable ? 2 * file.size() : file.size());

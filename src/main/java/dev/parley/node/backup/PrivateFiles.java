@@ -20,7 +20,7 @@ final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Also creates missing parents. */
+  /** Creates a directory and its missing parents. */
   static void createDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, only("rwx------", directory));

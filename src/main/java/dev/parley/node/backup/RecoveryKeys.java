@@ -170,7 +170,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     NetworkFile.createIfMissing(data, network);
   }
 
-  /** Does nothing without a root key. */
+  /** Writes the root key to the data directory, if there is such a key. */
   void writeRootKey(Path data) throws IOException {
     if (root != null) {
       PrivateFiles.replace(RootKeyFile.in(data), HexSecretFile.encode(root.privateKey()));

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads and copies files, computes their SHA-256, and counts the bytes for the progress. */
 final class Transfer {
 
-  /** The size and the SHA-256 of what was read. */
   record Content(long size, String sha256) {}
 
   private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);

@@ -108,7 +108,6 @@ public record Addresses(
     return prefix + "comparisons";
   }
 
-  /** The peer id of the node. */
   public String peerId() {
     return prefix.substring(ROOT.length(), prefix.length() - 1);
   }

@@ -23,7 +23,6 @@ public record Conditions(
   /** The version of a user's identity that a client has. */
   public record Known(Address user, Identity.Version version) {}
 
-  /** One of the conditions. */
   public enum Part {
     OPS,
     ROSTER,

@@ -34,7 +34,7 @@ public record ListedGroup(
     MEMBER,
     /** The user may join. */
     OPEN,
-    /** The user belongs in it, so a client joins without being asked. */
+    /** The user should be in the group, so the client joins automatically. */
     DUE,
     /** An admin has removed the user, and only an admin can add them again. */
     BANNED;
@@ -73,7 +73,6 @@ public record ListedGroup(
     }
   }
 
-  /** The kind of maintenance op. */
   public enum Action {
     ADD_LINK,
     /** An empty op that terminates the authority of admins who have left. */

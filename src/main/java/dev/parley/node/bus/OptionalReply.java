@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** Wraps optional values, since the bus can't send null with a type. */
 public final class OptionalReply {
 
-  /** The kind of a group. */
   public record Kind(@Nullable ChatKind kind) {}
 
   public record Profile(@Nullable Identity identity) {}

@@ -13,7 +13,9 @@ public record Preview(long hlc, @Nullable Message message) {
 
   public static final int TEXT_BYTES = 1_024;
 
-  /** Large enough for a short message that is encrypted for a few members of a group. */
+  /**
+   * The largest control field in a preview: enough for a short message encrypted for a few members.
+   */
   public static final int CONTROL_BYTES = 2_048;
 
   public static Preview of(Message message) {
@@ -22,7 +24,7 @@ public record Preview(long hlc, @Nullable Message message) {
     return new Preview(message.hlc(), fits ? message : null);
   }
 
-  /** The size of the text and control that it holds. */
+  /** Returns the size of the previewed message's text and control field. */
   public int contentBytes() {
     return message == null ? 0 : message.textUtf8().length + message.control().length();
   }

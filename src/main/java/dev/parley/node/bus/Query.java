@@ -221,7 +221,7 @@ public sealed interface Query
   /** The condition of the store. The reply is {@link StoreCondition}. */
   record Condition() implements Query {}
 
-  /** The reply is {@link RecoveryState}. */
+  /** Queries the readiness for disaster recovery. The reply is {@link RecoveryState}. */
   record Recovery() implements Query {}
 
   /**

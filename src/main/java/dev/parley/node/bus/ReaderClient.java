@@ -146,7 +146,6 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** The kind of a group. */
   public Future<@Nullable ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalReply.Kind>ask(query).map(OptionalReply.Kind::kind);
   }
@@ -155,7 +154,6 @@ public final class ReaderClient {
     return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
   }
 
-  /** A live file. */
   public Future<@Nullable LiveFile> fileOf(Query.FileOf query) {
     return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
   }
@@ -164,7 +162,6 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** A record by its id or key. */
   public Future<@Nullable SignedRecord> record(Domain domain, Hash key) {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
   }

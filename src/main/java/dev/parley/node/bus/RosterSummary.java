@@ -45,7 +45,6 @@ public record RosterSummary(
     nodes = List.copyOf(nodes);
   }
 
-  /** The node with this address. */
   public @Nullable Node node(@Nullable Address address) {
     return nodes.stream().filter(node -> node.address().equals(address)).findFirst().orElse(null);
   }

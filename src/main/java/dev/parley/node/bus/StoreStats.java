@@ -28,7 +28,6 @@ public record StoreStats(
     warnings = List.copyOf(warnings);
   }
 
-  /** A copy with more warnings. */
   StoreStats and(List<Warning> more) {
     if (more.isEmpty()) {
       return this;

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record Submission(
     List<SignedRecord> records, Source source, boolean untilDurable, @Nullable Address caller) {
 
-  /** Where records come from. */
   public enum Source {
     /** From a client of this node. The writer checks permissions and assigns HLC timestamps. */
     LOCAL,

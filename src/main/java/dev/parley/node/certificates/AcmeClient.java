@@ -49,7 +49,7 @@ final class AcmeClient {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeClient.class);
 
-  /** Let's Encrypt issues for an IP address only with this profile. */
+  /** The ACME profile that Let's Encrypt requires for certificates of IP addresses. */
   private static final String SHORT_LIVED = "shortlived";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -199,7 +199,7 @@ final class AcmeClient {
     }
   }
 
-  /** Returns null if the authority accepts the proof. */
+  /** Performs one ACME challenge, and returns the rejection if the challenge fails. */
   private @Nullable Rejection prove(Authorization authorization, Way way)
       throws AcmeException, CertificateFailure, InterruptedException {
     if (authorization.getStatus() == Status.VALID) {

@@ -38,7 +38,8 @@ final class AcmeFiles {
   private static final Logger LOG = LoggerFactory.getLogger(AcmeFiles.class);
 
   /**
-   * @param isOfThisAuthority false if {@code https.acme_url} has changed since it was issued
+   * @param isOfThisAuthority false if {@code https.acme_url} has changed since the certificate was
+   * issued
    */
   record Stored(CertifiedKey certified, boolean isOfThisAuthority) {}
 
@@ -136,7 +137,6 @@ final class AcmeFiles {
     return key;
   }
 
-  /** Returns the stored certificate, if it can be used for the domain. */
   @Nullable Stored certificate() throws CertificateFailure {
     try {
       return read(requireNonNull(options.domain()));

@@ -25,7 +25,9 @@ final class AcmeSource implements CertificateSource {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeSource.class);
 
-  /** Let's Encrypt allows one more certificate for the same name in this time. */
+  /**
+   * The interval at which Let's Encrypt's rate limit allows one more certificate for the same name.
+   */
   private static final Duration BETWEEN_CERTIFICATES = Duration.ofHours(34);
 
   private final HttpsOptions options;

@@ -85,7 +85,7 @@ public final class CertificateVerticle extends VerticleBase {
             });
   }
 
-  /** Returns the port, or 0 if the node runs without it. */
+  /** Starts the redirect server and returns its port, or 0 if the node runs without that server. */
   private Future<Integer> listen(RedirectServer redirect) {
     if (options.redirectPort() == 0) {
       return Future.succeededFuture(0);

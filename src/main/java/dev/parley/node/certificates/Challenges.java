@@ -16,7 +16,8 @@ import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 final class Challenges {
 
   /**
-   * @param type its name in ACME
+   * A challenge type with its ports.
+   * @param type the name in ACME
    * @param port where authorities connect
    * @param ownPort where the node listens
    */
@@ -26,9 +27,7 @@ final class Challenges {
   private final RedirectServer redirect;
   private final List<Way> ways;
 
-  /**
-   * @param redirectPort 0 if that server does not listen
-   */
+  /** @param redirectPort 0 if the redirect server does not listen */
   Challenges(Certificates served, int httpsPort, RedirectServer redirect, int redirectPort) {
     this.served = served;
     this.redirect = redirect;
@@ -52,7 +51,7 @@ final class Challenges {
     }
   }
 
-  /** acme4j signs the certificate of a challenge with RSA only. */
+  /** Generates the key of a challenge certificate, which acme4j can sign only with RSA. */
   private static KeyPair rsaKey() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");

@@ -28,7 +28,10 @@ final class Diagnosis {
    */
   record Rejection(String type, String detail, String address) {
 
-    /** Pebble reports a name without an address under other types. */
+    /**
+     * Whether the DNS lookup failed. Also checks the detail text, since Pebble uses other error
+     * types.
+     */
     boolean isFailedLookup() {
       return type.equals("dns") || detail.matches("(?is).*resolv(e|ing) URL.*");
     }
@@ -108,7 +111,10 @@ final class Diagnosis {
     return new CertificateFailure(Code.CERTIFICATE_PORT, happened + advice + ". " + forward + said);
   }
 
-  /** Behind NAT a machine does not know its public address, and so cannot judge the one in DNS. */
+  /**
+   * Whether this machine has a public address to compare with the one in DNS. Behind NAT it has
+   * none.
+   */
   private boolean hasPublicAddressLike(InetAddress used) {
     return ownAddresses.stream()
         .anyMatch(own -> own.getClass() == used.getClass() && isPublic(own));

@@ -23,7 +23,10 @@ final class OrderSchedule {
   private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
 
-  /** Let's Encrypt allows five failed validations at once, and one more each 12 minutes. */
+  /**
+   * The hourly budget of orders: Let's Encrypt allows five failed validations, and one more every
+   * 12 minutes.
+   */
   private static final Budget HOURLY = new Budget(5, Duration.ofMinutes(15));
 
   /** The daily budget of orders: Let's Encrypt suspends an account that keeps failing for weeks. */
@@ -56,7 +59,6 @@ final class OrderSchedule {
         retryAt, notBefore, HOURLY.allows(hourlyFullAt, orders), DAILY.allows(dailyFullAt, orders));
   }
 
-  /** Why the last attempt failed. */
   @Nullable Warning failure() {
     return failure;
   }

@@ -64,7 +64,9 @@ final class Pem {
     return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
   }
 
-  /** A block without an end is an error: the file may be half written. */
+  /**
+   * Splits PEM text into blocks. Rejects an unterminated block, since the file may be half written.
+   */
   static List<Block> blocks(String text) {
     List<Block> blocks = new ArrayList<>();
     Matcher begin = BEGIN.matcher(text);

@@ -18,7 +18,6 @@ final class Renewal {
   private static final Duration DEFAULT_BACKOFF = Duration.ofHours(6);
   private static final Duration MAX_BACKOFF = Duration.ofHours(24);
 
-  /** When the authority would like a certificate to be renewed. */
   record Window(Instant start, Instant end) {}
 
   private final Instant latest;

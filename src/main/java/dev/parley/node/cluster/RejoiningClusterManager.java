@@ -154,7 +154,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         });
   }
 
-  /** The table that survives a split can have rows of a member that has died meanwhile. */
+  /** Filters out the subscriptions of dead members, which can survive a network partition. */
   private List<RegistrationInfo> ofMembers(List<RegistrationInfo> listeners) {
     if (listeners.isEmpty()) {
       return listeners;
@@ -163,7 +163,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
     return listeners.stream().filter(listener -> members.contains(listener.nodeId())).toList();
   }
 
-  /** The inherited method calls one that Infinispan 15 no longer has. */
+  /** Overridden because the inherited method uses an API that Infinispan 15 no longer has. */
   @Override
   public List<String> getNodes() {
     return caches.getMembers().stream().map(Object::toString).toList();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether and where other machines can reach a process. */
 public final class Exposure {
 
-  /** An address for documentation. It is only looked up in the routing table. */
+  /** An address reserved for documentation, used only to look up the default route. */
   private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.1", 9);
 
   private Exposure() {}
@@ -49,8 +49,8 @@ public final class Exposure {
   }
 
   /**
-   * The node cannot see where an application serves its router. That counts as reachable, unless
-   * the application asks for a local node, whose router rejects other machines.
+   * Returns why other machines can reach the HTTP API. An embedded router is assumed reachable,
+   * unless the application asks for a local node, whose router rejects other machines.
    */
   private static @Nullable String byHttp(NodeOptions options) {
     HttpOptions http = options.http();

@@ -39,20 +39,19 @@ public interface Extension {
   /** The servers of an extension in one node. */
   interface Servers {
 
-    /** Starts them, after the store and before the HTTP server. */
+    /** Starts the servers, after the store and before the HTTP server. */
     Future<Void> open();
 
-    /** Where each listens, by the name of its role. */
+    /** Returns each server's listen address by role name. */
     Map<String, Listener> listeners();
 
     /** Problems that the node reports with its own. Does not block. */
     List<Warning> warnings();
 
-    /** Stops them. It is also called if {@link #open} has failed. */
+    /** Stops the servers. Also called if {@link #open} has failed. */
     Future<Void> close();
   }
 
-  /** The address that a server listens on. */
   record Listener(String scheme, String host, int port) {
 
     public String url() {

@@ -18,26 +18,25 @@ public interface ExtensionProvider {
     return InstalledExtensions.PROVIDERS;
   }
 
-  /** The names that it adds to the setting {@code roles}. */
+  /** Returns the names that the extension adds to the setting {@code roles}. */
   List<String> roles();
 
   /**
-   * Reads all its settings, even if it has no role: a setting that nobody reads is unknown.
-   *
+   * Reads all settings of the extension, even if it has no role, since unread settings are rejected
+   * as unknown.
    * @param roles the roles of the process
-   * @return empty if none of the roles is its own
+   * @return empty if none of the roles belongs to the extension
    * @throws InvalidSetting for the first invalid setting
    */
   Optional<Extension> read(Settings settings, List<String> roles);
 
   /**
-   * Repairs its database in the data directory of a stopped node, if there is one.
-   *
+   * Repairs the extension's database, if any, in the data directory of a stopped node.
    * @param always repair even without damage
    * @param out receives a report
    */
   void repair(Path data, boolean always, Consumer<String> out);
 
-  /** Removes the warning that data is missing from its database, if there is one. */
+  /** Clears the warning that data is missing from the extension's database. */
   void acceptLoss(Path data);
 }

@@ -57,12 +57,15 @@ public record NetworkOptions(
     OFF
   }
 
-  /** A gibibyte a second, which is as good as no limit. */
+  /** The highest configurable bandwidth limit: 1 GiB per second. */
   static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
 
   public static final int MAX_ADDRESSES = 64;
 
-  /** Kademlia protects 20 connections; with a lower limit, closed ones would be dialled again. */
+  /**
+   * The lowest configurable connection limit. Kademlia protects 20 connections, and would redial
+   * those that a lower limit closes.
+   */
   static final int MIN_CONNECTIONS = 30;
 
   /**
@@ -177,7 +180,6 @@ public record NetworkOptions(
     return withRules(rules.withAllowedNetworks(LOOPBACK));
   }
 
-  /** The options of the libp2p host. */
   public HostOptions host(PrivateKey key, String agentVersion) {
     return HostOptions.of(key)
         .withListen(listen)
@@ -187,7 +189,6 @@ public record NetworkOptions(
         .withRules(rules);
   }
 
-  /** The options of Kademlia. */
   public KademliaOptions kademliaOptions() {
     return KademliaOptions.DEFAULT
         .withProtocol("/p2p-mes/kad/1.0.0")

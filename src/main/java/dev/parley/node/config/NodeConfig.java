@@ -134,7 +134,6 @@ public record NodeConfig(
     return Files.exists(DEFAULT_FILE) ? DEFAULT_FILE : null;
   }
 
-  /** The environment variable of a setting. */
   static String variable(String name) {
     return VARIABLE + name.replace('.', '_').toUpperCase(Locale.ROOT);
   }
@@ -349,7 +348,7 @@ public record NodeConfig(
         pool(settings));
   }
 
-  /** The error does not quote the secret, as other errors quote their value. */
+  /** Reads the pool options. Errors do not quote the secret. */
   private static PoolOptions pool(Settings settings) {
     int drain = settings.integer("http.drain_seconds", 0, 0, 300);
     String secret = settings.text("http.pool_secret", "").strip();
@@ -396,7 +395,9 @@ public record NodeConfig(
         .withTimes(idle, Collections.min(List.of(idle, defaults.request())));
   }
 
-  /** A quarter of an IP address's connections stays free for requests. */
+  /**
+   * Derives the event stream limits, leaving a quarter of an IP address's connections for requests.
+   */
   private static EventStreamLimits streams(HttpLimits limits, EventStreamLimits defaults) {
     int connections = limits.connectionsPerIp();
     return defaults.withCounts(defaults.perUser(), connections - connections / 4);

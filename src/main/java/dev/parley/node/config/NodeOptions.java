@@ -85,7 +85,6 @@ public record NodeOptions(
     return NodeConfig.options(json);
   }
 
-  /** The directory of the database in a data directory. */
   public static Path database(Path data) {
     return data.resolve("db");
   }

@@ -31,7 +31,7 @@ public enum NodeRole {
     return roles.contains(STORE) || roles.isEmpty();
   }
 
-  /** Its name in the settings. */
+  /** Returns the role's name in the settings. */
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** Maps a peer to its bandwidth-limit key: its IP address, or its peer id in a shared network. */
 final class PeerQuotaKeys implements Function<String, Object>, PeerListener {
 
-  /** Peers are kept after they have left, since their records may still wait to be stored. */
+  /**
+   * How many peers are remembered, including disconnected ones, whose records may still be queued.
+   */
   private static final int MAX_PEERS = 4_096;
 
   private final List<IpNetwork> sharedNetworks;

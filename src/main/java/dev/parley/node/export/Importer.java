@@ -23,13 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {
 
-  /** Further refused lines are only counted. */
+  /** How many rejected lines are reported individually; further ones are only counted. */
   static final int MAX_NAMED = 100;
 
   private static final int BATCH_LINES = 1_024;
   private static final int BATCH_BYTES = 4 << 20;
 
-  /** The store that receives the imported records. */
   public interface Target {
 
     /** Applies records in order, as those of another node. Blocks. */
@@ -101,7 +100,7 @@ public final class Importer {
     return problem == null ? line : new Line(line.number(), null, problem);
   }
 
-  /** Only the store knows what has expired, and whether it accepts ops from the future. */
+  /** Returns why a record is invalid. Expiry and future-dated ops are left to the store. */
   private @Nullable String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
       return "invalid signature";

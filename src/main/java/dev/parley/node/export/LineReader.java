@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads lines into a buffer of a fixed size. */
 final class LineReader {
 
-  /** The largest record takes 470 KiB: each byte of its text may need an escape of six. */
+  /**
+   * The maximum line length. The largest record takes 470 KiB if each text byte needs a six-byte
+   * escape.
+   */
   static final int MAX_LINE_BYTES = 512 * 1024;
 
   private final InputStream in;

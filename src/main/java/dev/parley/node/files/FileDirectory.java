@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FileDirectory(Path path) {
 
-  /** Its name in a data directory. */
+  /** The directory's name within a data directory. */
   public static final String NAME = "files";
 
   public static final int SHARDS = 256;

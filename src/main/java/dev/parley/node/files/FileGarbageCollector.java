@@ -164,7 +164,7 @@ public final class FileGarbageCollector {
     return true;
   }
 
-  /** The caller holds the lock of the file. */
+  /** Deletes a file. The caller must hold the file's lock. */
   void delete(FileRef ref) throws IOException {
     syncer.forget(ref);
     change(

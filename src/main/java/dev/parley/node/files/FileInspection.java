@@ -33,7 +33,7 @@ public final class FileInspection {
     this.directory = directory;
   }
 
-  /** What the files take. The node may be running. */
+  /** Returns the disk usage of the files. The node may be running. */
   public Usage usage() throws IOException {
     Shards shards = new Shards(directory);
     Usage usage = Usage.NONE;

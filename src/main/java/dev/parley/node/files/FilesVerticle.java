@@ -32,7 +32,10 @@ public final class FilesVerticle extends VerticleBase {
   /** How long a reader waits for a missing piece: less than a request in a cluster may take. */
   public static final Duration READER_WAIT = Duration.ofSeconds(3);
 
-  /** Above either limit, requests fail with {@link Refusal#OVERLOADED}. */
+  /**
+   * The limits on queued requests, by count and by bytes. Above either, requests fail with {@link
+   * Refusal#OVERLOADED}.
+   */
   static final int MAX_QUEUED = 4_096;
 
   static final int MAX_QUEUED_BYTES = 32 << 20;

@@ -21,9 +21,8 @@ public interface FreeSpace {
   }
 
   /**
-   * Java cannot count free inodes. So files get half of those that ext4 has by default on a disk of
-   * this size, and the database can still create its own files.
-   *
+   * Returns the file limit for a disk: half of ext4's default inode count, since Java cannot count
+   * free inodes and the database needs some too.
    * @param diskBytes 0 if unknown
    */
   static long maxFilesOn(long diskBytes) {

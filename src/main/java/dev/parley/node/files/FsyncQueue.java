@@ -137,7 +137,10 @@ final class FsyncQueue {
     }
   }
 
-  /** After a failed sync the pieces may be lost, even if a second one succeeds. */
+  /**
+   * Fsyncs a file, and discards its pending pieces on failure: they may be lost even if a retry
+   * succeeds.
+   */
   private void force(FileRef ref, StoredFile stored, Unsynced unsynced) throws IOException {
     try {
       stored.force();
@@ -166,7 +169,7 @@ final class FsyncQueue {
     }
   }
 
-  /** The folder of a new file, and the directory of all files, may be new too. */
+  /** Fsyncs a new file's folder and the directory above, which may be new too. */
   private void syncNames(FileRef ref) {
     Path folder = requireNonNull(directory.file(ref).toAbsolutePath().getParent());
     for (Path path :

@@ -31,7 +31,7 @@ final class Shard {
     }
   }
 
-  /** Takes ownership of the set. */
+  /** Starts a usage count of these files, and takes ownership of the set. */
   synchronized void beginCount(Set<FileRef> files) {
     uncounted = files;
     counted = Usage.NONE;

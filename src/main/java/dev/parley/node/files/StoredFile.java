@@ -35,7 +35,7 @@ final class StoredFile implements AutoCloseable {
 
   private static final int MARKS_AT = 2 * Long.BYTES;
 
-  /** The beginning of a file cannot be used, so neither can its pieces. */
+  /** The header of a stored file is corrupt, which makes its pieces unusable. */
   static final class Damaged extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 record DomainGossip(String topic, String variant, @Nullable String batchVariant) {
 
   /**
-   * Give a new domain a topic of its own. Older nodes do not pass its records on, so in a shared
-   * mesh they would block the way, and look like peers that have stopped answering.
+   * Returns the gossip settings of a domain. A new domain needs its own topic: older nodes do not
+   * forward its records, so in a shared mesh they would look unresponsive.
    */
   static DomainGossip of(Domain domain) {
     String commands = RecordGossip.COMMANDS;

@@ -33,7 +33,6 @@ final class GossipCodec {
 
   private GossipCodec() {}
 
-  /** Encodes one record. */
   static byte[] encode(SignedRecord record) {
     String variant = DomainGossip.of(record.domain()).variant();
     byte[] encoded = RecordCodec.encode(record);
@@ -63,7 +62,6 @@ final class GossipCodec {
     return out.key("records").array(records, out::bytes).toArray();
   }
 
-  /** Reads a message. */
   static GossipMessage decode(byte[] encoded) {
     try (CborInput in = new CborInput(encoded)) {
       if (in.map() != 1) {

@@ -26,10 +26,13 @@ final class GossipPublisher {
 
   private static final long BATCH_MILLIS = 5;
 
-  /** Many peers accept 64 KiB in an RPC. A longer record is sent alone. */
+  /**
+   * The size limit of a batch, below the 64 KiB that many peers accept in an RPC. A larger record
+   * is sent alone.
+   */
   private static final int BATCH_BYTES = 60_000;
 
-  /** Records that wait for the next batch; further ones reach the peers by sync. */
+  /** The maximum number of records queued for publishing; further ones reach the peers by sync. */
   private static final int MAX_WAITING = 20_000;
 
   private final Loop loop;

@@ -38,13 +38,13 @@ final class MeshQueries {
 
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  /** Queries of this node that wait for responses. */
+  /** The maximum number of this node's pending queries. */
   private static final int MAX_OWN = 64;
 
   /** Query ids that are remembered, so that each query is passed on once. */
   private static final int MAX_SEEN = 4_096;
 
-  /** Queries of other nodes that wait for responses; further ones are not passed on either. */
+  /** The maximum number of other nodes' pending queries; further ones are not forwarded. */
   private static final int MAX_OPEN = 64;
 
   /** Queries accepted from each peer, so that a flood ends at its first hop. */

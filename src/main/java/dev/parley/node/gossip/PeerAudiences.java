@@ -44,7 +44,6 @@ final class PeerAudiences {
 
   private static final Predicate<PeerId> NOBODY = peer -> false;
 
-  /** What is known about one neighbour. */
   private static final class Audience {
     private long[] sortedIds = {};
     private long refreshAt = Long.MIN_VALUE;

@@ -112,7 +112,10 @@ final class RecordValidator {
     return () -> misplaced(message);
   }
 
-  /** Answers are verified later, if this node or a neighbour asked for them. */
+  /**
+   * Decodes a query response. Its records are verified later, and only if this node or a neighbour
+   * requested them.
+   */
   private Supplier<Future<Validation>> response(byte[] data) {
     GossipMessage message = GossipCodec.decode(data);
     return message instanceof GossipMessage.QueryResponse response
@@ -120,13 +123,19 @@ final class RecordValidator {
         : () -> misplaced(message);
   }
 
-  /** Unknown variants may come from later versions, so the sender is not penalized. */
+  /**
+   * Rejects a message on the wrong topic, but only ignores an unknown variant, which may come from
+   * a later version.
+   */
   private static Future<Validation> misplaced(GossipMessage message) {
     return Future.succeededFuture(
         message instanceof GossipMessage.Ignored ? Validation.IGNORE : Validation.REJECT);
   }
 
-  /** One forged record rejects the whole message; one untimely record only stops its forwarding. */
+  /**
+   * Stores a message's records. One forged record rejects the whole message; an untimely one only
+   * stops the forwarding.
+   */
   private Future<Validation> store(
       List<Verified> records, PubSubMessage received, long arrivedNanos) {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
@@ -153,7 +162,7 @@ final class RecordValidator {
     if (!verifier.isPrivate()) {
       return Future.succeededFuture(forward(records, received));
     }
-    // Only the store knows what is purged.
+    // Wait for the outcome before forwarding, since only the store knows what is purged.
     return outcome
         .otherwise(List.of())
         .map(
@@ -170,7 +179,10 @@ final class RecordValidator {
     return Validation.ACCEPT;
   }
 
-  /** Authors sign the origin, so a peer that only passes records on cannot claim to be it. */
+  /**
+   * Whether the peer is the origin of the records. Authors sign the origin, so a relay cannot fake
+   * this.
+   */
   private static boolean isOrigin(PeerId peer, List<Verified> records) {
     byte[] id = peer.bytes();
     return records.stream()

@@ -150,10 +150,10 @@ final class ApiFactory {
 
   private final @Nullable TlsPort tls;
 
-  /** A private node has no list of blocked users. */
+  /** The block list, which only a node that is not private has. */
   private final @Nullable BlockedUsers blocked;
 
-  /** Blocks on disk I/O. */
+  /** Creates the state that all event loops share. Blocks on disk I/O. */
   ApiFactory(
       Vertx vertx,
       HttpOptions options,
@@ -260,7 +260,8 @@ final class ApiFactory {
           new RosterVerticle(
               addresses, clock, members, guests, streamQuota, push.subscriptions(), readiness));
     }
-    // Without that setting, a private node allows every origin.
+    // Track the nodes' origins only if CORS origins are configured; otherwise every origin is
+    // allowed.
     if (isPrivate && !options.corsOrigins().isEmpty()) {
       verticles.add(nodeOrigins.following(addresses, members));
     }

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A reverse proxy for the API of an untrusted node. The responses reach a page that holds keys, so
- * the proxy forwards only data, and only the headers that the web client reads.
+ * A reverse proxy for the API of an untrusted node. The responses reach the web client, which holds
+ * keys, so the proxy forwards only data, and only the headers that the web client reads.
  */
 final class ApiProxy {
 
@@ -38,7 +38,10 @@ final class ApiProxy {
   private static final Set<String> DATA =
       Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
 
-  /** A browser would offer to save this type, so only a signed request for a file may get it. */
+  /**
+   * The media type of file pieces. A browser would offer to save it, so it is forwarded only for a
+   * signed file request.
+   */
   private static final String PIECE = "application/octet-stream";
 
   /** The request headers to forward. The page code is left out: it must stay on this machine. */

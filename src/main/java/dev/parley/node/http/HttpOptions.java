@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     this machine's if the server {@linkplain #isLocal is local}
  * @param otherNodes where clients go on when this node fails, unless it is private; none
  * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
- * @param push notifications of browsers whose page is closed
+ * @param push notifications of browsers whose web client is closed
  * @param operations a separate port for metrics and health; null to serve no metrics
  * @param https a second port, with TLS; off
  * @param pool what a node behind a load balancer needs; nothing
@@ -102,7 +102,10 @@ public record HttpOptions(
         PoolOptions.NONE);
   }
 
-  /** Each event loop needs memory for long responses, so a small heap has fewer of them. */
+  /**
+   * Returns the default number of event loops: one per core, or fewer if the heap is too small for
+   * their responses.
+   */
   private static int instancesByDefault() {
     Runtime java = Runtime.getRuntime();
     return (int)
@@ -133,7 +136,9 @@ public record HttpOptions(
         });
   }
 
-  /** For a node whose API an application mounts on its own server. */
+  /**
+   * Returns a copy without an API port, for an application that mounts the API on its own server.
+   */
   public HttpOptions withoutPort() {
     return with(copy -> copy.listens = false);
   }

@@ -100,7 +100,6 @@ public final class HttpService {
     return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
   }
 
-  /** Returns the certificates that the HTTPS port serves. */
   public Certificates certificates() {
     return factory.certificates();
   }

@@ -141,7 +141,10 @@ final class HttpVerticle extends VerticleBase {
     return drainConnections().eventually(this::awaitBlockingTasks);
   }
 
-  /** Blocking tasks of a context run in order, and cannot complete on a closed event loop. */
+  /**
+   * Waits for this context's queued blocking tasks, which could not complete on a closed event
+   * loop.
+   */
   private Future<Void> awaitBlockingTasks() {
     return context.executeBlocking(() -> null);
   }

@@ -43,7 +43,9 @@ public final class MetricsSection implements GeneratedSection {
   private static final Pattern HELP = Pattern.compile("# HELP (\\S+) (.*)");
   private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"([^\"]*)\"");
 
-  /** Labels with more values (codes, endpoints, peers) are documented on their own pages. */
+  /**
+   * The maximum number of label values to list. Labels with more are documented on their own pages.
+   */
   private static final int LISTED_VALUES = 4;
 
   private final StringBuilder markdown =

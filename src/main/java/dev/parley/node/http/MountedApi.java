@@ -62,7 +62,8 @@ final class MountedApi {
   private void serve(NettyContext context, RoutedRequest routed) {
     HttpServerRequest request = routed.request();
     if (!request.isEnded()) {
-      // The application may have paused it. The body arrives in a later turn.
+      // Resume the request, which the application may have paused. The body arrives in a later
+      // turn.
       request.resume();
     }
     if (!closed) {

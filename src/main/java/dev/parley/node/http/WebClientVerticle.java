@@ -89,7 +89,7 @@ public final class WebClientVerticle extends VerticleBase {
             });
   }
 
-  /** The address of the page. */
+  /** Returns the URL of the web client. */
   public URI page() {
     return URI.create("http://" + HOST + ":" + server.actualPort() + "/");
   }

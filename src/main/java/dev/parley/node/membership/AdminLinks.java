@@ -196,7 +196,10 @@ final class AdminLinks {
             });
   }
 
-  /** A failure is only logged, because the node also prints the link. */
+  /**
+   * Writes or deletes the first link's file. A failure is only logged, because the node also prints
+   * the link.
+   */
   private static void writeOrDelete(Path path, @Nullable JoinLink current) {
     try {
       if (current == null) {

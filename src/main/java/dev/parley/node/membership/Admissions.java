@@ -35,7 +35,7 @@ final class Admissions {
     return last;
   }
 
-  /** Another add would make an admin an ordinary member. */
+  /** Adds a user who is not in the roster yet. A second add would demote an admin. */
   private Future<Void> addUnlessIn(Address user, RosterStatus rosterStatus) {
     if (rosterStatus.isPerson()) {
       return Future.succeededFuture();

@@ -85,8 +85,8 @@ final class DepartedAdmins {
   }
 
   /**
-   * Copies no other term than the date, from which the key derives: the root key would vouch for
-   * it.
+   * Adds a poster again with the root key. Of the old terms it copies only the date, from which the
+   * key derives, since the root key would vouch for any other.
    */
   private Future<Void> addAgain(OpWriter root, Hash add) {
     return reader

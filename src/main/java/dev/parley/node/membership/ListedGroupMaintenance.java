@@ -57,9 +57,6 @@ final class ListedGroupMaintenance {
   private long lastRemoval;
   private String lastFailure = "";
 
-  /**
-   * @param key the node's signing key
-   */
   ListedGroupMaintenance(LocalNode node, Hash network, SigningKey key) {
     this.node = node;
     this.network = network;

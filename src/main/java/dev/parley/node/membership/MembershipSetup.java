@@ -144,7 +144,10 @@ public final class MembershipSetup {
     }
   }
 
-  /** Without this check, losing one small file would open a private node or found a new network. */
+  /**
+   * Fails if the database belongs to another network. Otherwise a lost network file would open a
+   * private node or create a new network.
+   */
   private void requireSameNetwork(@Nullable Hash network) {
     Path file = NetworkFile.in(node.data());
     Path root = RootKeyFile.in(node.data());

@@ -39,9 +39,6 @@ public final class MembershipVerticle extends VerticleBase {
   private @Nullable ListedGroupMaintenance upkeep;
   private @Nullable RosterWatch watch;
 
-  /**
-   * @param key the node's signing key
-   */
   public MembershipVerticle(LocalNode node, NetworkFile file, SigningKey key) {
     this.key = key;
     this.node = node;
@@ -146,7 +143,9 @@ public final class MembershipVerticle extends VerticleBase {
         done -> context.runOnContext(turn -> admissions.admit(user).onComplete(done)));
   }
 
-  /** Returns null if the network has an admin, or if this node did not found it. */
+  /**
+   * Returns the first admin's invite link, while the network that this node created has no admin.
+   */
   public @Nullable JoinLink firstLink() {
     return adminLinks.first();
   }

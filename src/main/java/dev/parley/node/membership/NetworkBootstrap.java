@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /** Signs the first ops of a network: its roster with this node, and a group for everyone. */
 public final class NetworkBootstrap {
 
-  /** Each key creates one chat in this way, so the id is unique without a random nonce. */
+  /** A fixed nonce. Chat ids stay unique, since each key creates only one chat with it. */
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private NetworkBootstrap() {}

@@ -73,8 +73,8 @@ final class NodeJoin {
   }
 
   /**
-   * The network is saved before the request. If the node is killed before the response, the link
-   * may be used up, and could not tell the network a second time.
+   * Saves the network, then requests the join. After a crash in between, a used-up link could not
+   * reveal the network again.
    */
   private Future<NetworkFile> join(ParleyClientImpl client, NetworkFile before) {
     LinkClient links = LinkClient.of(client);
@@ -108,9 +108,9 @@ final class NodeJoin {
   }
 
   /**
-   * The URL of the link has just worked, so it comes first. Behind a router or in a container, a
-   * node may not know its public address; so the link's host is also tried with the node's TCP
-   * port.
+   * Returns the addresses at which to dial the inviting node: first the link's URL, which has just
+   * worked. The link's host is also tried with the TCP port, since a node behind NAT may not know
+   * its public address.
    */
   private Stream<Multiaddr> waysTo(NodeInfo host) {
     List<Multiaddr> announced = usable(host.addresses().stream()).toList();
@@ -128,7 +128,7 @@ final class NodeJoin {
     return usable(Stream.concat(url, other.addresses().stream()));
   }
 
-  /** The loopback addresses of another machine would lead to this one. */
+  /** Parses addresses, dropping the loopback addresses of a remote machine. */
   private Stream<Multiaddr> usable(Stream<String> texts) {
     boolean isHere = Reach.isLoopback(Multiaddr.ofUrl(link.node()));
     Reach narrowest = isHere ? Reach.SAME_MACHINE : Reach.SAME_NETWORK;

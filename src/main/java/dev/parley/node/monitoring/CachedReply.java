@@ -16,7 +16,10 @@ public final class CachedReply<T extends @Nullable Object> {
 
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Clients need a response from {@code GET /node} also while the store is busy. */
+  /**
+   * How long to wait for the store, so that {@code GET /node} responds even while the store is
+   * busy.
+   */
   private static final long TIMEOUT_MS = 400;
 
   private final Supplier<Future<T>> question;

@@ -98,7 +98,9 @@ public final class MonitoringApi {
     call.answer(200, status(true).end());
   }
 
-  /** Without a load balancer, a node that is catching up is ready: it serves what it has. */
+  /**
+   * Serves the readiness probe. Without a load balancer, a node is ready even while it catches up.
+   */
   private void ready(HttpCall call, boolean withDetails, boolean withPeers) {
     Future<NetworkState> networkState = network.state();
     reader

@@ -14,7 +14,6 @@ public record PeerView(Peer peer, long lostMs) {
 
   private static final long SILENT_MS = 30_000;
 
-  /** The state of a peer in one word. */
   public enum State {
     /** The last sync sessions with the peer failed, or it has disconnected. */
     SILENT,
@@ -45,7 +44,7 @@ public record PeerView(Peer peer, long lostMs) {
     return equalAt() == 0 ? State.NEW : State.SAME;
   }
 
-  /** When both had the same records in every domain that both have; 0 for never. */
+  /** When the peer was last in sync with this node in all common domains; 0 for never. */
   public long equalAt() {
     return peer.equalAt();
   }

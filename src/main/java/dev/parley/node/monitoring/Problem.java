@@ -226,7 +226,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
       return remedy;
     }
 
-    /** The page of the documentation that explains it. */
+    /** Returns the path of the documentation for this problem. */
     public String help() {
       return "/docs/" + help;
     }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public record RecoveryCheck(
     Topic topic, Risk risk, String text, @Nullable String step, long timeMs) {
 
-  /** The subject of a recovery check. */
   public enum Topic {
     ADMINS("run/administration#make-somebody-an-admin"),
     NODES("run/second-server"),
@@ -29,7 +28,7 @@ public record RecoveryCheck(
       this.help = help;
     }
 
-    /** The page of the documentation that explains it. */
+    /** Returns the path of the documentation for this topic. */
     public String help() {
       return "/docs/" + help;
     }
@@ -40,7 +39,7 @@ public record RecoveryCheck(
     }
   }
 
-  /** The metrics give a risk as its ordinal. */
+  /** The severity of a check's result. Metrics report the ordinal. */
   public enum Risk {
     OK,
     /** Recovery readiness could be improved. */

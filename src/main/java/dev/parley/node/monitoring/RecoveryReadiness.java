@@ -207,12 +207,17 @@ public final class RecoveryReadiness {
     return backupMs != 0 && isWithin(backupMs, OLD_BACKUP_MS);
   }
 
-  /** A time far ahead is from a wrong clock, and would look fresh forever. */
+  /**
+   * Whether a time is near now, in either direction: a far-future time from a wrong clock must not
+   * look fresh forever.
+   */
   private boolean isWithin(long timeMs, long ageMs) {
     return Math.abs(nowMs - timeMs) < ageMs;
   }
 
-  /** Without a backup elsewhere, only another node keeps the records when this disk fails. */
+  /**
+   * Rates the lack of a backup on another disk, depending on whether another node has a replica.
+   */
   private Risk lossRisk() {
     boolean hasReplica = replicas.stream().anyMatch(replica -> replica.risk() == Risk.OK);
     return roster == null || hasReplica ? Risk.NOTE : Risk.WARNING;

@@ -18,7 +18,10 @@ final class StoreChecks {
   /** The backlog at which the writer is reported as busy: half of its queue. */
   private static final int MANY_QUEUED = 8_192;
 
-  /** Fewer rate-limited requests are normal: a single client may hit its limit. */
+  /**
+   * The number of rate-limited requests above which a problem is reported. A single client may hit
+   * its limit.
+   */
   private static final int MANY_LIMITED = 100;
 
   private StoreChecks() {}

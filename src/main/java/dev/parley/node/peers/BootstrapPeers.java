@@ -72,7 +72,7 @@ final class BootstrapPeers implements PeerListener {
     /** Whether the peer is configured in the settings. */
     private boolean fixed;
 
-    /** Those of its addresses that were named without a peer id. */
+    /** The peer's addresses that were configured without a peer id. */
     private final List<Multiaddr> learnedAt = new ArrayList<>(0);
 
     private long connectedAt;
@@ -80,10 +80,13 @@ final class BootstrapPeers implements PeerListener {
     /** Connections in a row that were closed early. */
     private int closings;
 
-    /** Whether it has answered identify on the last connection. */
+    /** Whether the peer responded to identify on the last connection. */
     private boolean identified;
 
-    /** Whether it closed the last connection at once. Its refusal comes after the handshake. */
+    /**
+     * Whether the peer closed the last connection right after the handshake, which indicates a
+     * refusal.
+     */
     private boolean refuses;
 
     /** Why the last dial failed. */
@@ -213,12 +216,12 @@ final class BootstrapPeers implements PeerListener {
     return found;
   }
 
-  /** Whether one of them closes its connections at once. */
+  /** Whether a bootstrap peer closes its connections at once. */
   boolean anyRefuses() {
     return targets.values().stream().anyMatch(target -> target.refuses);
   }
 
-  /** Why the last dial to one of them was denied. */
+  /** Why the last dial to a bootstrap peer was denied. */
   @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(
@@ -229,7 +232,7 @@ final class BootstrapPeers implements PeerListener {
         .orElse(null);
   }
 
-  /** Whether one of them is missing in this node's list of allowed peers. */
+  /** Whether a bootstrap peer is missing from this node's allowlist. */
   boolean anyUnlisted() {
     return targets.keySet().stream().anyMatch(rules::isUnlisted);
   }
@@ -357,7 +360,7 @@ final class BootstrapPeers implements PeerListener {
     }
   }
 
-  /** The URLs of a peer lead to another one now, which takes its place. */
+  /** Replaces a bootstrap peer whose URLs now lead to another peer id. */
   private void learnAgain(PeerId peer, Target target) {
     for (Multiaddr address : target.learnedAt) {
       target.addresses.remove(address.withPeer(peer));

@@ -94,7 +94,10 @@ final class IsolationWarning implements PeerListener {
     hadPeer = hasPeer;
   }
 
-  /** A peer that rejects this node is connected for a moment too, but never answers identify. */
+  /**
+   * Whether a peer has accepted this node. One that rejects it is briefly connected too, but never
+   * responds to identify.
+   */
   private boolean hasPeer() {
     long settled = host.loop().now() - delayMillis / 6;
     return host.connections().stream()

@@ -32,7 +32,7 @@ final class LastSyncTimesFile {
     file = data.resolve("nodes-in-sync");
   }
 
-  /** Empty if the file is missing or damaged. Blocks on disk I/O. */
+  /** Reads the sync times; empty if the file is missing or damaged. Blocks on disk I/O. */
   Map<PeerId, Long> read() {
     try {
       return new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII)
@@ -50,7 +50,10 @@ final class LastSyncTimesFile {
     }
   }
 
-  /** Blocks on disk I/O. A failure is only logged: a node with a full disk goes on. */
+  /**
+   * Saves the sync times, and blocks on disk I/O. A failure is only logged, so that a full disk
+   * does not stop the node.
+   */
   synchronized @Nullable Void write(List<NetworkState.Contact> contacts) {
     String text =
         contacts.stream()

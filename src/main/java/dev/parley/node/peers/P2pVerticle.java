@@ -315,7 +315,10 @@ public final class P2pVerticle extends VerticleBase {
         commands.blocked());
   }
 
-  /** Health says that a node is removed; that it has no peers then needs no warning. */
+  /**
+   * Returns the network warnings. A removed node has none, since the health check reports the
+   * removal itself.
+   */
   private List<Warning> warnings() {
     if (privatePeers != null && privatePeers.isRemoved()) {
       return List.of();
@@ -325,7 +328,9 @@ public final class P2pVerticle extends VerticleBase {
         .toList();
   }
 
-  /** The settings don't show everything: remembered and added peers lead to strangers too. */
+  /**
+   * Whether strangers can become peers, through the settings or through remembered and added peers.
+   */
   private boolean isOpenToStrangers() {
     if (membership.isPrivate()) {
       return false;

@@ -55,7 +55,6 @@ final class PeerCommands {
         .forEach(address -> bootstrap.add(address, false));
   }
 
-  /** The file of the operators' peers. */
   static Path file(NodeOptions options) {
     return options.data().resolve("peers.operator");
   }

@@ -21,10 +21,10 @@ final class PeerFinder {
   private static final int MAX_DIALS = 4;
   private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
 
-  /** Peers in the table answered recently, so their addresses are tried more than once. */
+  /** How long the addresses of routing table peers are kept, long enough for several dials. */
   private static final long LIFETIME_MILLIS = 600_000;
 
-  /** The length of a peer id, which other nodes expect. */
+  /** The length of a random lookup key: that of a peer id, as other nodes expect. */
   private static final int ID_LENGTH = 34;
 
   private final Host host;

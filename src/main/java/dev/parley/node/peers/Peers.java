@@ -50,7 +50,6 @@ public final class Peers {
     return host.addresses().stream().map(address -> address.withPeer(host.peerId())).toList();
   }
 
-  /** The state of the network as this node sees it. */
   public NetworkState state(NetworkState.Discovery discovery, NetworkState.Files files) {
     Comparator<Multiaddr> widestFirst =
         Comparator.comparing((Multiaddr address) -> Reach.of(address.withoutPeer())).reversed();

@@ -73,7 +73,7 @@ public final class PoolLink implements Pool, PeerListener {
 
   private Loop.@Nullable Timer timer;
 
-  /** Must be called before the host listens. */
+  /** Creates the link. Must be called before the host listens. */
   public PoolLink(Vertx vertx, Host host, PoolOptions options) {
     this.vertx = vertx;
     this.host = host;
@@ -225,7 +225,7 @@ public final class PoolLink implements Pool, PeerListener {
       this.peer = peer;
     }
 
-    /** The result is null if there is no response. */
+    /** Sends a request to this pool node. The result is null without a response. */
     Future<@Nullable JsonObject> ask(Buffer request) {
       Promise<JsonObject> answer = Promise.promise();
       waiting.add(new Waiting(request, answer));

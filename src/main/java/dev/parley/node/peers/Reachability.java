@@ -31,13 +31,12 @@ final class Reachability {
     host.connections().forEach(this::connected);
   }
 
-  /** Learns from a new connection. */
   void connected(Connection connection) {
     wasReached |= !connection.isInitiator() && isPublic(connection.remoteAddress());
     hasPublicAddress |= isOwnAndPublic(connection.localAddress());
   }
 
-  /** An outbound connection may use an address on which the node does not listen. */
+  /** Whether a connection's local address is public, and one on which the node listens. */
   private boolean isOwnAndPublic(Multiaddr local) {
     return isPublic(local)
         && host.addresses().stream()
@@ -56,13 +55,16 @@ final class Reachability {
     return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
   }
 
-  /** Peers on other machines cannot dial a node that has only loopback addresses. */
+  /**
+   * Whether the node has remote bootstrap peers but only loopback addresses, which they cannot
+   * dial.
+   */
   private boolean isOnLoopbackWithRemotePeers() {
     return !options.bootstrap().stream().allMatch(Reach::isLoopback)
         && host.addresses().stream().allMatch(Reach::isLoopback);
   }
 
-  /** Also true for the first node of a network, which has no bootstrap peers. */
+  /** Whether some bootstrap peer has a private IP address. Also true without bootstrap peers. */
   private boolean isInPrivateNetwork() {
     List<Multiaddr> others =
         options.bootstrap().stream()

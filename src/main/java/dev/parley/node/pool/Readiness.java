@@ -23,7 +23,7 @@ public final class Readiness {
   private enum State {
     CATCHING_UP,
     READY,
-    /** Not ready, but it still serves. */
+    /** The node reports that it is not ready, but still serves requests. */
     DRAINING,
     CLOSING
   }

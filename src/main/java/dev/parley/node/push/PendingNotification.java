@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class PendingNotification {
 
-  /** A flood of messages from strangers can reach this limit; then another batch begins. */
+  /** The maximum number of chats in a batch; a further chat begins another batch. */
   private static final int MAX_CHATS = 64;
 
   final Address user;
@@ -27,9 +27,7 @@ final class PendingNotification {
     this.user = user;
   }
 
-  /**
-   * @param hasWaited whether the user has had the time to read it
-   */
+  /** @param hasWaited whether the user has had the time to read the message */
   void add(Notification notification, boolean hasWaited) {
     chats.merge(
         notification.chat(), notification, (old, next) -> old.hlc() > next.hlc() ? old : next);

@@ -124,7 +124,10 @@ public final class PushApi {
     answerShared(call, new JsonWriter(64).object().field("id", id).end());
   }
 
-  /** The browser's next request may reach another node of the pool. */
+  /**
+   * Responds after replicating the change to the pool, since the browser's next request may reach
+   * another node.
+   */
   private void answerShared(HttpCall call, JsonWriter json) {
     call.then(shared.share(call.credentials().user()), told -> call.answer(200, json));
   }

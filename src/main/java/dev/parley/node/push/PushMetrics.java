@@ -12,13 +12,12 @@ import java.util.Map;
 /** Metrics of Web Push. */
 public final class PushMetrics {
 
-  /** The result of sending a notification. */
   enum Result {
-    /** The push service accepted it. */
+    /** The push service accepted the notification. */
     SENT,
     /** The browser has no subscription any more. */
     GONE,
-    /** The push service refused it. */
+    /** The push service refused the notification. */
     REFUSED,
     /** The push service was not reached. */
     UNREACHABLE

@@ -23,7 +23,6 @@ public record PushNetwork(
   public static final PushNetwork PUBLIC =
       new PushNetwork(InetAddress::getAllByName, PublicAddress::test, HTTPS, null);
 
-  /** Looks up all addresses of a name. */
   @FunctionalInterface
   public interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;

@@ -30,7 +30,10 @@ final class PushSender {
   private static final int CONNECT_MS = 5_000;
   private static final int TIMEOUT_MS = 10_000;
 
-  /** The TTL. A user who is offline for longer sees the new messages when opening the page. */
+  /**
+   * The TTL of a push. A user who is offline for longer sees the messages on opening the web
+   * client.
+   */
   private static final long KEPT_SECONDS = TimeUnit.DAYS.toSeconds(1);
 
   private final WebPush push;

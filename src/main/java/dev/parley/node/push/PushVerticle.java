@@ -53,7 +53,10 @@ public final class PushVerticle extends VerticleBase {
 
   private static final int MAX_DELAYED = 100_000;
 
-  /** Push services limit how often a browser is woken. Faster messages share a push. */
+  /**
+   * The push rate limit per user, since push services limit how often a browser is woken. Faster
+   * messages share a push.
+   */
   private static final int PER_SECOND = 1;
 
   private static final int BURST = 30;
@@ -127,7 +130,7 @@ public final class PushVerticle extends VerticleBase {
     ticks.within(TICK_MS);
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
     vertx.setPeriodic(SAVE_MS, timer -> expire().eventually(this::save));
-    // A message that came between a new subscription and the next tick would get no push.
+    // Follow a new subscriber at once, or a message before the next tick would get no push.
     push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
     return feed.start();
   }
@@ -150,7 +153,7 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  /** At a private node the roster bounds the subscriptions, so they do not expire. */
+  /** Expires old subscriptions, except at a private node, where the roster bounds their number. */
   private Future<?> expire() {
     return isPrivate
         ? Future.succeededFuture()
@@ -190,7 +193,7 @@ public final class PushVerticle extends VerticleBase {
         takeMessage(user, message);
       }
     } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
-      // An open page shows the new group, and its user may have joined there by a link.
+      // An open web client shows the new group, and its user may have joined there by a link.
       consider(user, new Notification(op.chat(), false, op.author(), null, op.hlc()), false);
     }
   }

@@ -55,9 +55,8 @@ public final class Subscriptions {
   }
 
   /**
-   * What the other nodes of a pool get about a user.
-   *
-   * @param isEdited whether it was changed here, and not only visited or asked for
+   * A user's subscriptions, as sent to the other nodes of a pool.
+   * @param isEdited whether they were changed here, and not only renewed by a visit or requested
    */
   record Copy(List<String> lines, long seenMs, boolean isEdited) {}
 
@@ -65,7 +64,10 @@ public final class Subscriptions {
     final Subscription subscription;
     final NetworkShares.Place place;
 
-    /** A visit of the user also renews the most recently renewed browser. */
+    /**
+     * When this browser was last renewed. A visit of the user renews the most recently renewed
+     * browser.
+     */
     long renewedMs;
 
     Browser(Subscription subscription, NetworkShares.Place place) {
@@ -317,7 +319,7 @@ public final class Subscriptions {
     return List.copyOf(unshared.keySet());
   }
 
-  /** Returns null if there is nothing to send about the user. */
+  /** Removes and returns a user's state that has yet to be sent to the pool. */
   synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
     Owner owner = owners.get(user);

@@ -35,10 +35,10 @@ public final class VapidKey {
   private static final String CURVE = "secp256r1";
   private static final int MAX_FILE_BYTES = 4_096;
 
-  /** The DER encoding of a public P-256 key ends with its uncompressed point. */
+  /** The length of the uncompressed point that ends the DER encoding of a public P-256 key. */
   private static final int POINT_BYTES = 65;
 
-  /** At most 24 hours are allowed. */
+  /** The lifetime of a VAPID token; RFC 8292 allows at most 24 hours. */
   private static final long VALID_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
   private final PrivateKey secret;
@@ -49,7 +49,7 @@ public final class VapidKey {
     this.publicKey = publicKey;
   }
 
-  /** Blocks on disk I/O. */
+  /** Loads the key file, creating it if it is missing. Blocks on disk I/O. */
   static VapidKey loadOrCreate(Path file) throws IOException {
     try {
       if (!Files.exists(file)) {

@@ -79,7 +79,7 @@ public final class ClientFiles {
     return files;
   }
 
-  /** The URL paths of the page and its files; empty if the jar has no client. */
+  /** The URL paths of the web client's files; empty if the jar has no client. */
   public static List<String> paths() {
     List<String> names = names();
     return names.isEmpty()

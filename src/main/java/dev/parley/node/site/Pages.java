@@ -89,7 +89,7 @@ public final class Pages {
         : once(articles, vertx, this::renderArticles).map(all -> all.get(articlePath(path)));
   }
 
-  /** Without the web client, the home page is the documentation. */
+  /** Maps a URL path to its article. Without the web client, the home page is the documentation. */
   private static String articlePath(String path) {
     return path.equals("/") ? "/docs" : path;
   }

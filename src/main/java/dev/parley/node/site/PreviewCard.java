@@ -15,13 +15,19 @@ final class PreviewCard {
 
   private static final String ICON = "client/icon-512.png";
 
-  /** Signal calls itself WhatsApp, and iMessage uses the name of Facebook's program. */
+  /**
+   * Matches the user agents of link preview crawlers. Signal poses as WhatsApp, and iMessage as
+   * Facebook's crawler.
+   */
   private static final Pattern PROGRAMS =
       Pattern.compile("(?i)bot\\b|whatsapp|facebookexternalhit|preview|synapse|mastodon");
 
   private PreviewCard() {}
 
-  /** Only browsers send {@code Sec-Fetch-Mode}, and the names of some phones end with "bot". */
+  /**
+   * Whether a request is from a link preview crawler. {@code Sec-Fetch-Mode} rules out browsers,
+   * since the names of some phones end with "bot".
+   */
   static boolean isWanted(HttpServerRequest request) {
     String agent = request.getHeader(HttpHeaders.USER_AGENT);
     return agent != null

@@ -23,7 +23,6 @@ public final class Resources {
     return new String(bytes(path), StandardCharsets.UTF_8);
   }
 
-  /** The bytes of a file that may be missing. */
   static Optional<byte[]> find(String path) {
     try (InputStream in = Resources.class.getResourceAsStream(OWN + path)) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());

@@ -43,7 +43,7 @@ public final class Closers {
     return isClosing.get();
   }
 
-  /** Never fails, and one failure does not keep the rest open. Later calls wait for the first. */
+  /** Closes all resources, even if some fail. Never fails; later calls wait for the first. */
   public Future<Void> close() {
     if (isClosing.compareAndSet(false, true)) {
       AsyncLoop.whileTrue(() -> !stack.isEmpty(), this::closeNext).onComplete(closed);
@@ -58,7 +58,10 @@ public final class Closers {
         .otherwiseEmpty();
   }
 
-  /** Vert.x undeploys the children of a verticle first, so an unknown deployment is no failure. */
+  /**
+   * Logs a failure to close. An unknown deployment is expected, since Vert.x undeploys child
+   * verticles first.
+   */
   private static void log(Throwable failure) {
     LOG.atLevel(failure instanceof IllegalStateException ? Level.DEBUG : Level.WARN)
         .log("a part of the node has failed to close: {}", FailureText.of(failure));

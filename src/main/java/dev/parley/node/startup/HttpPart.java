@@ -193,8 +193,8 @@ public final class HttpPart implements NodePart {
   }
 
   /**
-   * A private node makes no one-time code, and of other nodes only the process with the store does.
-   * The others cannot know whether the node has an operator, and each would appoint one of its own.
+   * Returns the file for the operator whom a one-time code appoints. Only the store's process of a
+   * node that is not private has one; otherwise each process would appoint its own operator.
    */
   private @Nullable Path operatorFile() {
     if (store.membership().isPrivate()) {
@@ -230,7 +230,10 @@ public final class HttpPart implements NodePart {
         failure);
   }
 
-  /** Without a port of its own, the node answers where the application has mounted it. */
+  /**
+   * Saves the node's URL for commands. Without an own port, that is the URL at which the
+   * application has mounted the API.
+   */
   private @Nullable Void writeUrl() {
     if (options.http().listens()) {
       UrlFile.write(options.data(), UrlFile.localUrl(options.http().host(), port()));
@@ -247,7 +250,8 @@ public final class HttpPart implements NodePart {
       return Future.succeededFuture();
     }
     if (https.redirectPort() == port()) {
-      // Vert.x would share that port, and give each server half of the connections.
+      // Disable the redirect: Vert.x would share its port with the other server, and split the
+      // connections.
       https = https.withPorts(https.host(), https.port(), 0);
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));

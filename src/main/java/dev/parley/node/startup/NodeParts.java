@@ -47,7 +47,10 @@ public record NodeParts(
         new AnnouncementPart(vertx, options, store, p2p, http));
   }
 
-  /** A node stops in the reverse order: it accepts nothing more before it drains the writer. */
+  /**
+   * Returns the parts in start order. They stop in reverse, so that input ends before the writer is
+   * drained.
+   */
   public List<NodePart> inStartOrder() {
     return List.of(key, metrics, store, streams, p2p, extensions, http, announcement);
   }

@@ -164,7 +164,7 @@ public final class StorePart implements NodePart {
     return null;
   }
 
-  /** A process without the store opens no port until it knows who may use the node. */
+  /** Gets the access mode from the store's process. No port is opened until the mode is known. */
   private Future<?> follow(Closers closers) {
     MembershipClient client = new MembershipClient(key.node());
     return client

@@ -38,7 +38,6 @@ final class ComparedNode {
         .recover(failure -> Future.failedFuture(named(side.name(), failure)));
   }
 
-  /** The responses of both nodes. */
   record Pair<A>(A left, A right) {}
 
   /** Asks both nodes at the same time. */

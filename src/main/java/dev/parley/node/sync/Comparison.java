@@ -34,7 +34,6 @@ public final class Comparison {
   /** A node to compare, and its name in failures. */
   public record Side(String name, PeerId peer) {}
 
-  /** A node's copy of a record. */
   public record Copy(long hlc, Address author, NodeId origin) {}
 
   /** A record that differs. The copy of a node that does not have it is null. */

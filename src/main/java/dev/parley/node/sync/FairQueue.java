@@ -52,7 +52,10 @@ final class FairQueue {
     }
   }
 
-  /** A loop instead of a recursion, because tasks may end at once. */
+  /**
+   * Starts waiting tasks. Uses a loop instead of recursion, because tasks may complete
+   * synchronously.
+   */
   private void startNext() {
     if (starting) {
       return;

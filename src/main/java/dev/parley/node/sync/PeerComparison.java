@@ -29,7 +29,7 @@ final class PeerComparison {
   /** The maximum number of differing records to list; the others are only counted. */
   static final int MAX_RECORDS = 100;
 
-  /** Shorter than the idle timeout of an HTTP request. */
+  /** The timeout of a comparison, shorter than the idle timeout of an HTTP request. */
   static final long TIMEOUT_MILLIS = 20_000;
 
   private final List<RecordDifference> found = new ArrayList<>();
@@ -87,7 +87,10 @@ final class PeerComparison {
         difference.right() != null);
   }
 
-  /** Digests of a day may differ only because a record was in transit. */
+  /**
+   * Summarizes a domain. Lists no days if no record differs, since a record in transit can make
+   * digests differ.
+   */
   private static DomainDifference domain(Total total) {
     boolean equal = total.complete() && total.differences() == 0;
     return new DomainDifference(

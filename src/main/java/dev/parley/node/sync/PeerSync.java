@@ -42,7 +42,10 @@ final class PeerSync {
   private static final long FIRST_DELAY_MILLIS = 20;
   private static final Backoff AFTER_FAILURE = new Backoff(1_000, 32_000);
 
-  /** Fewer failed sessions in a row are normal, for example when a peer restarts. */
+  /**
+   * The number of consecutive failed sessions that counts as a lasting failure. Fewer are normal
+   * when a peer restarts.
+   */
   private static final int LASTING_FAILURES = 3;
 
   private static final int STALLED_SESSIONS_BEFORE_PUSH = 6;
@@ -58,10 +61,10 @@ final class PeerSync {
   private final boolean tellsTime;
   private final boolean speaksTrees;
 
-  /** Whether it announces version 2, but does not answer all its requests. */
+  /** Whether the peer announces version 2, but does not support all requests of that version. */
   private boolean needsTrees;
 
-  /** How far its clock is ahead of the loop's monotonic clock. */
+  /** How far the peer's clock is ahead of the loop's monotonic clock. */
   private @Nullable Long clockOffset;
 
   private String lastSession = "";
@@ -178,7 +181,7 @@ final class PeerSync {
             .toList());
   }
 
-  /** How far its clock is ahead of {@code wallClock}. */
+  /** How far the peer's clock is ahead of {@code wallClock}. */
   @Nullable Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }

@@ -88,7 +88,7 @@ final class PushPhase implements RequestWindow.Source {
         .recover(this::refused);
   }
 
-  /** A peer that cannot store these records cannot store fewer either, so they are given up. */
+  /** Gives up records that the peer cannot store, since a smaller push would fail too. */
   private Future<Void> refused(Throwable failure) {
     if (!(failure instanceof Unavailable)) {
       return Future.failedFuture(failure);

@@ -156,7 +156,7 @@ final class RangeMerge {
     return !same && first && !isChanging(one) && !isChanging(other);
   }
 
-  /** Whether it was written during the comparison, or may expire. */
+  /** Whether a copy was written during the comparison, or may expire. */
   private boolean isChanging(@Nullable HashedCopy found) {
     return found != null
         && !span.contains(Range.position(found.copy().hlc(), new byte[Hash.LENGTH]));

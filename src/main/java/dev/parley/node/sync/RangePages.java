@@ -68,12 +68,10 @@ final class RangePages {
     return record;
   }
 
-  /** How many records were visited. */
   long visited() {
     return visited;
   }
 
-  /** Moves to the next record. */
   void advance() {
     position = null;
     if (!page.hasNext()) {

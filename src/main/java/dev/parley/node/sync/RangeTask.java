@@ -30,7 +30,10 @@ record RangeTask(Action action, Range range, long own, long theirs, boolean alon
   /** The records of both nodes in one sketch, so that its keys and symbols fit in memory. */
   static final int MAX_SKETCHED = SyncQuery.MAX_SCANNED;
 
-  /** For fewer records, one sketch of several ranges takes fewer round trips than their streams. */
+  /**
+   * The minimum number of records for streaming a range. Below it, one sketch of several ranges
+   * takes fewer round trips.
+   */
   static final int MIN_STREAMED = 1_000;
 
   /** With more records than this for each difference, a split is cheaper than reading them. */

@@ -60,7 +60,10 @@ final class RangeTasks {
     };
   }
 
-  /** Streams may take long, so they never overtake a newer range. */
+  /**
+   * Whether the next task ends a batch. Streams may take long, so they never overtake a newer
+   * range.
+   */
   private static boolean endsBatch(Action batch, Action next, long records) {
     return batch == Action.STREAM && next != Action.STREAM
         || batch == Action.SKETCH && records > RangeTask.MAX_SKETCHED;

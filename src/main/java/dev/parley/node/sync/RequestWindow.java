@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestWindow {
 
-  /** Where the items come from. */
   interface Source {
 
     /** Whether there is another item; not called while a request is outstanding. */
@@ -41,7 +40,10 @@ final class RequestWindow {
     return pipeline.done.future();
   }
 
-  /** A loop instead of a recursion, because futures may be complete at once. */
+  /**
+   * Requests further items. Uses a loop instead of recursion, because futures may complete
+   * synchronously.
+   */
   private void proceed() {
     if (looping) {
       return;

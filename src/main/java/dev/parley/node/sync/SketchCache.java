@@ -20,7 +20,7 @@ final class SketchCache {
   /** A range with its two bounds takes about 200 bytes. */
   private static final int ELEMENTS_PER_RANGE = 25;
 
-  /** 64 MB, or a sixteenth of a smaller heap. */
+  /** The cache's capacity: 64 MB, or a sixteenth of a smaller heap. */
   private static final long MAX_ELEMENTS =
       Math.min(8_000_000, Runtime.getRuntime().maxMemory() / 16 / ELEMENT_BYTES);
 
@@ -28,7 +28,7 @@ final class SketchCache {
 
   private record Entry(Domain domain, List<Range> ranges, Sketch sketch, long expiresAt) {
 
-    /** Its memory, in elements. */
+    /** The entry's memory, in elements. */
     long size() {
       return sketch.size() + (long) ELEMENTS_PER_RANGE * ranges.size();
     }

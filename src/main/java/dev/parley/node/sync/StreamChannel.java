@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class StreamChannel implements SyncChannel {
 
   /**
-   * The longest valid response has 4 MiB of records. There are few sessions, so they need no
-   * budget.
+   * The response size limit. A valid response has up to 4 MiB of records; sessions are few, so they
+   * need no memory budget.
    */
   private static final int MAX_ANSWER_BYTES = 5 << 20;
 
-  /** Enough for the longest response over a slow connection, or from a busy store. */
+  /**
+   * The response timeout, enough for the longest response over a slow connection or from a busy
+   * store.
+   */
   private static final long TIMEOUT_MILLIS = 60_000;
 
   /** The length in front of each frame. */

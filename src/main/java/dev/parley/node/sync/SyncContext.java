@@ -26,10 +26,16 @@ record SyncContext(
     Bytes salt,
     SessionStats stats) {
 
-  /** Answers that are requested or being stored: both nodes stay busy, and memory stays small. */
+  /**
+   * The maximum number of responses that are requested or being stored, which keeps both nodes busy
+   * with little memory.
+   */
   static final int MAX_IN_FLIGHT = 4;
 
-  /** Some nodes cut a response after the record that exceeds the limit, not before it. */
+  /**
+   * The response size limit, with room for one extra record: some nodes truncate only after
+   * exceeding the limit.
+   */
   private static final long MAX_ANSWER_BYTES = SyncServer.MAX_RECORD_BYTES + Limits.RECORD_BYTES;
 
   /** Rejects a response that exceeds the memory reserved for it. */

@@ -31,7 +31,10 @@ final class SyncProtocol {
   /** Version 2, which compares ranges. */
   static final String RANGES = "/p2p-mes/sync/2.0.0";
 
-  /** Some clients open a stream for each request; 32 is the usual limit of libp2p's libraries. */
+  /**
+   * The stream limits per peer. Some clients open a stream for each request, and 32 is the usual
+   * limit in libp2p.
+   */
   static final StreamLimits LIMITS = new StreamLimits(32, 8);
 
   /**

@@ -34,7 +34,7 @@ final class SyncServer {
   /** The error code for a request that is not understood. */
   static final String MALFORMED = "malformed";
 
-  /** Records of one response. */
+  /** The maximum bytes of records in one response. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
   private static final int FIRST_RECORD_BYTES = 256 << 10;
@@ -65,7 +65,7 @@ final class SyncServer {
      */
     private static final int MAX_READS = 2;
 
-    /** One push is verified while another one is written. */
+    /** The number of concurrent pushes: one is verified while another is written. */
     private static final int MAX_PUSHES = 2;
 
     static Shared of(

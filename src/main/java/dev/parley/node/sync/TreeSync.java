@@ -228,7 +228,10 @@ final class TreeSync implements DomainSync {
         .mapEmpty();
   }
 
-  /** Records are in the order of their keys. A response without any is the last for these keys. */
+  /**
+   * Removes the keys that a response covers. Records come in key order; an empty response covers
+   * all requested keys.
+   */
   private static void removeAnswered(
       Deque<Hash> keys, List<Hash> some, SyncResponse.Records answer) {
     boolean cut = answer.more() && !answer.records().isEmpty();

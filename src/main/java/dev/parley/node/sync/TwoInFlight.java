@@ -12,7 +12,7 @@ final class TwoInFlight {
   private Future<?> last = Future.succeededFuture();
   private Future<?> beforeLast = Future.succeededFuture();
 
-  /** If a task fails, those after it fail too. */
+  /** Queues a task. If it fails, later tasks fail too. */
   <T> Future<T> run(Supplier<Future<T>> task) {
     Future<T> next = beforeLast.compose(done -> task.get());
     beforeLast = last;

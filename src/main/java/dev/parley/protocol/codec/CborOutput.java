@@ -124,7 +124,10 @@ public final class CborOutput {
     return bytes.toByteArray();
   }
 
-  /** The output is in memory, so Jackson fails only if calls come in a wrong order or number. */
+  /**
+   * Calls the generator. The output is in memory, so a failure means that calls came in a wrong
+   * order or number.
+   */
   private CborOutput write(Write call) {
     try {
       call.to(generator);

@@ -171,7 +171,6 @@ public final class CborReader {
     }
   }
 
-  /** Whether the next item is a text. */
   boolean isText() {
     return major() == TEXT;
   }

@@ -102,8 +102,8 @@ public final class JsonWriter {
   }
 
   /**
-   * A generator for characters passes all surrogates through, whereas one for bytes escapes pairs
-   * too.
+   * Quotes a string, escaping only unpaired surrogates. Uses a character generator, since a byte
+   * generator escapes pairs too.
    */
   private static String quoteWithSurrogates(String value) throws IOException {
     StringWriter quoted = new StringWriter();

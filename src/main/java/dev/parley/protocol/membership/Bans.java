@@ -73,7 +73,10 @@ final class Bans {
     return revokers;
   }
 
-  /** The link of a listed group is public, so only an admin's later add lifts a ban there. */
+  /**
+   * Lifts the bans from which an admin's add descends. Nothing else lifts a ban in a listed group,
+   * whose link is public.
+   */
   private void liftBy(List<Integer> adminsAdds) {
     for (List<Integer> adds : Chunks.of(adminsAdds, AncestorSets.AT_ONCE)) {
       ancestorSets.mark(adds, 0);

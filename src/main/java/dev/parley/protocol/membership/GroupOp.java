@@ -65,7 +65,7 @@ public record GroupOp(
     return type == OpType.CREATE;
   }
 
-  /** Whether it makes its target a member or admin. */
+  /** Whether this op makes its target a member or admin. */
   public boolean isAdd() {
     return type == OpType.ADD && !role.isLimited() || isCreate();
   }
@@ -74,17 +74,19 @@ public record GroupOp(
     return isAdd() && role == Role.ADMIN;
   }
 
-  /** Whether it can revoke its target's role as member or admin: a Remove, or an Add as member. */
+  /**
+   * Whether this op can revoke its target's role as member or admin: a Remove, or an Add as member.
+   */
   public boolean isRevoking() {
     return type == OpType.REMOVE && !role.isLimited() || type == OpType.ADD && role == Role.MEMBER;
   }
 
-  /** Whether its author gives up a role: by leaving, or by an Add of themselves as member. */
+  /** Whether the op's author gives up a role: by leaving, or by an Add of themselves as member. */
   public boolean isSteppingDown() {
     return isRevoking() && target.equals(author);
   }
 
-  /** Whether its author steps down, or gives up a limited role. */
+  /** Whether the op's author steps down, or gives up a limited role. */
   public boolean isGivingUp() {
     return (isRevoking() || type == OpType.REMOVE) && target.equals(author);
   }
@@ -108,7 +110,7 @@ public record GroupOp(
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }
 
-  /** Whether it can revoke {@code grant} of its target. */
+  /** Whether this op can revoke {@code grant} of its target. */
   public boolean canRevoke(Grant grant) {
     return isRevoking() && (type == OpType.REMOVE || grant.isAdmin());
   }

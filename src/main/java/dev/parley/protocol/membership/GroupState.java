@@ -72,7 +72,10 @@ public record GroupState(
     return op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
   }
 
-  /** The node of a listed group manages its members, but changes none of its settings. */
+  /**
+   * Returns a filter for the ops that may change settings. A listed group's node only manages
+   * members.
+   */
   private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
     Address node =
         ops.stream()

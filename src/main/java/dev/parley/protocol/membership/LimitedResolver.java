@@ -68,7 +68,6 @@ final class LimitedResolver {
     return adds;
   }
 
-  /** Returns the earliest terminator of each terminated Add. */
   Map<Integer, Integer> firstTerminators() {
     return firstTerminators;
   }

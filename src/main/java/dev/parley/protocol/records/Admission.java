@@ -7,11 +7,11 @@ import java.time.Duration;
 /** The clock and retention rules: whether a record with a valid signature is accepted now. */
 public enum Admission {
   ACCEPTABLE,
-  /** Its HLC timestamp is ahead of the local clock; it may be accepted later. */
+  /** The record's HLC timestamp is ahead of the local clock; the record may be accepted later. */
   TOO_NEW,
-  /** Its HLC timestamp is too far from the time that its author signed; it is never accepted. */
+  /** The record's HLC timestamp is too far from its signed time; the record is never accepted. */
   RESTAMPED,
-  /** Its read position is later than the record itself; it is never accepted. */
+  /** The record's read position is later than the record itself, which is never accepted. */
   NOT_YET_READ,
   /** A message or file record older than the cutoff of its domain. */
   AGED;

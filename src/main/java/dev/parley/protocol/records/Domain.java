@@ -39,7 +39,7 @@ public enum Domain {
     return kind;
   }
 
-  /** Whether its records are deleted after some days. */
+  /** Whether this domain's records are subject to retention. */
   public boolean expires() {
     return this == MESSAGES || this == FILES;
   }

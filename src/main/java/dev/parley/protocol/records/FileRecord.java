@@ -28,12 +28,10 @@ public record FileRecord(
     implements SignedRecord {
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
-  /** A file for one user. */
   public static FileRecord dialog(Address peer, Hash fileId, long size, Signed signed) {
     return of(Ids.dmChat(signed.author(), peer), ChatKind.DM, peer, fileId, size, signed);
   }
 
-  /** A file for a group or channel. */
   public static FileRecord group(Hash chat, ChatKind kind, Hash fileId, long size, Signed signed) {
     return of(chat, kind, null, fileId, size, signed);
   }

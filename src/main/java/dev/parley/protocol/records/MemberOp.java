@@ -40,7 +40,6 @@ public record MemberOp(
 
   private static final byte[] NO_NONCE = new byte[Limits.NONCE_BYTES];
 
-  /** An op without terms. */
   public static MemberOp of(
       Hash chat,
       Address target,

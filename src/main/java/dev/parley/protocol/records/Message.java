@@ -29,7 +29,7 @@ public final class Message implements SignedRecord, SignedMessage {
   private final Signed signed;
   private final Hash id;
 
-  /** Computed on first use: reading a stored message doesn't need it. */
+  /** The content digest, computed lazily because reading a stored message doesn't need it. */
   private @Nullable Hash digest;
 
   private Message(
@@ -55,12 +55,10 @@ public final class Message implements SignedRecord, SignedMessage {
     this.id = id;
   }
 
-  /** A message to one user. */
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
 
-  /** Creates a direct message with a directive. */
   public static Message dialog(
       Address peer, int type, String text, Bytes control, Directive directive, Signed signed) {
     Hash chat = Ids.dmChat(signed.author(), peer);
@@ -68,13 +66,11 @@ public final class Message implements SignedRecord, SignedMessage {
         chat, ChatKind.DM, peer, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
-  /** A message to a group or channel. */
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
     return group(chat, kind, type, text, control, Directive.NONE, signed);
   }
 
-  /** Creates a message to a group or channel with a directive. */
   public static Message group(
       Hash chat,
       ChatKind kind,

@@ -276,7 +276,7 @@ public final class RecordCodec {
     /** The maximum number of bytes of a string, or entries of a list. */
     private final int max;
 
-    /** The record checks the exact length of a short string. */
+    /** Creates a field with the default length limit. The record checks the exact length. */
     Field(Type type) {
       this(type, SHORT_BYTES);
     }
@@ -304,7 +304,6 @@ public final class RecordCodec {
     }
   }
 
-  /** The values of a record's fields. */
   private static final class Values {
 
     private final Object[] values = new Object[Field.COUNT];

@@ -69,12 +69,12 @@ public enum Term {
     this.length = length;
   }
 
-  /** Its number on the wire. */
+  /** The term's number on the wire. */
   public int type() {
     return type;
   }
 
-  /** The length of its value in bytes; of a list, the length of one entry. */
+  /** The length of the term's value in bytes; for a list, the length of one entry. */
   public int length() {
     return length;
   }

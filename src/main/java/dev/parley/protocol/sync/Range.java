@@ -40,7 +40,6 @@ public record Range(BigInteger from, BigInteger to) {
     return BigInteger.valueOf(ms).shiftLeft(BITS_AFTER_MS).min(ALL.to);
   }
 
-  /** The position of a record. */
   public static BigInteger position(long hlc, byte[] key) {
     return new BigInteger(1, ByteBuffer.allocate(POSITION_LENGTH).putLong(hlc).put(key).array());
   }
@@ -73,7 +72,7 @@ public record Range(BigInteger from, BigInteger to) {
     return from.compareTo(position) <= 0 && position.compareTo(to) < 0;
   }
 
-  /** The whole milliseconds that it lasts. */
+  /** The range's duration in whole milliseconds. */
   public long millis() {
     return to.subtract(from).shiftRight(BITS_AFTER_MS).longValue();
   }

@@ -11,7 +11,7 @@ public sealed interface FileRequest {
   /** The index that stands for the list of a file, where that of a piece is expected. */
   int LIST = -1;
 
-  /** The reply is {@link FileState}. */
+  /** Queries which pieces of a file are stored. The reply is {@link FileState}. */
   record State(LiveFile file) implements FileRequest {}
 
   /** Reads a piece or the list. The reply is {@link FileBytes}. */

@@ -104,7 +104,7 @@ public record NetworkState(
       domains = List.copyOf(domains);
     }
 
-    /** When both had the same records in every domain that both have. */
+    /** When the peer was last in sync with this node in all common domains. */
     public long equalAt() {
       return domains.stream().mapToLong(DomainState::equalAt).min().orElse(0);
     }

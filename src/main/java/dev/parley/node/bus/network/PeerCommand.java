@@ -18,12 +18,11 @@ public sealed interface PeerCommand {
   /** Removes a block that an operator has set. */
   record Unblock(String peer) implements PeerCommand {}
 
-  /** Why a command was rejected. */
   enum Refused {
     INVALID,
     /** No such peer. */
     UNKNOWN,
-    /** Only the settings can change it. */
+    /** The peer's entry comes from the settings, so no command can change it. */
     IN_SETTINGS,
     /** Another command of this kind is running, or the list of peers is full. */
     BUSY,

@@ -82,12 +82,11 @@ public final class GroupOpsApi {
     return submit(call, op, normalWriter, call.query().untilDurable());
   }
 
-  /** Responds with the results of submitted ops. */
   public void answer(HttpCall call, List<OpResult> results) {
     writes.answer(call, results);
   }
 
-  /** An old op is only looked up: it may be a retry after a lost response. */
+  /** Submits an op. A stale op is only looked up, since it may be a retry after a lost response. */
   private Future<OpResult> submit(
       HttpCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
     Future<Outcome> submitted =

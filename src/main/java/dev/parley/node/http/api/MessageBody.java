@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record MessageBody(
     int type, String text, Bytes control, Directive directive, @Nullable Conditions conditions) {
 
-  /** A message is encrypted for at most two identities that a node can check: those of a dialog. */
+  /** The maximum number of identities in a precondition: the two users of a dialog. */
   private static final int MAX_IDENTITIES = 2;
 
   /** Reads a body that must have {@code text}. */

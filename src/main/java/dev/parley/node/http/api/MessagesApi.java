@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessagesApi {
 
-  /** Long pages would block the event loop: 500 messages may have 64 MiB. */
+  /**
+   * The size limit of a page of messages. Without it, 500 messages of up to 64 MiB in total would
+   * block the event loop.
+   */
   private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
   private final Authenticator authenticator;
@@ -166,7 +169,7 @@ public final class MessagesApi {
     return (next == null ? json.nullValue() : json.string(MessageCursor.format(next))).end();
   }
 
-  /** Overestimates a little, because a buffer that is too small is copied to twice its size. */
+  /** Estimates a page's JSON size generously, because a buffer that is too small must be copied. */
   private static int expectedSize(MessagesPage page) {
     int size = 64;
     for (Message message : page.messages()) {

@@ -53,8 +53,7 @@ public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpErr
   }
 
   /**
-   * Responds with all results. It is the first error if no op is new.
-   *
+   * Responds with all results, or with the first error if no op is new.
    * @param confirmed the ops that a sibling has confirmed
    */
   static void answer(HttpCall call, List<OpResult> results, Set<Hash> confirmed) {

@@ -144,7 +144,10 @@ public final class PiecesApi {
                     : Future.failedFuture(failure));
   }
 
-  /** A file that the caller may not read gets the same response as one that does not exist. */
+  /**
+   * Looks up a live file and continues with it. A forbidden file gets the same error as a missing
+   * one.
+   */
   private void withFile(HttpCall call, Target target, Consumer<LiveFile> next) {
     call.then(
         reader.fileOf(new Query.FileOf(target.ref(), call.credentials().user())),

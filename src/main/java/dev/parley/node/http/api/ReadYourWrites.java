@@ -45,7 +45,9 @@ public final class ReadYourWrites implements AccessControl {
   /** The longest wait while all siblings are connected, so that the record must be in transit. */
   static final long MAX_WAIT_MS = 5_000;
 
-  /** The longest wait otherwise: the record may be lost with the node that took it. */
+  /**
+   * The timeout while a sibling is disconnected, since the record may be lost with that sibling.
+   */
   static final long SHORT_WAIT_MS = 1_000;
 
   /** How long to wait for gossip before querying the peers for a record. */
@@ -242,7 +244,10 @@ public final class ReadYourWrites implements AccessControl {
   private final class Wait {
     private final Address user;
 
-    /** The sum of the pauses, so that a busy node does not give up before it has looked. */
+    /**
+     * The elapsed wait, counted as the sum of the backoff delays so that a busy node does not time
+     * out before polling.
+     */
     private long waitedMs;
 
     private long askPeersAtMs = ASK_PEERS_MS;

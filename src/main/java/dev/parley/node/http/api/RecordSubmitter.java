@@ -58,7 +58,6 @@ public final class RecordSubmitter {
     submitVerified(call, record, fields);
   }
 
-  /** Submits a verified record, and responds. */
   public void submitVerified(
       HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
     store(

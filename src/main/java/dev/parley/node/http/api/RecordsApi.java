@@ -34,7 +34,7 @@ public final class RecordsApi {
   /** The ids that cost one rate-limit token. */
   private static final int IDS_PER_TOKEN = 40;
 
-  /** A file is looked up on the disk too, and so counts as several ids. */
+  /** The rate-limit weight of a file, in ids, since a file also needs a disk lookup. */
   private static final int IDS_PER_FILE = 10;
 
   private final Authenticator authenticator;

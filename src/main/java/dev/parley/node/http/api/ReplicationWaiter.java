@@ -82,7 +82,10 @@ public final class ReplicationWaiter {
         .map(results -> confirmedKeys(records, results));
   }
 
-  /** A node without the role {@code p2p} has no handler. */
+  /**
+   * Maps an event-bus failure to a result. A missing handler means that the node lacks the role
+   * {@code p2p}.
+   */
   private static ConfirmResult resultOf(Throwable failure) {
     return failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.TIMEOUT
         ? ConfirmResult.TIMEOUT

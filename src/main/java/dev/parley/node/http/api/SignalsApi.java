@@ -32,7 +32,9 @@ public final class SignalsApi {
         call -> relay(call, Signal.group(call.chatParameter(), call.credentials().toSigned())));
   }
 
-  /** The response does not say whether anybody got the signal. */
+  /**
+   * Authenticates and relays a signal. The response does not reveal whether anybody received it.
+   */
   private void relay(HttpCall call, Signal signal) {
     SmallBody.empty(call);
     authenticator.requireSignal(call, signal);

@@ -5,9 +5,9 @@ import io.vertx.core.Future;
 
 /** Handles a lock-out at a private node: a roster leave that names a successor key. */
 public interface Successors {
-  /** For a node that is not private. */
+  /** The no-op implementation for a node that is not private. */
   Successors NONE = leave -> Future.succeededFuture();
 
-  /** Lets the successor of a stored leave in. Fails with a refusal of the store if it must not. */
+  /** Admits the successor named by a stored leave. Fails if the store refuses that key. */
   Future<Void> admit(MemberOp leave);
 }

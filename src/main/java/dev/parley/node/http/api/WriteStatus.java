@@ -24,7 +24,8 @@ enum WriteStatus {
   }
 
   /**
-   * A repeat with {@code wait=replicated} is answered like the first try, which may have failed.
+   * Derives a write's status. A retry with {@code wait=replicated} is treated like the first
+   * attempt, whose replication may have failed.
    */
   static WriteStatus of(Outcome outcome, Wait wait, boolean isConfirmed) {
     boolean isKnown = outcome.status() == Outcome.Status.KNOWN;
@@ -35,7 +36,6 @@ enum WriteStatus {
     };
   }
 
-  /** The status code of HTTP. */
   int code() {
     return code;
   }

@@ -26,7 +26,7 @@ final class WriteTokens {
 
   private WriteTokens() {}
 
-  /** Leaves out the kinds of record that this version does not know. */
+  /** Parses the write tokens of a request, skipping unknown kinds of record. */
   static List<Query.Write> read(MultiMap headers) {
     String header = headers.get(HEADER);
     if (header == null || header.isEmpty()) {

@@ -68,7 +68,7 @@ public final class EventStreams {
   /** Streams whose last read failed. They are retried at the next tick. */
   private final List<ServerSentEvents> failed = new ArrayList<>();
 
-  /** Fetched when the first stream is read. */
+  /** The latest node status, first fetched when a stream is read. */
   private @Nullable NodeStatus status;
 
   private long lastNumber;
@@ -115,7 +115,6 @@ public final class EventStreams {
     this.stallTicks = (int) Math.max(1, limits.stall().toMillis() / tickMs);
   }
 
-  /** Starts to listen to the feed. */
   public Future<Void> start() {
     return feed.listen(this::live);
   }

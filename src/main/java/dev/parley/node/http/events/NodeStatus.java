@@ -30,12 +30,12 @@ public record NodeStatus(
 
   private static final int MAX_PEERS = 100;
 
-  /** Whether it differs from an earlier one in more than the progress of replication. */
+  /** Whether this status differs from an earlier one in more than the progress of replication. */
   boolean isUrgentAfter(NodeStatus earlier) {
     return catchingUp != earlier.catchingUp || !Objects.equals(limits, earlier.limits);
   }
 
-  /** Whether it is likely to change even while no record arrives. */
+  /** Whether this status is likely to change even while no record arrives. */
   boolean dependsOnPeers() {
     return catchingUp || !replicated.isEmpty();
   }
@@ -72,7 +72,7 @@ public record NodeStatus(
       return node.id().toString();
     }
 
-    /** Never fails. */
+    /** Returns the latest node status. Never fails. */
     Future<NodeStatus> latest() {
       Future<NetworkState> state = network.state();
       Future<StoreCondition.Limits> kept = limits.latest();

@@ -136,7 +136,6 @@ final class ServerSentEvents {
     }
   }
 
-  /** Writes a page. */
   void page(EventPage page) {
     if (exchange.isAnsweredByApplication()) {
       closed();

@@ -53,10 +53,11 @@ final class StreamedResponse {
     if (exchange.isMounted()) {
       return;
     }
-    // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
+    // Free the request headers, up to 8 KiB, which would stay in memory as long as the response
+    // lasts.
     Http2Limits.clearHeaders(exchange.request());
     if (exchange.ownsConnection()) {
-      // Otherwise a proxy would reuse the connection while it is being closed.
+      // Send "Connection: close", or a proxy would reuse the connection while it is being closed.
       exchange.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
       socket = ConnectionSettings.onlyWrite(exchange.request().connection());
       chunked = exchange.response().isChunked();

@@ -48,7 +48,6 @@ record JoinBody(Address link, List<MemberOp> ops) {
     }
   }
 
-  /** The op for the roster. */
   @Nullable MemberOp roster() {
     return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
   }

@@ -28,7 +28,7 @@ enum LinkRefusal {
     this.refusal = refusal;
   }
 
-  /** Returns null if there is no refusal, or it is not about the link. */
+  /** Maps a refusal of the store to its reason, if the refusal concerns the link. */
   static @Nullable LinkRefusal of(@Nullable Refusal refusal) {
     return Stream.of(values())
         .filter(reason -> refusal != null && reason.refusal == refusal)

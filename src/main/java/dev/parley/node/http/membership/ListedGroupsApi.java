@@ -46,9 +46,6 @@ public final class ListedGroupsApi {
   private final ListedGroupOps signer;
   private final InstantSource clock;
 
-  /**
-   * @param key the node's signing key
-   */
   public ListedGroupsApi(
       Authenticator authenticator,
       ReaderClient reader,

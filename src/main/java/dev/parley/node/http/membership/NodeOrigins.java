@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The origins of the network's nodes, whose pages may call this node. Thread-safe. */
+/** The origins of the network's nodes, whose web clients may call this node. Thread-safe. */
 public final class NodeOrigins {
 
   /**
@@ -66,7 +66,7 @@ public final class NodeOrigins {
       return Future.succeededFuture();
     }
 
-    /** After a failure the origins stay as they are until the next time. */
+    /** Reloads the origins from the nodes' identities. A failure keeps the previous ones. */
     private void refresh() {
       List<Hash> ids =
           members.roster().nodes().stream().map(node -> Ids.identity(node.address())).toList();

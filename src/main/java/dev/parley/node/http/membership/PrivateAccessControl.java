@@ -76,8 +76,8 @@ public final class PrivateAccessControl implements AccessControl {
   }
 
   /**
-   * A body must be read and hashed before the node knows who sent it. So an IP address pays for
-   * that afterwards, and its next bodies are rejected before they are read.
+   * Charges the IP address of a rejected request for its body, which had to be read and hashed
+   * before authentication. Later bodies are then rate-limited before they are read.
    */
   private void penalize(HttpCall call, ErrorCode code) {
     boolean mayBeForged = code.status() <= 401;
@@ -106,7 +106,7 @@ public final class PrivateAccessControl implements AccessControl {
         });
   }
 
-  /** The admins of the network operate all its nodes. */
+  /** Authorizes an admin of the network as an operator of this node. */
   private void admitAdmin(HttpCall call, Consumer<HttpCall> endpoint) {
     call.then(
         reader.rosterStatuses(List.of(call.credentials().user())),

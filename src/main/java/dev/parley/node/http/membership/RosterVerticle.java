@@ -23,10 +23,13 @@ import java.util.stream.Stream;
  */
 public final class RosterVerticle extends VerticleBase {
 
-  /** A check also runs regularly: the last may have failed, or missed a stream that just began. */
+  /**
+   * The interval of the periodic check for removed users, which covers failed checks and streams
+   * that had just begun.
+   */
   private static final long CHECK_MS = 1_000;
 
-  /** After so many checks without a removal or a failure, they become rare. */
+  /** The number of checks without a removal or a failure after which the idle interval applies. */
   private static final int QUICK_CHECKS = 30;
 
   private static final long IDLE_CHECK_MS = 10_000;
@@ -113,8 +116,8 @@ public final class RosterVerticle extends VerticleBase {
   }
 
   /**
-   * A removed node may hold streams here that it has opened with the requests of its users. They
-   * look like any other, so all streams end once those requests are too old. Clients reconnect.
+   * After a node's removal, ends all event streams once the replay window has passed, since that
+   * node may have opened some by replaying its users' requests. Clients reconnect.
    */
   private void endReplayedStreams() {
     if (clock.millis() > endStreamsAtMs) {

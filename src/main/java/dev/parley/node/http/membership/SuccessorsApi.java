@@ -58,9 +58,6 @@ public final class SuccessorsApi implements Successors {
   private final NodeId id;
   private final InstantSource clock;
 
-  /**
-   * @param key the node's signing key
-   */
   public SuccessorsApi(
       Authenticator authenticator,
       ReaderClient reader,
@@ -164,7 +161,7 @@ public final class SuccessorsApi implements Successors {
                     : reader.roster().compose(roster -> invite(roster, leave, successor)));
   }
 
-  /** The invitation's key is new for each attempt, and nobody else ever has it. */
+  /** Invites the successor with a throwaway invitation key, which never leaves this node. */
   private Future<Void> invite(RosterSummary roster, MemberOp leave, Address successor) {
     if (!leave.chat().equals(roster.id())) {
       return Future.succeededFuture();

@@ -147,7 +147,10 @@ public enum Endpoint {
     return this == NODE || this == READY;
   }
 
-  /** Whether it manages one node. Such a request must be signed for that very node. */
+  /**
+   * Whether the endpoint manages one node, so that requests must be signed for that node and not a
+   * sibling.
+   */
   public boolean isForOperators() {
     return template.startsWith(OPERATOR.template);
   }

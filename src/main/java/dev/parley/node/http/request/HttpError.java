@@ -128,7 +128,6 @@ public final class HttpError extends RuntimeException {
         null);
   }
 
-  /** The error for a refusal by the store. */
   public static HttpError by(Refusal refusal) {
     return switch (refusal) {
       case INVALID -> invalid("body", "asks for a change that is never valid, whoever signs it");
@@ -314,7 +313,10 @@ public final class HttpError extends RuntimeException {
     return writeDetails(json);
   }
 
-  /** Adds those of the fields {@code reason}, {@code unseen} and {@code changed} that it has. */
+  /**
+   * Writes the fields {@code reason}, {@code unseen} and {@code changed}, where this error has
+   * them.
+   */
   public JsonWriter writeDetails(JsonWriter json) {
     if (reason != null) {
       json.field("reason", reason);

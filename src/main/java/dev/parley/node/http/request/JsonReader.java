@@ -228,7 +228,6 @@ public final class JsonReader implements AutoCloseable {
     throw invalid("must be padded base64");
   }
 
-  /** The error for an unknown field. */
   public HttpError unknown() {
     return invalid("is not a field of this request");
   }

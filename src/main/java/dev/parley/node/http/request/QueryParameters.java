@@ -138,7 +138,7 @@ public final class QueryParameters {
     return text == null ? null : parseCursor(name, text, bytes, maxParts);
   }
 
-  /** Parses such a cursor, wherever the request has it. */
+  /** Parses the text of a multi-part pagination cursor. */
   public static Bytes parseCursor(String name, String text, int bytes, int maxParts) {
     int parts = text.length() / (2 * bytes);
     if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {

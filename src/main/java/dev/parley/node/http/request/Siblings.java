@@ -39,7 +39,6 @@ public final class Siblings {
     replace(others.stream().map(Signatures::addressOf).filter(Objects::nonNull).toList());
   }
 
-  /** The peer id of this node. */
   public NodeId self() {
     return self;
   }

@@ -110,7 +110,7 @@ public final class BodyReader {
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> exchange.abandon());
     if (!exchange.ownsConnection()) {
-      // Such a connection has no RequestTimeoutHandler.
+      // A connection that this request does not own has no RequestTimeoutHandler, so start a timer.
       body.startTimer();
       exchange.onClose(body::cancelTimer);
     }

@@ -23,7 +23,7 @@ public final class ConnectionSettings {
 
   private ConnectionSettings() {}
 
-  /** Call this as early as possible: with TLS, before the handshake. */
+  /** Configures a newly accepted channel. With TLS, call this before the handshake. */
   public static void accepted(Channel channel) {
     AcceptGate.install(channel);
     // By default Netty reads up to a megabyte from one connection before the next one has a turn.
@@ -33,7 +33,7 @@ public final class ConnectionSettings {
             new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
   }
 
-  /** Call this when a connection of HTTP/1 is opened. */
+  /** Configures a newly opened HTTP/1 connection. */
   public static RequestTimeoutHandler apply(
       HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
     Channel channel = Channels.of(connection);
@@ -77,7 +77,6 @@ public final class ConnectionSettings {
     return pipeline.context(handler);
   }
 
-  /** Drops everything that a client sends. */
   @ChannelHandler.Sharable
   private static final class Dropping extends ChannelInboundHandlerAdapter {
 

@@ -118,13 +118,19 @@ public final class EndpointRouter {
     routing.next();
   }
 
-  /** A peer may leave out the slash after the prefix, and follows no redirect. */
+  /**
+   * Whether this is a WebSocket upgrade at the prefix without a slash. Peers do not follow
+   * redirects.
+   */
   private static boolean isUpgradeAtPrefix(RoutingContext routing) {
     return PeerUpgrades.isUpgrade(routing.request())
         && RoutedRequest.prefixOf(routing).equals(routing.request().path());
   }
 
-  /** People type this path, so its endpoint gets the request and redirects it. */
+  /**
+   * Whether the path is the documentation root with a trailing slash, which is redirected because
+   * people type it.
+   */
   private static boolean isDocsWithSlash(RoutingContext routing) {
     return (RoutedRequest.prefixOf(routing) + Endpoint.DOCS.template() + "/")
         .equals(routing.request().path());
@@ -160,7 +166,7 @@ public final class EndpointRouter {
     QueryParameters.requireValidEscapes(request.query());
   }
 
-  /** vertx-web has refused a request before it tried any route. */
+  /** Handles a request that vertx-web rejected before trying any route. */
   private void failed(RoutingContext routing) {
     String path = routing.request().path();
     if (path == null || !path.startsWith("/")) {

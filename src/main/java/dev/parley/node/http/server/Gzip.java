@@ -60,7 +60,7 @@ public final class Gzip {
     return Buffer.buffer(compressed.toByteArray());
   }
 
-  /** The JDK's stream lets only subclasses choose the compression level. */
+  /** A gzip stream with a chosen compression level, which the JDK exposes only to subclasses. */
   private static final class LeveledStream extends GZIPOutputStream {
 
     LeveledStream(OutputStream out, int level) throws IOException {

@@ -19,7 +19,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
   /** The estimated object overhead of one header. */
   private static final int HEADER_BYTES = 256;
 
-  /** Vert.x keeps the path as it was sent, and also its parts. */
+  /** The memory multiplier for a path: Vert.x keeps both the raw path and its parts. */
   private static final int PATH_COPIES = 3;
 
   private final Http2Connection connection;
@@ -77,7 +77,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
     stream.setProperty(key, new Head(headers, headerBytes, pathBytes));
   }
 
-  /** Call this when the headers of a request were cleared. */
+  /** Releases the accounted memory of a request whose headers were cleared. */
   void cleared(int id) {
     Http2Stream stream = connection.stream(id);
     Head head = stream == null ? null : stream.getProperty(key);

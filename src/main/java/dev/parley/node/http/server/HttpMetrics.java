@@ -101,7 +101,6 @@ public final class HttpMetrics {
     refusals[code.ordinal()].increment();
   }
 
-  /** The counters that indicate problems. */
   public ErrorCounters incidents() {
     return new ErrorCounters(
         count(ErrorCode.OVERLOADED),

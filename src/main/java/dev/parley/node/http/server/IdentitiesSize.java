@@ -8,7 +8,7 @@ public final class IdentitiesSize {
   /** The maximum number of identities per request. */
   public static final int MAX_USERS = 256;
 
-  /** What a user takes at least in the request: an address in quotes. */
+  /** The minimum size of one user in the request: an address in quotes. */
   private static final int ADDRESS_BYTES = 44;
 
   private IdentitiesSize() {}

@@ -27,7 +27,7 @@ public final class OpenConnections {
   /** The connections attributed to one member; further ones count towards the per-IP limit. */
   private static final int MAX_OF_MEMBER = 64;
 
-  /** Only a connection that counts for its IP address has this attribute. */
+  /** The channel attribute of a connection that still counts towards its IP address's limit. */
   private static final AttributeKey<Client> ANONYMOUS =
       AttributeKey.valueOf(OpenConnections.class, "anonymous");
 
@@ -106,13 +106,15 @@ public final class OpenConnections {
       connection.close();
     } else {
       metrics.connectionReplaced();
-      // Remove it now and not on close, so that the next new connection does not choose it again.
+      // Forget the evicted connection now, not on close, so that it is not chosen twice.
       forget(replaced);
       replaced.connection.close();
     }
   }
 
-  /** Call this on the connection's event loop when the signature of a member is verified. */
+  /**
+   * Attributes a connection to an authenticated member. Call this on the connection's event loop.
+   */
   public static void usedBy(HttpConnection connection, Address member) {
     Client client = Channels.of(connection).attr(ANONYMOUS).get();
     if (client != null) {

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class RateLimiter {
 
-  /** A flood of keys evicts other keys, which then start again with a full bucket. */
+  /** The maximum number of buckets. An evicted key starts again with a full bucket. */
   static final int MAX_KEYS = 65_536;
 
   private static final CharSequence POLICY = HttpHeaders.createOptimized("ratelimit-policy");

@@ -41,7 +41,10 @@ public final class RequestPipeline {
   /** Memory for any other response. Files are shared in memory, and are sent in pieces. */
   private static final long SHORT_RESPONSE_BYTES = 128 * 1024;
 
-  /** A body is in memory three times: as received chunks, as one array, and as a record. */
+  /**
+   * The memory multiplier for a body, which exists as received chunks, as one array, and as a
+   * record.
+   */
   private static final int BODY_COPIES = 3;
 
   private static final byte[] NO_BODY = new byte[0];
@@ -112,7 +115,6 @@ public final class RequestPipeline {
     memory.tick();
   }
 
-  /** The endpoints that are served here. */
   public Set<Endpoint> endpoints() {
     return actions.keySet();
   }
@@ -200,7 +202,7 @@ public final class RequestPipeline {
   }
 
   /**
-   * Redirects {@code /chat} to {@code /chat/}, where the relative links of the page work. The
+   * Redirects {@code /chat} to {@code /chat/}, where the web client's relative links work. The
    * location is relative too, since a proxy may have removed a further prefix.
    */
   private static void addSlash(HttpExchange exchange) {
@@ -281,7 +283,10 @@ public final class RequestPipeline {
         });
   }
 
-  /** Most responses to a body are shorter than the body. */
+  /**
+   * Returns the extra memory for the response to a body: usually 0, since the response is shorter
+   * than the body.
+   */
   private static long responseBytes(Endpoint endpoint, long bodyBytes) {
     return switch (endpoint) {
       case IDENTITIES -> IdentitiesSize.longestResponse(bodyBytes);
@@ -331,7 +336,8 @@ public final class RequestPipeline {
             user,
             bytes,
             body,
-            // Run it in a new event loop turn: its response may free memory for many others.
+            // Resume the request in a new event loop turn: its response may free memory for many
+            // others.
             () -> {
               unreadBytes -= unread;
               context.runOnContext(turn -> granted(exchange, next));
@@ -343,7 +349,10 @@ public final class RequestPipeline {
             }));
   }
 
-  /** HTTP/2 cannot stop reading one request: its client may fill the window of the stream. */
+  /**
+   * Returns how much of a body can pile up while its request waits: an HTTP/2 client may fill the
+   * stream's window.
+   */
   private long unreadBytes(HttpServerRequest request, Endpoint endpoint) {
     long length = bodies.expectedLength(request, endpoint);
     return BodyReader.isHttp1(request) || length <= MemoryBudget.MIN_BYTES

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class RequestTimeoutHandler implements ConnectionActivity {
 
   /**
-   * Pipelined requests that wait on the HTTPS port, which no proxy protects. One read can bring
-   * hundreds, and browsers send none.
+   * The limit on unanswered pipelined requests at the HTTPS port. One read can bring hundreds, and
+   * browsers do not pipeline.
    */
   private static final int MAX_UNANSWERED = 3;
 
@@ -177,7 +177,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
       context.write(message, promise);
     }
 
-    /** "100 Continue" is an interim response: the final one follows. */
+    /** Whether a message is the interim response "100 Continue". */
     private static boolean isContinue(Object message) {
       return message instanceof HttpResponse response
           && response.status().equals(HttpResponseStatus.CONTINUE);

@@ -178,7 +178,7 @@ public final class ResponseWriter {
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(last.length()));
     }
-    // Vert.x rejects to reset a stream of HTTP/2 after end().
+    // Write before ending, since Vert.x refuses to reset an HTTP/2 stream after end().
     return response.write(last).compose(written -> response.end());
   }
 

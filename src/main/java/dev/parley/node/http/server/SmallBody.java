@@ -5,7 +5,7 @@ import dev.parley.node.http.request.JsonReader;
 /** Reads request bodies that have at most one field. */
 public final class SmallBody {
 
-  /** Longer than any address of a peer or of a push service. */
+  /** The maximum length of the field, enough for any address of a peer or a push service. */
   private static final int MAX_TEXT = 1_024;
 
   private SmallBody() {}

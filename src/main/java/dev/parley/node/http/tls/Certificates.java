@@ -28,7 +28,7 @@ public final class Certificates {
     first.tryComplete();
   }
 
-  /** Returns null until the first one is set. */
+  /** Returns the certificate for new connections. */
   public @Nullable CertifiedKey current() {
     return current;
   }
@@ -58,7 +58,7 @@ public final class Certificates {
     challenge = null;
   }
 
-  /** Returns null unless a challenge is open. */
+  /** Returns the certificate of the open ACME challenge. */
   @Nullable CertifiedKey challenge() {
     return challenge;
   }

@@ -22,8 +22,8 @@ final class ServerKeys extends X509ExtendedKeyManager {
   private final Certificates certificates;
 
   /**
-   * A handshake asks for alias, key and chain in three calls. A renewal between them must not give
-   * it the old key with the new chain.
+   * Pins the certificate across a handshake's three calls for alias, key and chain, so that a
+   * renewal cannot pair the old key with the new chain.
    */
   @SuppressWarnings("ThreadLocalUsage") // Each server has its own keys.
   private final ThreadLocal<CertifiedKey> chosen = new ThreadLocal<>();

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** Stores the records that siblings send, and confirms them. Confined to the libp2p event loop. */
 public final class ConfirmServer {
 
-  /** A sibling uses one stream. The second is for the moment in which it replaces that. */
+  /** Two streams per sibling: one in use, and one while that is being replaced. */
   private static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
-  /** The timeout is longer than a sibling keeps an idle stream, so that it closes it first. */
+  /**
+   * The request options. The timeout exceeds a sibling's idle timeout, so that the sibling closes
+   * the stream first.
+   */
   private static final RequestOptions REQUESTS =
       new RequestOptions(
           Prefix.INT32, ConfirmProtocol.MAX_REQUEST_BYTES, 60_000, ConfirmProtocol.MAX_IN_FLIGHT);
@@ -55,7 +58,7 @@ public final class ConfirmServer {
     this.writer = writer;
   }
 
-  /** Must be called before the host listens. */
+  /** Registers the protocol. Must be called before the host listens. */
   public void start() {
     host.handle(ConfirmProtocol.ID, STREAMS, this::serve);
   }
@@ -69,7 +72,10 @@ public final class ConfirmServer {
     }
   }
 
-  /** A failure resets the stream, which rejects all its records. */
+  /**
+   * Verifies and stores the records of a request. A failure resets the stream, which rejects all
+   * its records.
+   */
   private Future<Buffer> answer(PeerId peer, Buffer request) {
     byte[] bytes = FramedStream.bytes(request);
     return verifier
@@ -96,7 +102,7 @@ public final class ConfirmServer {
         .otherwise(allRefused);
   }
 
-  /** Only the valid records have an outcome. */
+  /** Returns one status byte per record. {@code outcomes} covers only the valid records. */
   private static byte[] answers(List<Verified> records, List<Outcome> outcomes) {
     byte[] answers = new byte[records.size()];
     Iterator<Outcome> outcome = outcomes.iterator();

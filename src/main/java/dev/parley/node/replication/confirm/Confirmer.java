@@ -98,7 +98,10 @@ public final class Confirmer {
     return found;
   }
 
-  /** A sibling that has restarted has a new connection, while its old one may still hang. */
+  /**
+   * Returns the link over this connection, replacing a link over an older one, which may hang after
+   * a sibling's restart.
+   */
   private SiblingLink linkOver(Connection connection) {
     return links.compute(
         connection.remotePeer(),

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Reaches the node's files over the event bus. Confined to one Vert.x context. */
 public final class BusFiles implements LocalFiles {
 
-  /** The fetcher and the server limit their requests themselves; each peer adds up to two. */
+  /**
+   * A generous limit on pending event-bus requests, since the downloader and the file server limit
+   * their own.
+   */
   private static final int MAX_IN_FLIGHT = 1_024;
 
   private final ReaderClient reader;

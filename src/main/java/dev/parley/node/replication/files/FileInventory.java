@@ -32,7 +32,6 @@ final class FileInventory {
   /** The cooldown between scans, as a multiple of a scan's duration. */
   private static final int SCAN_PAUSE_FACTOR = 20;
 
-  /** A number of files, with their missing bytes. */
   private static final class Count {
     private long files;
     private long bytes;

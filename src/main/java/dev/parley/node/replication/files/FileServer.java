@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileServer {
 
-  /** A node uses one stream; the second is for the moment in which it replaces the first. */
+  /** Two streams per peer: one in use, and one while that is being replaced. */
   static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
-  /** Further requests of a stream stay unread. */
+  /** The maximum number of concurrent requests on a stream; further ones stay unread. */
   static final int REQUESTS_PER_STREAM = 4;
 
   /** How many requests of all peers use the disk at a time. */
@@ -89,7 +89,9 @@ final class FileServer {
             });
   }
 
-  /** What cannot be read now is answered as missing: the peer asks again later. */
+  /**
+   * Handles a peer's request. Unreadable data is reported as missing, so the peer retries later.
+   */
   private Future<byte[]> answer(TransferRequest request) {
     if (request instanceof TransferRequest.Have have) {
       return AsyncLoop.map(have.refs(), this::held).map(TransferCodec::encodeHeld);

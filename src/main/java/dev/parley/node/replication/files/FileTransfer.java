@@ -82,7 +82,10 @@ public final class FileTransfer implements PeerListener {
     host.addListener(this);
   }
 
-  /** For a node behind a load balancer, where any peer may get pieces of a running upload. */
+  /**
+   * Queries all peers, not only a file's origin: behind a load balancer, any peer may get pieces of
+   * an upload.
+   */
   public void askAllPeers() {
     asksAll = true;
   }
@@ -171,7 +174,7 @@ public final class FileTransfer implements PeerListener {
     if (!info.speaks(TransferCodec.PROTOCOL) || sources.containsKey(peer)) {
       return;
     }
-    // A new node must be able to get all existing files from the peers that it chose.
+    // While catching up, exempt the existing files of outbound peers from the bandwidth limit.
     boolean chosen = connection.isInitiator() && isCatchingUp.getAsBoolean();
     PendingFileQueries questions = new PendingFileQueries(inventory);
     PeerDownloader source =

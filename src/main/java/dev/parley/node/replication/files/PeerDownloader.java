@@ -33,7 +33,9 @@ final class PeerDownloader {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerDownloader.class);
 
-  /** With so many downloads, only files that readers wait for are added, up to twice as many. */
+  /**
+   * The limit on downloads per peer. Files that readers await may exceed it, up to twice as many.
+   */
   private static final int MAX_DOWNLOADS = 128;
 
   private static final int FIRST_WINDOW = 2;
@@ -170,7 +172,10 @@ final class PeerDownloader {
         .compose(held -> offered(files, held));
   }
 
-  /** A file whose state cannot be read is skipped, until it is due again. */
+  /**
+   * Registers the pieces that the peer offers. A file whose local state is unreadable is skipped
+   * until it is due again.
+   */
   private Future<Void> offered(List<LiveFile> files, List<BitSet> held) {
     List<Integer> offers =
         IntStream.range(0, files.size()).filter(i -> held.get(i) != null).boxed().toList();
@@ -296,7 +301,7 @@ final class PeerDownloader {
     stop();
   }
 
-  /** The future never completes within this call, so that callers may be iterating. */
+  /** Sends a request. The future never completes synchronously, so callers may be iterating. */
   private Future<byte[]> send(TransferRequest request) {
     if (channel == null || channel.isClosed()) {
       Connection connection = closed ? null : host.connection(peer);

@@ -46,9 +46,7 @@ final class GuestOps {
   /** The buffered ops, in the order received. */
   private final Map<Hash, MemberOp> waiting = new LinkedHashMap<>();
 
-  /**
-   * @param guest null if its key cannot be a node's
-   */
+  /** @param guest the peer's address; null if the peer's key cannot be a node's */
   GuestOps(Hash network, @Nullable Address guest, RosterStore store, RecordVerifier verifier) {
     this.network = network;
     this.guest = guest;
@@ -86,7 +84,10 @@ final class GuestOps {
             });
   }
 
-  /** Repeats while ops are stored, since they may make further admins. */
+  /**
+   * Stores the buffered ops that are allowed, and repeats, since stored ops may appoint further
+   * admins.
+   */
   private Future<Boolean> storeAllowed(boolean anyNew) {
     return ofAdmins()
         .compose(ops -> ops.isEmpty() ? ownJoin() : Future.succeededFuture(ops))
@@ -94,7 +95,9 @@ final class GuestOps {
         .compose(isNew -> isNew ? storeAllowed(true) : Future.succeededFuture(anyNew));
   }
 
-  /** A create needs no admin: the network id derives from its author. */
+  /**
+   * Returns the buffered ops of current admins, and the create, whose author the network id proves.
+   */
   private Future<List<MemberOp>> ofAdmins() {
     List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
     return store

@@ -20,7 +20,10 @@ record JoinContext(
 
   static final String PROTOCOL = "/parley/join/1.0.0";
 
-  /** The response to a {@link JoinRequest.Show} comes after all ops. Guests have less time. */
+  /**
+   * The options of join requests. The timeout is long, since the response to a {@link
+   * JoinRequest.Show} follows all ops.
+   */
   static final RequestOptions REQUESTS =
       RequestOptions.DEFAULT
           .withMaxLength(JoinRequest.MAX_BYTES)

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class JoinSession {
 
-  /** Requests of a guest since it last brought a new op. */
+  /** The maximum number of requests that an unadmitted peer may send without bringing a new op. */
   private static final int MAX_REQUESTS = 24;
 
   /** The state shared by all join sessions. */

@@ -54,7 +54,7 @@ final class JoinSessions implements JoinSession.Shared {
     }
   }
 
-  /** Returns null if the connection is admitted or closed. */
+  /** Returns the session of a connection that is neither admitted nor closed. */
   @Nullable JoinSession of(Connection connection) {
     return sessions.get(connection);
   }

@@ -31,10 +31,10 @@ final class NodeDialer implements PeerListener {
   private static final int MAX_DIALS = 8;
   private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
-  /** A connection that ends sooner does not reset the backoff. */
+  /** How long a connection must last to reset the backoff. */
   private static final long STABLE_MILLIS = 10_000;
 
-  /** A single failure is not logged: the node may be restarting. */
+  /** The number of failed dials before one is logged. A single failure may be just a restart. */
   private static final int FAILURES_BEFORE_LOG = 2;
 
   /** A node that is being dialled, or is not connected. */

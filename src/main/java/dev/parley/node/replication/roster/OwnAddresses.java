@@ -52,7 +52,10 @@ record OwnAddresses(Host host, RosterOptions options) {
     return isPublished(address) && Reach.of(address).isSharedWith(shared(own));
   }
 
-  /** Loopback is of use only while the node knows of no other machine in its network. */
+  /**
+   * Returns the narrowest scope of addresses to publish. Loopback qualifies only while no other
+   * machine is known.
+   */
   private Reach narrowest() {
     boolean spansMachines =
         Stream.concat(options.introducers().stream().limit(1), atUrl(1).stream())

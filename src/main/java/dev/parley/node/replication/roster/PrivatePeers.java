@@ -164,7 +164,10 @@ public final class PrivatePeers implements AdmissionPolicy {
     }
   }
 
-  /** An introducer's first addresses stay in use: they may be the only ones that work from here. */
+  /**
+   * Returns the addresses to dial for each node, including an introducer's initial ones, which may
+   * be the only ones that work.
+   */
   private Map<PeerId, Set<Multiaddr>> addressesOfNodes() {
     Map<PeerId, Set<Multiaddr>> found = new LinkedHashMap<>();
     for (NodeIdentities.Published node : identities.all()) {

@@ -69,7 +69,10 @@ final class RosterSync {
                     .map(tips));
   }
 
-  /** An admitted peer could send any op by sync too, so none is held back here. */
+  /**
+   * Handles a request of an admitted peer. Its ops are not filtered, since it could send them by
+   * sync too.
+   */
   Future<Buffer> answer(Connection connection, JoinRequest request) {
     if (request instanceof JoinRequest.Show show) {
       return show(connection, show.tips()).map(JoinRequest::encodeIds);

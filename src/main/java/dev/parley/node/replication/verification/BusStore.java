@@ -27,7 +27,8 @@ public final class BusStore implements RecordStore {
   private final boolean isPrivate;
 
   /**
-   * Cached for a few seconds. The store applies its own cutoff too, so an old value does no harm.
+   * The retention cutoffs, cached for a few seconds. A stale one is harmless, since the store
+   * applies its own too.
    */
   private final Map<Domain, Long> cutoffs = new ConcurrentHashMap<>();
 

@@ -58,7 +58,6 @@ public final class RecordVerifier implements Replica {
     this.workers = workers;
   }
 
-  /** The result of a verification. */
   public enum Verdict {
     VALID,
     /** Ahead of this node's clock or past its retention: not stored now, and not penalized. */
@@ -191,7 +190,10 @@ public final class RecordVerifier implements Replica {
         });
   }
 
-  /** A record has the size of its content, and an equal part of all other bytes. */
+  /**
+   * Accounts the new records to a peer. Each is charged its content plus an equal share of the
+   * overhead.
+   */
   private long countNew(List<Verified> records, List<Outcome> outcomes, String peer, long bytes) {
     long rest = bytes;
     for (Verified one : records) {

@@ -23,7 +23,6 @@ final class SignatureCache {
     }
   }
 
-  /** The result of a check. */
   enum Result {
     VALID,
     /** Valid, and seen before: perhaps of a copy with another HLC timestamp. */

@@ -126,7 +126,6 @@ public final class Damage {
     return Set.copyOf(tables.values());
   }
 
-  /** Warnings for the operator. */
   public synchronized List<Warning> warnings() {
     List<Warning> warnings = new ArrayList<>(2);
     if (missing != null) {

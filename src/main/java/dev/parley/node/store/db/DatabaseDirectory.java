@@ -36,7 +36,7 @@ public final class DatabaseDirectory {
     }
   }
 
-  /** The size of all its files. */
+  /** Returns the total size of the database's files. */
   public static long bytes(Path directory) {
     File[] files = directory.toFile().listFiles();
     return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();

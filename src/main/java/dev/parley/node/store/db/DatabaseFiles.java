@@ -25,7 +25,9 @@ final class DatabaseFiles {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
   private static final Pattern OPTIONS = Pattern.compile("OPTIONS-\\d+");
 
-  /** Exists alone if a process died while it created the database, before any record was stored. */
+  /**
+   * The name of the first manifest. It exists alone if a process died while creating the database.
+   */
   private static final String FIRST_MANIFEST = "MANIFEST-000001";
 
   private static final int CURRENT_BYTES = 64;
@@ -132,7 +134,6 @@ final class DatabaseFiles {
     }
   }
 
-  /** The total size of the files. */
   static long size(List<Path> files) {
     long bytes = 0;
     for (Path file : files) {

@@ -37,7 +37,7 @@ public record DatabaseLayout(
     /** The length of the key prefix for the bloom filter; 0 for none. */
     int prefixLength();
 
-    /** Whether the node computes it again at its start if it is damaged. */
+    /** Whether a damaged column family is rebuilt at startup. */
     default boolean isRebuiltAtStart() {
       return false;
     }

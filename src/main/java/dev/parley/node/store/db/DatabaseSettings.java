@@ -43,7 +43,10 @@ final class DatabaseSettings implements AutoCloseable {
   /** Lets RocksDB choose the number of the cache's shards. */
   private static final int DEFAULT_SHARDS = -1;
 
-  /** A start replays the manifest, which by default grows to a gigabyte before it is rewritten. */
+  /**
+   * The size at which the manifest is rewritten. Each start replays it, and the default is a
+   * gigabyte.
+   */
   private static final long MANIFEST_BYTES = 1 << 20;
 
   /** Limits the time and the temporary disk space of one compaction. */

@@ -40,7 +40,7 @@ public final class LogRecovery {
     acknowledged = HighWaterMark.read(directory);
   }
 
-  /** Must be called before RocksDB opens the directory. */
+  /** Checks the write-ahead logs for damage. Must be called before RocksDB opens the directory. */
   static LogRecovery prepare(Path directory) {
     LogRecovery recovery = new LogRecovery(directory);
     List<Path> logs = DatabaseFiles.of(directory, DatabaseFiles.LOG);

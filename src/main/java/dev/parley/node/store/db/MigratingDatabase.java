@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MigratingDatabase implements AutoCloseable {
 
-  /** Receives the rows of a column family. */
   public interface Visitor {
     void row(byte[] key, byte[] value) throws RocksDBException;
   }

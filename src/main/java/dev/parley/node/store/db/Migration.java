@@ -14,7 +14,6 @@ import org.rocksdb.RocksDBException;
  */
 public record Migration(int from, String purpose, Step step) {
 
-  /** The work of a migration. */
   public interface Step {
     void apply(MigratingDatabase database) throws RocksDBException;
   }

@@ -17,7 +17,7 @@ public final class NativeDirectory implements AutoCloseable {
   private static final String PREFIX = "parley-native-";
   private static final String ROOT = "root";
 
-  /** Twice the size of all libraries. */
+  /** The free space required for unpacking: twice the size of all libraries. */
   private static final long NEEDED_BYTES = 32L << 20;
 
   private static final FileAttribute<?> OWNER_ONLY =
@@ -60,7 +60,10 @@ public final class NativeDirectory implements AutoCloseable {
     }
   }
 
-  /** Does not use the JDK's temporary names: their random generator slows down short commands. */
+  /**
+   * Creates a uniquely named directory. Avoids the JDK's temporary names, whose random generator
+   * slows down short commands.
+   */
   private static Path create(Path parent) throws IOException {
     Path path = parent.resolve(PREFIX + ProcessHandle.current().pid() + "-" + System.nanoTime());
     boolean posix = parent.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -71,7 +74,7 @@ public final class NativeDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Deletes it; loaded libraries don't need their files. */
+  /** Deletes the directory; loaded libraries don't need their files. */
   @Override
   public void close() throws IOException {
     delete(path);

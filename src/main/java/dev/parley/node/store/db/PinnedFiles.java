@@ -48,7 +48,10 @@ public final class PinnedFiles implements AutoCloseable {
   private static final Pattern LEFT_OUT =
       Pattern.compile("LOCK|WRITTEN|LOG(\\.old\\..*)?|(OPTIONS|MANIFEST)-\\d+|.*\\.(dbtmp|new)");
 
-  /** Keeps a node that makes its own backup from running out of file descriptors. */
+  /**
+   * The maximum number of tables to pin at once, so that a backup does not exhaust the node's file
+   * descriptors.
+   */
   private static final int OPEN_TABLES = 128;
 
   private static final String CURRENT = "CURRENT";

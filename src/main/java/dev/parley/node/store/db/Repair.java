@@ -152,7 +152,10 @@ public final class Repair {
     return damaged;
   }
 
-  /** Rows of another format would be misread. Only the tables tell it if the manifest is lost. */
+  /**
+   * Rejects a database of another format. Reads the format from the tables, since the manifest may
+   * be lost.
+   */
   private void requireOwnFormat() {
     SortedSet<Integer> formats = new TreeSet<>();
     for (Path file : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {

@@ -46,7 +46,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
         name + kept);
   }
 
-  /** Between the two renames of a swap, a link to the database leads nowhere. */
+  /** Resolves symbolic links, including one that dangles between the two renames of a swap. */
   private static Path resolveLinks(Path directory) {
     try {
       if (Files.exists(directory)) {
@@ -65,7 +65,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     return Files.exists(finished) && !Files.exists(database);
   }
 
-  /** A mounted directory cannot be renamed. */
+  /** Fails if the database directory cannot be renamed, as with a mount point. */
   void requireSwap() {
     Path parent = database.getParent();
     if (parent == null || !mountOf(parent).equals(mountOf(database))) {
@@ -76,7 +76,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Empty if the mount point is not listed, as in a chroot. */
+  /** Returns a directory's file store; empty if the mount point is not listed, as in a chroot. */
   private static Optional<FileStore> mountOf(Path directory) {
     try {
       return Optional.of(Files.getFileStore(directory));
@@ -183,7 +183,10 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     return database.resolveSibling(keptPrefix + number);
   }
 
-  /** Also syncs the rename: else a power failure could bring back the old database. */
+  /**
+   * Renames a directory and fsyncs the rename, so that a power failure cannot bring back the old
+   * database.
+   */
   private static void rename(Path from, Path to) {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

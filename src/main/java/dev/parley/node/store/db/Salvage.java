@@ -37,7 +37,6 @@ public interface Salvage extends AutoCloseable {
   /** The number of records in the new database; 0 if not counted. */
   long count();
 
-  /** A summary for the operator. */
   String summary();
 
   @Override

@@ -62,7 +62,6 @@ public final class StoreHealth {
     return saved.get();
   }
 
-  /** Whether the last write or sync failed. */
   boolean hasFailed() {
     return failure != null;
   }

@@ -56,7 +56,6 @@ public record StoreOptions(
         new Files(Duration.ZERO, NetworkSettings.DEFAULTS.largestFile());
   }
 
-  /** The defaults for {@code directory}. */
   public static StoreOptions at(Path directory) {
     return new StoreOptions(
         directory,

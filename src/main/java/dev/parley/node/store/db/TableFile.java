@@ -15,7 +15,6 @@ import org.rocksdb.Status;
 /** Reads a single table file of RocksDB, without opening the database. */
 public final class TableFile implements AutoCloseable {
 
-  /** Receives each row. */
   interface Listener {
     void row(byte[] key, byte[] value);
   }
@@ -71,7 +70,7 @@ public final class TableFile implements AutoCloseable {
     return new String(reader.getTableProperties().getColumnFamilyName(), StandardCharsets.US_ASCII);
   }
 
-  /** The number of its column family in the log. */
+  /** The number of the table's column family in the log. */
   int columnNumber() throws RocksDBException {
     return (int) reader.getTableProperties().getColumnFamilyId();
   }

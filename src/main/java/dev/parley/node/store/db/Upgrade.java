@@ -56,7 +56,7 @@ public final class Upgrade {
     }
   }
 
-  /** Returns false if the database has no format that the layout's migrations can read. */
+  /** Upgrades the database. Returns false if no migration applies to its format. */
   boolean runIfNeeded() {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     if (layout.migrations().isEmpty() || layout.migrationsFrom(check.storedFormat()).isEmpty()) {
@@ -64,7 +64,8 @@ public final class Upgrade {
     }
     DatabaseLock lock = DatabaseLock.of(directory);
     try {
-      // Another process may have upgraded it before this one had the lock.
+      // Read the format again: another process may have upgraded the database before this one had
+      // the lock.
       List<Migration> migrations = layout.migrationsFrom(check.storedFormat());
       if (!migrations.isEmpty()) {
         run(check.storedLayout(migrations.get(0).from()), migrations);
@@ -102,7 +103,7 @@ public final class Upgrade {
     logDone(replacement.swap());
   }
 
-  /** Tables never change, so the checkpoint shares them by hard links. */
+  /** Creates the checkpoint to migrate. Tables are immutable, so they are hard-linked. */
   private void copyToCheckpoint() throws IOException {
     Path checkpoint = Files.createDirectory(replacement.unfinished());
     List<Path> files;

@@ -238,7 +238,10 @@ final class EventFeed {
     }
   }
 
-  /** At a private node an identity has the tag of the roster, by which all its people find it. */
+  /**
+   * Whether an arrival is an identity without the roster's tag, by which all people of a private
+   * network would find it.
+   */
   private boolean isIdentityOutsideRoster(Arrival arrival) {
     return arrival.domain() == Domain.IDENTITY && database.options().network() == null;
   }

@@ -214,8 +214,8 @@ final class EventReads {
   }
 
   /**
-   * A hostile node can store any number of strangers' identities, and all people would get them.
-   * The admins need the name of somebody who waits for approval.
+   * Whether a key is in the network or awaits approval. Other identities cause no events, since a
+   * hostile node can store any number of them.
    */
   private boolean isInNetwork(Address key) {
     RosterStatus rosterStatus = roster.statusOf(key);

@@ -85,7 +85,10 @@ public final class EventVerticle extends VerticleBase {
     }
   }
 
-  /** The feed catches up first: the sibling's position holds only for what arrives from now on. */
+  /**
+   * Records a sibling's position. The feed catches up first, since the position holds only for
+   * later arrivals.
+   */
   private void confirm(EventQuery.Confirm confirm) {
     while (feed != null && feed.advance()) {}
     cursors.confirm(confirm.peerId(), confirm.cursor());

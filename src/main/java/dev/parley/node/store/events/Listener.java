@@ -28,7 +28,6 @@ final class Listener {
 
   private static final int STREAM_BYTES = 8;
 
-  /** Sends live events. */
   interface Wire {
 
     /** Completes when the listener has responded, or the request has failed. */
@@ -64,7 +63,7 @@ final class Listener {
     return sent;
   }
 
-  /** The users of its live streams. */
+  /** The subscribers of this listener's live streams, by stream number. */
   Map<Long, Subscriber> streams() {
     return streams;
   }

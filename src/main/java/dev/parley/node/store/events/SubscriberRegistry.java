@@ -78,7 +78,6 @@ final class SubscriberRegistry {
     return byTag.getOrDefault(tag, Map.of()).keySet();
   }
 
-  /** Adds a live stream. */
   void open(Listener listener, long number, Subscriber subscriber) {
     Subscriber known = users.get(subscriber.user());
     if (known == null) {

@@ -39,7 +39,8 @@ public final class Invitations {
   private static final int MAX_SKIPPED = 10_000;
 
   /**
-   * @param sinceMs since when it is in this state; 0 if it is live
+   * An invitation's state.
+   * @param sinceMs when that state began; 0 for a live invitation
    */
   private record Status(State state, long sinceMs) {}
 
@@ -103,7 +104,10 @@ public final class Invitations {
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
   }
 
-  /** A link with approval admits nobody by itself, so its expiry and uses are ignored. */
+  /**
+   * Whether a link is a poster. A poster admits nobody without approval, so its expiry and uses are
+   * ignored.
+   */
   private boolean isPoster(Hash chat, LimitedAdd add) {
     return !add.forNodes() && rows.needsApproval(chat, add.id());
   }
@@ -113,7 +117,7 @@ public final class Invitations {
     Group group = rows.group(requireNonNull(add.group()));
     LimitedAdd there =
         group == null || group.kind() == ChatKind.NETWORK ? null : best(add.group(), add.key());
-    // Otherwise any admin of the group could make the link live again.
+    // Require the same author, or any admin of the group could make the link live again.
     return there == null || !there.author().equals(add.author())
         ? new Status(State.REVOKED, Hlc.physicalMs(add.from()))
         : status(add.group(), there);
@@ -172,7 +176,10 @@ public final class Invitations {
     return new Invitation.Page(group.heads(), ownAdds(reader), page, null);
   }
 
-  /** The oldest is enough to prove the role, and an op can name only a few. */
+  /**
+   * Returns a member's oldest adds, which suffice to prove the role; an op can reference only a
+   * few.
+   */
   private static List<Hash> ownAdds(MemberRow member) {
     if (member.membership() == null) {
       return member.rank() == null ? List.of() : List.of(member.rank().op());

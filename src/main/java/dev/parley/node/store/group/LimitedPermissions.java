@@ -123,7 +123,10 @@ final class LimitedPermissions {
         : joinRefusal(next, requireNonNull(invitations.best(next, link.key())));
   }
 
-  /** A newer link brings a removed user back into a group, but no link into the network. */
+  /**
+   * Whether a removal bars the newcomer. A newer link readmits a user to a group, but never to the
+   * network.
+   */
   private boolean isRemoved(Hash where, LimitedAdd link) {
     Address newcomer = op.target();
     return op.role() == Role.NODE
@@ -159,7 +162,9 @@ final class LimitedPermissions {
             .anyMatch(ban -> ban != null && ban.depth() >= link.seniority().depth());
   }
 
-  /** A node invites only successors. */
+  /**
+   * Returns why a node's invitation is rejected. In the roster, a node may invite only successors.
+   */
   private @Nullable Refusal invitationRefusal(LimitedAdd node) {
     return node.isOpen() && op.replaces() != null && chat.equals(roster.id())
         ? new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op)

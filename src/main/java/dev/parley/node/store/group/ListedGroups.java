@@ -108,7 +108,10 @@ public final class ListedGroups {
     return found;
   }
 
-  /** A node that the roster does not list has nothing to do: it cannot tell who is in. */
+  /**
+   * Returns a node's maintenance tasks. A node outside the roster gets none, since it cannot tell
+   * who is a member.
+   */
   public ListedGroup.Upkeep upkeep(Query.UpkeepOf asked) {
     List<Task> tasks = new ArrayList<>();
     Set<Hash> later = new LinkedHashSet<>();

@@ -40,7 +40,10 @@ final class ListedRules {
   /** How often a member may join one group in a day. */
   private static final int MAX_JOINS_PER_DAY = 3;
 
-  /** A hostile node can store any number of unauthorized adds of one key. */
+  /**
+   * The maximum number of a key's adds to inspect, since a hostile node can store any number of
+   * unauthorized ones.
+   */
   private static final int MAX_CHECKED_ADDS = 4;
 
   /** The depth of an op that names only the create. */
@@ -63,7 +66,9 @@ final class ListedRules {
     this.node = node;
   }
 
-  /** Returns null unless it is a listed group that a node of the network has created. */
+  /**
+   * Returns the rules of a chat, if it is a listed group that a node of the network has created.
+   */
   static @Nullable ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
     GroupRow group = rows.row(chat);
     MemberOp create =

@@ -74,7 +74,10 @@ public final class MemberWrites {
     final List<MemberOp> ops = new ArrayList<>();
     boolean again;
 
-    /** 0 until the replay begins, since it reads all earlier ops from the disk. */
+    /**
+     * The memory left for postponed ops. It is 0 until the replay begins, which reads all earlier
+     * ops from disk.
+     */
     long freeBytes;
 
     void add(MemberOp op) {
@@ -455,7 +458,10 @@ public final class MemberWrites {
     return taken;
   }
 
-  /** Call it after the batch is written, and before the group's ops are read for the replay. */
+  /**
+   * Marks a group's replay as running. Call this after the batch is written, and before the replay
+   * reads the ops.
+   */
   void beginReplay(Hash chat) {
     Postponed running = new Postponed();
     running.freeBytes = MAX_POSTPONED_BYTES;

@@ -228,7 +228,7 @@ final class ReplayLoader {
         + op.terms().bytes().length();
   }
 
-  /** Null if the node is missing the op. */
+  /** Reads a stored op. */
   private @Nullable GroupOp stored(Hash id) {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException("interrupted while loading a group");

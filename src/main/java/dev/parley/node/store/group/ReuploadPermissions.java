@@ -235,7 +235,7 @@ public final class ReuploadPermissions {
     return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 
-  /** A change of key is checked as if it were new. */
+  /** Returns why a re-uploaded key change is rejected, by the same rules as for a new one. */
   public @Nullable Refusal ofKeyChange(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     return op.chat().equals(roster.id()) && (it.successor() != null || it.replaces() != null)

@@ -121,7 +121,8 @@ public final class RosterHistory {
   }
 
   /**
-   * A resignation keeps the authority of its author until a senior admin acts; a removal does not.
+   * Whether a link has ended because its author resigned. Unlike a removal, that keeps the author's
+   * authority until a senior admin acts.
    */
   private boolean hasEndedByResignation(LimitedAdd link) {
     Membership author = groups.member(rosterId(), link.author()).membership();
@@ -131,7 +132,8 @@ public final class RosterHistory {
   }
 
   /**
-   * A link with a second join, even an unauthorized one, appoints nobody: its holder can sign more.
+   * Returns the joins of invited admins who await their appointment. A link with a second join,
+   * even an unauthorized one, appoints nobody: its holder can sign more.
    */
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
@@ -208,8 +210,8 @@ public final class RosterHistory {
   }
 
   /**
-   * Depth first, so that a join comes just before the admin's op that names it: the receiver must
-   * keep it in memory until then.
+   * Sorts ops depth first, so that a join comes just before the admin's op that references it: the
+   * receiver must buffer the join until then.
    */
   private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> opPositions) {
     Set<Hash> ordered = new LinkedHashSet<>();
@@ -223,7 +225,10 @@ public final class RosterHistory {
     return List.copyOf(ordered);
   }
 
-  /** An add knows only when it was revoked, so the op is found by its time. */
+  /**
+   * Finds the ops that revoked a node's adds, by timestamp, since an add records only when it was
+   * revoked.
+   */
   private List<Hash> removalsOf(Address node) {
     Set<Long> times = new HashSet<>();
     groups

@@ -112,7 +112,10 @@ final class ChatSummaries {
         });
   }
 
-  /** Uses a new iterator: an older one could cache the state before a write. */
+  /**
+   * Reads a chat's recent messages with a new iterator, since an older one could put stale state in
+   * the cache.
+   */
   private RecentMessages readRecent(Hash chat, @Nullable Group group) {
     Preview last = null;
     long newest = 0;

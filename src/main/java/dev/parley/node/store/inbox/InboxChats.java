@@ -90,7 +90,6 @@ public final class InboxChats {
     }
   }
 
-  /** Whether the user has accepted a chat. */
   public boolean isAccepted(Address user, Hash chat) {
     return database.get(Column.USER_INBOX, InboxKeys.accepted(user, chat)) != null;
   }

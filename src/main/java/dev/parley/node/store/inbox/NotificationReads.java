@@ -78,7 +78,7 @@ public final class NotificationReads {
             .toList());
   }
 
-  /** A later add only changes the user's role. */
+  /** Whether the notified add began the user's membership, and did not just change the role. */
   private static boolean beginsMembership(Chat chat) {
     return chat.notification().hlc() <= chat.since();
   }
@@ -113,7 +113,10 @@ public final class NotificationReads {
             || isErased(chat.notification()));
   }
 
-  /** A browser may show the text in a notification, so it must learn of the delete. */
+  /**
+   * Whether the notified message was erased. That needs a push too, since a browser may still show
+   * the text.
+   */
   private boolean isErased(Notification notification) {
     return DirectiveRows.isErased(
         database, requireNonNull(notification.id()), notification.author(), notification.chat());

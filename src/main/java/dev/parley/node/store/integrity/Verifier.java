@@ -55,7 +55,6 @@ public final class Verifier {
     void disagreement(String place, String problem);
   }
 
-  /** The result of a verification. */
   public record Summary(long records, long derivedRows, long disagreements) {}
 
   private final Database database;

@@ -119,7 +119,7 @@ final class Eraser {
         default -> null;
       };
     } catch (Malformed damaged) {
-      // `parley verify` reports it. It must not stop the purge.
+      // Skip the damaged row, which `parley verify` reports. It must not stop the purge.
       return null;
     }
   }

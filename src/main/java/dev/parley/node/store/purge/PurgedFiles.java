@@ -33,7 +33,7 @@ public final class PurgedFiles {
     this.undo = undo;
   }
 
-  /** Blocks on disk I/O. */
+  /** Whether an undo file may have a record of this attachment. Blocks on disk I/O. */
   public synchronized boolean contains(FileRef ref) throws IOException {
     List<Path> files = undo.list();
     indexes.keySet().retainAll(files);
@@ -68,7 +68,10 @@ public final class PurgedFiles {
       return (fromId ^ ref.author().hashCode()) & (BITS - 1);
     }
 
-    /** Stops where {@link UndoPass} does, and before a record that is still being written. */
+    /**
+     * Indexes the new part of an undo file. Stops where {@link UndoPass} does, and before a partly
+     * written record.
+     */
     void readMore(Path file) throws IOException {
       try (FileChannel channel = FileChannel.open(file)) {
         DataInputStream in =

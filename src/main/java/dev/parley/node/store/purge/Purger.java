@@ -236,14 +236,12 @@ public final class Purger {
     }
   }
 
-  /** Deletes all undo files. */
   public void deleteUndo() throws IOException {
     if (undo != null) {
       undo.files().deleteAll();
     }
   }
 
-  /** The size of the undo files. */
   public long undoBytes() throws IOException {
     return undo == null ? 0 : undo.files().bytes();
   }

@@ -100,7 +100,10 @@ public final class Purges {
         || isOfStranger(record, context);
   }
 
-  /** A group that exists keeps all its ops: without a removal, its target would read again. */
+  /**
+   * Whether an op is purged. A group that survives keeps all its ops, since deleting a removal
+   * would readmit its target.
+   */
   private boolean coversOp(MemberOp op, Context context) {
     if (chats.contains(op.chat())) {
       return true;

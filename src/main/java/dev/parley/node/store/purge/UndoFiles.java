@@ -127,7 +127,10 @@ public final class UndoFiles {
     }
   }
 
-  /** Never appends to an older file, whose last record a crash may have cut off. */
+  /**
+   * Creates a new undo file. Older ones are never appended to, since a crash may have truncated
+   * their last record.
+   */
   private Path create() throws IOException {
     for (long time = nowMs.getAsLong(); ; time++) {
       Path file = directory.resolve(String.format(Locale.ROOT, "%015d%s", time, SUFFIX));
@@ -152,7 +155,6 @@ public final class UndoFiles {
     return String.valueOf(file.getFileName());
   }
 
-  /** The size of all files. */
   long bytes() throws IOException {
     return list().stream().mapToLong(file -> file.toFile().length()).sum();
   }

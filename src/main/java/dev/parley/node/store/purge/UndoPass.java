@@ -38,7 +38,7 @@ final class UndoPass {
 
   private static final Logger LOG = LoggerFactory.getLogger(UndoPass.class);
 
-  /** Verifying this many signatures takes a few milliseconds. */
+  /** The records per step, whose signatures take a few milliseconds to verify. */
   private static final int SLICE_RECORDS = 64;
 
   private static final int SLICE_BYTES = 1 << 20;

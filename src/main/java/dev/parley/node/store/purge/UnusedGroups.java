@@ -42,7 +42,7 @@ public final class UnusedGroups {
     this.roster = new RosterRows(database).id();
   }
 
-  /** Empty at a node that is not private. */
+  /** Returns a page of unused groups; empty at a node that is not private. */
   public Storage.Groups page(Query.UnusedGroups asked) {
     List<Storage.Group> found = new ArrayList<>();
     if (roster == null) {

@@ -27,7 +27,7 @@ final class CompareReads {
   /** What a chat costs besides its messages: a seek, and the rows of its group. */
   private static final int ROWS_PER_CHAT = 20;
 
-  /** A long message counts as several rows, since its bytes are read from the disk too. */
+  /** The message bytes that count as one more row of work, since they are read from disk too. */
   private static final int BYTES_PER_ROW = 4_096;
 
   private static final int HASH_BYTES = 16;

@@ -81,7 +81,7 @@ final class ConditionReads {
     return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).keyPrefix()).equals(chat);
   }
 
-  /** Nobody gets a purged message, even while it still waits for its deletion. */
+  /** Whether a message is served to clients. A purged one is not, even before its deletion. */
   private boolean isServed(Hash chat, Hash message) {
     if (!purged.isHiding()) {
       return has(chat, message);

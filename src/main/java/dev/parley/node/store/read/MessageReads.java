@@ -178,7 +178,10 @@ final class MessageReads {
     }
   }
 
-  /** Messages with crafted ids may share a cursor, so no page ends between them. */
+  /**
+   * Whether a key has the same cursor as the previous one. Crafted ids can cause that, and a page
+   * must not end between them.
+   */
   private static boolean hasCursorOf(byte[] key, byte @Nullable [] last) {
     return last != null && cursor(key).equals(cursor(last));
   }

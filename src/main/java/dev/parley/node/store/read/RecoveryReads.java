@@ -27,7 +27,9 @@ final class RecoveryReads {
   private final RosterRows rows;
   private final Function<Address, Identity> identities;
 
-  /** Counting reads the rows of all people, so it is done once for each roster. */
+  /**
+   * The number of admins, cached per roster version, since counting reads the rows of all people.
+   */
   private volatile AdminCount counted = new AdminCount(-1, 0);
 
   RecoveryReads(Database database, RosterTracker tracker, Function<Address, Identity> identities) {

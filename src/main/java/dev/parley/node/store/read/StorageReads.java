@@ -83,7 +83,10 @@ final class StorageReads {
     return only == null ? !isLeftOut(key, authors.of(key)) : roster.statusOf(key) == only;
   }
 
-  /** A link and a removed node have signed records too, but are no former members. */
+  /**
+   * Whether a key is a link or a removed node with little data, and so is not listed as a former
+   * member.
+   */
   private boolean isLeftOut(Address key, long bytes) {
     return bytes < Storage.ORDINARY_JOIN_BYTES && roster.isFormerLinkOrNode(key);
   }

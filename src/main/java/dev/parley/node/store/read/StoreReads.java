@@ -66,7 +66,7 @@ import org.rocksdb.RocksIterator;
 /** Handles queries to the store. Blocks on disk I/O. */
 public final class StoreReads {
 
-  /** A page of ops ends early if they have many pictures. */
+  /** The limit on the bytes of terms, such as pictures, in one page of ops. */
   private static final int MAX_TERMS_BYTES_PER_PAGE = 512 * 1024;
 
   /** The maximum number of former members to skip for a page, which limits the work of a read. */
@@ -203,7 +203,10 @@ public final class StoreReads {
     }
   }
 
-  /** Another user's record counts as missing, so that nobody can probe for it. */
+  /**
+   * Whether the store shows a write. Another user's record counts as missing, so that nobody can
+   * probe for it.
+   */
   private boolean has(Address user, Query.Write write) {
     RecordReader reader = new RecordReader(database, write.domain(), Integer.MAX_VALUE, purged);
     reader.add(write.key());

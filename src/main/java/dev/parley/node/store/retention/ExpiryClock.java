@@ -41,7 +41,7 @@ public final class ExpiryClock {
   /** The largest difference to peers that still confirms the time. */
   private static final long AGREEMENT_MS = 3_600_000;
 
-  /** The time is stored about once an hour. */
+  /** The interval at which the time is stored: about an hour. */
   private static final long STORED_EVERY_MS = 3_700_000;
 
   private static final byte[] NOTE = "clock".getBytes(StandardCharsets.US_ASCII);
@@ -213,7 +213,10 @@ public final class ExpiryClock {
         .formatted(duration(peersAheadMs), what);
   }
 
-  /** Rounds to the nearest unit: a wrong time zone is measured as a little less than full hours. */
+  /**
+   * Formats a duration, rounded to the nearest unit, since a wrong time zone measures a little less
+   * than full hours.
+   */
   private static String duration(long millis) {
     long seconds = Math.round(Math.abs(millis) / 1_000.0);
     if (seconds < 120) {

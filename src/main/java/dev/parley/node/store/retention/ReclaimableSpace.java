@@ -57,7 +57,7 @@ public final class ReclaimableSpace {
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Changes the amount. Confined to the writer's thread. */
+  /** Adds to the stored amount of reclaimable space. Confined to the writer's thread. */
   public static void add(Database database, long bytes) throws RocksDBException {
     if (bytes != 0) {
       long sum = bytes(database) + bytes;

@@ -113,7 +113,6 @@ public final class Retention {
         database, domain -> Duration.ofDays(requireNonNull(days.get(domain)).inForce()), time);
   }
 
-  /** A retention without limit. */
   public static Retention unlimited(Database database) {
     return new Retention(database, null, null);
   }
@@ -166,7 +165,6 @@ public final class Retention {
     return days == RetentionDays.FOREVER ? 0 : days;
   }
 
-  /** Stores the current time. */
   public void storeTime() throws RocksDBException {
     if (time != null) {
       time.store();

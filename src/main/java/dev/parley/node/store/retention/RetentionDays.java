@@ -73,7 +73,10 @@ final class RetentionDays {
     return FOREVER;
   }
 
-  /** Call it at the start, and after each change of the roster. */
+  /**
+   * Applies the roster's retention setting. Call this at startup, and after each change of the
+   * roster.
+   */
   void update(RosterSummary roster) {
     if (roster.root() != null) {
       NetworkSettings settings = roster.settings();

@@ -26,7 +26,6 @@ public final class AuthorBytes {
   /** How many more authors than asked for are read, to find the largest of the last size class. */
   private static final int EXTRA_AUTHORS = 1_000;
 
-  /** An author and the bytes that the author stores. */
   public record Sum(Address author, long bytes) {
 
     public static final Comparator<Sum> LARGEST_FIRST =

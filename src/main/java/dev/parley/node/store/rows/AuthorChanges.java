@@ -71,7 +71,7 @@ final class AuthorChanges {
 
   void clear() {
     if (!changes.isEmpty()) {
-      // A map that was large once would stay slow to clear and to iterate.
+      // Replace the map, since one that was once large stays slow to clear and to iterate.
       changes = new HashMap<>();
     }
   }

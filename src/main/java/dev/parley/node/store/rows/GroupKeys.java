@@ -192,7 +192,7 @@ public final class GroupKeys {
     return ByteBuffer.allocate(BODY + rest).put(chat.view()).put(form);
   }
 
-  /** The user in the key of a member or a standing. */
+  /** The user in the key of a member row or a role change row. */
   public static Address userOf(byte[] key) {
     return Keys.address(key, BODY);
   }

@@ -49,13 +49,13 @@ public final class GroupRows {
     this(database, chat -> false);
   }
 
-  /** For reads that answer users: a purged group has no rows left that say who was in it. */
+  /** Creates a reader that also recognizes purged groups, which have no member rows left. */
   public GroupRows(Database database, Predicate<Hash> isPurged) {
     this.database = database;
     this.isPurged = isPurged;
   }
 
-  /** How many rows its streams have yielded. */
+  /** How many rows this reader's streams have yielded. */
   public long scannedRows() {
     return scannedRows.sum();
   }

@@ -35,7 +35,7 @@ public record MemberRow(
 
   public static final MemberRow STRANGER = of(Membership.NONE);
 
-  /** Limits a row to a few kilobytes. */
+  /** The maximum number of grants in a row, which keeps it to a few kilobytes. */
   static final int MAX_GRANTS = 64;
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;

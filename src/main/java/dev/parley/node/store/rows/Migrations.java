@@ -26,7 +26,8 @@ final class Migrations {
   private Migrations() {}
 
   /**
-   * Format 11 has rows for bans and for the roster's adds, and ops no longer inherit timestamps.
+   * Migrates to format 11, which has rows for bans and the roster's adds, and in which ops no
+   * longer inherit timestamps.
    */
   private static void resolveGroups(MigratingDatabase database) throws RocksDBException {
     byte opForm = 0;

@@ -16,7 +16,6 @@ public final class NodeIdCache {
   private final Cache<Bytes, NodeId> known =
       Caffeine.newBuilder().maximumSize(MAX_KNOWN).executor(Runnable::run).build();
 
-  /** The peer id with this public key. */
   public NodeId of(byte[] publicKey) {
     return known.get(Bytes.of(publicKey), key -> NodeId.ofPublicKey(publicKey));
   }

@@ -23,7 +23,7 @@ public record OpPosition(int depth, long time, Part part, List<Hash> prev) {
     COVERED,
     /** The op is an authorized limited op from which no admin's op descends yet. */
     LOOSE,
-    /** It is outside the trunk, but its author gives up a role by it. */
+    /** The op is outside the trunk, but its author gives up a role by it. */
     LEAVE
   }
 

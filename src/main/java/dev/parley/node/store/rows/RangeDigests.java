@@ -46,7 +46,6 @@ public final class RangeDigests {
     this.domain = domain;
   }
 
-  /** The digest of each range. */
   public List<RangeDigest> of(List<Range> ranges) {
     try (DigestWalk walk =
         new DigestWalk(database, domain, this::row, changed, (block, row) -> {})) {

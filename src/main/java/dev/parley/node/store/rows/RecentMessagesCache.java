@@ -36,7 +36,7 @@ public final class RecentMessagesCache {
     return cache.get(chat, read);
   }
 
-  /** The recent messages of {@code chat}. */
+  /** Returns a chat's recent messages only if they are cached. */
   public @Nullable RecentMessages ifKnown(Hash chat) {
     return cache.getIfPresent(chat);
   }

@@ -45,7 +45,9 @@ public final class RetiredKeys {
     return roster != null && hasLeftOrWasRemoved(key) && !isHeldByAdmin(key) || contains(key);
   }
 
-  /** A removal also counts if the add that it revoked has become unauthorized since. */
+  /**
+   * Whether a key has left or was removed, even if the revoked add has become unauthorized since.
+   */
   private boolean hasLeftOrWasRemoved(Address key) {
     return groups.member(rosterId(), key).hasLostRole() || groups.hasBan(rosterId(), key);
   }

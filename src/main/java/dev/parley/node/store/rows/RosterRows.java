@@ -109,7 +109,6 @@ public final class RosterRows {
             .allMatch(link -> link != null && needsApproval(link.id()));
   }
 
-  /** Those who wait for approval. */
   public List<Address> waiting() {
     return all(GroupKeys.APPROVAL, (key, none) -> GroupKeys.opOf(key)).toList().stream()
         .flatMap(link -> groups.addedBy(rosterId(), link).limit(MAX_JOINS_SEARCHED))

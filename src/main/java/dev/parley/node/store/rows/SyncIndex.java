@@ -217,7 +217,10 @@ public final class SyncIndex {
     unsavedDigests += changes.size();
   }
 
-  /** The records are written already, so a failure here must not fail their write. */
+  /**
+   * Checkpoints the digests and trees when due. A failure must not fail the write, whose records
+   * are already stored.
+   */
   private void saveIfDue() {
     try {
       if (unsavedTrees >= SAVE_TREES_AFTER) {

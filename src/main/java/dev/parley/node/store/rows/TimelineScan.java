@@ -54,7 +54,10 @@ public final class TimelineScan implements AutoCloseable {
     return true;
   }
 
-  /** Neighbouring ranges need no seek, which is slow where many rows were deleted. */
+  /**
+   * Positions the iterator. Skips the seek for adjacent ranges, since seeking over many deleted
+   * rows is slow.
+   */
   private void seek(byte[] first) {
     boolean isThere =
         emptyFrom != null

@@ -67,7 +67,7 @@ public final class ClientQuotas {
   /** How many listed groups a member who is no admin may ask for in a day. */
   private static final int MAX_LISTED_GROUPS_PER_DAY = 3;
 
-  /** An op also pays for each row that the writer scans for it, even if it is rejected. */
+  /** The allowance charged per row that the writer scans for an op, even a rejected one. */
   private static final int BYTES_PER_ROW = 10;
 
   /** How many users each of these limits remembers. */
@@ -75,7 +75,10 @@ public final class ClientQuotas {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** Removals have an allowance of their own, so that nothing else uses it up. */
+  /**
+   * The key of a user's op allowance. Removals have a separate one, so that other ops cannot
+   * exhaust it.
+   */
   private record OpAllowance(Address user, boolean isForRemovals) {}
 
   private final Database database;
@@ -193,7 +196,10 @@ public final class ClientQuotas {
         : Refusal.TOO_FAST_ABOVE_QUOTA;
   }
 
-  /** No member may use up what the node needs to maintain its listed groups. */
+  /**
+   * Checks an op that the node signed. Only group creation is limited, so that members cannot
+   * exhaust what maintenance needs.
+   */
   private @Nullable Refusal ofOwnOp(MemberOp op) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
     boolean isAllowed =
@@ -204,7 +210,10 @@ public final class ClientQuotas {
     return isAllowed ? null : Refusal.TOO_MANY_GROUPS;
   }
 
-  /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */
+  /**
+   * Charges the rows scanned for a client's op, whether applied or rejected. The sender is as in
+   * {@link #check}.
+   */
   void chargeWork(MemberOp op, @Nullable Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_PER_DAY, scannedRows * BYTES_PER_ROW);

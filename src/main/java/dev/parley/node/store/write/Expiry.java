@@ -67,7 +67,6 @@ final class Expiry {
     compactor = vertx.createSharedWorkerExecutor(name + ".compaction", 1, 7, TimeUnit.DAYS);
   }
 
-  /** Sets the time of the next run. */
   void schedule(long delayMs) {
     vertx.cancelTimer(timer);
     timer =

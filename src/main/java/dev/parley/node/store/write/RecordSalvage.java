@@ -125,7 +125,7 @@ public final class RecordSalvage implements Salvage {
     }
   }
 
-  /** Old tables still hold records that a purge has deleted. */
+  /** Applies the purges again, since old tables still hold purged records. */
   private void deletePurged() throws RocksDBException, IOException {
     writes.groups().replayAll();
     Purger purger = writes.startPurges(null);

@@ -69,7 +69,7 @@ public sealed interface RecordTable {
   record WriteContext(
       Database database, Batch batch, HybridClock clock, InboxRows inbox, MemberWrites groups) {}
 
-  /** Messages are not stored in their encoding, but in a shorter form. */
+  /** The table of messages, which are stored in a form shorter than their canonical encoding. */
   record Messages(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -95,7 +95,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** Ops share their column with the members that follow from them. */
+  /** The table of ops, which share their column family with the derived membership rows. */
   record Members(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -114,7 +114,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** One row for each user. */
+  /** The table of identities, with one row per user. */
   record Identities(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -129,7 +129,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The rows of a file lie together. */
+  /** The table of file records, in which the rows of one file are adjacent. */
   record Files(Domain domain, Column column) implements RecordTable {
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {
@@ -143,7 +143,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** One row for each user and chat. */
+  /** The table of read marks, with one row per user and chat. */
   record ReadMarks(Domain domain, Column column) implements RecordTable {
 
     @Override

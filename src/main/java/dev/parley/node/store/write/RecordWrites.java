@@ -49,7 +49,7 @@ import org.rocksdb.RocksDBException;
  */
 public final class RecordWrites implements AutoCloseable {
 
-  /** Longer than the time between checking a record and assigning its timestamp. */
+  /** A safety margin for the time between checking a record and assigning its HLC timestamp. */
   private static final long UNTIL_STAMPED_MS = 1_000;
 
   private final Database database;
@@ -202,7 +202,8 @@ public final class RecordWrites implements AutoCloseable {
     if (!purged.covers(record)) {
       return false;
     }
-    // The batch may hold its author's join, or its group's create.
+    // Write the batch and check again: it may hold the join of the record's author, or the create
+    // of the record's group.
     batch.write();
     return purged.covers(record);
   }

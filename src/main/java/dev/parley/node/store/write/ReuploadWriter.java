@@ -98,7 +98,10 @@ final class ReuploadWriter {
     return refusal == null ? null : Outcome.refused(record.key(), refusal);
   }
 
-  /** A stored op has no effect before the replay of its group has ended. */
+  /**
+   * Replaces a stored op's outcome with a refusal while its group awaits a replay, since the op has
+   * no effect yet.
+   */
   private Outcome ifInEffect(SignedRecord record, Outcome outcome) {
     return record instanceof MemberOp op && members.lag(op.chat()) == Refusal.GROUP_BUSY
         ? Outcome.refused(op.key(), Refusal.GROUP_BUSY)
@@ -126,7 +129,10 @@ final class ReuploadWriter {
     return refusal == null ? limits.check(message) : refusal;
   }
 
-  /** What would be shown as the words of a channel's admin must come from a current one. */
+  /**
+   * Returns the permission that a re-uploaded message needs. One that would appear as a channel
+   * admin's post must come from a current admin.
+   */
   private BiPredicate<Group, Role> permissionFor(Message message) {
     boolean isErasure = !message.directive().erases().isEmpty();
     return isErasure || Visibility.isResponse(database, message) ? Group::maySend : Group::mayWrite;
@@ -148,9 +154,7 @@ final class ReuploadWriter {
     return store(op);
   }
 
-  /**
-   * @param ancestors receives the held ops that must be stored before it
-   */
+  /** @param ancestors receives the buffered ops that must be stored before {@code op} */
   private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors)
       throws RocksDBException {
     Refusal refusal = members.lag(op.chat());

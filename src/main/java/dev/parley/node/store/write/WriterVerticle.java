@@ -239,7 +239,10 @@ public final class WriterVerticle extends VerticleBase {
     }
   }
 
-  /** Sync must learn that the disk is full, also if some ops were stored in the reserve. */
+  /**
+   * Replies to a submission. Sync gets a disk-full error even if some ops were stored in the
+   * reserve.
+   */
   private void reply(Message<Submission> request, Outcomes outcomes) {
     if (disk.isFull()
         && request.body().source() == Submission.Source.REPLICA

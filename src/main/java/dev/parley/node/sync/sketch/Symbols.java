@@ -25,7 +25,6 @@ public final class Symbols {
   final int[] checks;
   final int[] counts;
 
-  /** Empty symbols. */
   public Symbols(int size) {
     sums = new long[size];
     checks = new int[size];

@@ -14,7 +14,6 @@ import java.util.List;
  */
 public final class SyncCodec {
 
-  /** The largest frame. */
   public static final int MAX_FRAME = 16 << 20;
 
   /** All inner nodes of a tree. */
@@ -33,7 +32,10 @@ public final class SyncCodec {
   /** Ranges of one request: the parts of 16 ranges. */
   public static final int MAX_RANGES = 256;
 
-  /** More records than any store has, and far from an overflow when counts are added. */
+  /**
+   * The largest accepted record count: above any real store, and safe from overflow when counts are
+   * added.
+   */
   static final long MAX_COUNT = 1L << 48;
 
   private SyncCodec() {}
