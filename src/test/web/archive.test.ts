@@ -12,7 +12,7 @@ after(closeAll);
 const { archive, passphrase, damaged, outdated, records } = vectors('archive');
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
 const open = (one: Parley, text: string, words = passphrase) =>
-  one.account.readKeyFile(new Blob([unbase64(text) as BlobPart]), words);
+  one.account.checkBackup(new Blob([unbase64(text) as BlobPart]), words);
 const offline = () => browser('http://127.0.0.1:1');
 
 test('an archive restores its chats without a node', async () => {
@@ -50,13 +50,13 @@ test('a saved archive has the history, and brings back no deleted chat', async (
   const [ada, ben] = [await person('Ada'), await person('Ben')];
   const chat = await dialog(ada, ben);
   await say(chat, 'a secret plan');
-  const file = await ada.account.saveKeyFile('six words');
+  const file = await ada.account.createBackup('six words');
   const device = await offline();
-  await (await device.account.readKeyFile(file, 'six words')).use();
+  await (await device.account.checkBackup(file, 'six words')).use();
   assert.match(await storedIn(device), /a secret plan/);
   await assert.rejects((await open(ben, archive)).use(), refuses('other_user'));
   await ada.chats.delete(chat.id).commit();
-  await (await ada.account.readKeyFile(file, 'six words')).use();
+  await (await ada.account.checkBackup(file, 'six words')).use();
   assert.doesNotMatch(await storedIn(ada), /a secret plan/);
 });
 
@@ -66,13 +66,13 @@ test('a file that the node no longer has is shown once an archive has brought it
   await atAda.send({ text: 'the plan', files: [newFile('ten o’clock')] });
   const file = await fileWith(atBen, 'the plan');
   await loaded(file);
-  const backup = await ben.account.saveKeyFile('six words');
+  const backup = await ben.account.createBackup('six words');
   file.cancel();
   await ben.files.clear(atBen.id);
   link.answer = (request, response) => request.url!.startsWith('/files/') && refuse(response, 404, 'not_found');
   assert.deepEqual(await settled(file), { state: 'failed', reason: 'gone' });
 
-  await (await ben.account.readKeyFile(backup, 'six words')).use();
+  await (await ben.account.checkBackup(backup, 'six words')).use();
 
   await until(() => file.state.value.state === 'here', 'the file');
 });

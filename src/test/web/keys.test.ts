@@ -106,10 +106,10 @@ describe('somebody with a second device', () => {
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'to Ben' });
     await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
-    const file = await ben.account.saveKeyFile('six words');
+    const file = await ben.account.createBackup('six words');
 
     const second = await browser();
-    const copy = await second.account.readKeyFile(file, 'six words');
+    const copy = await second.account.checkBackup(file, 'six words');
     assert.equal(copy.address, ben.me.value!.address);
     await copy.use();
     await until(() => second.requests.value[0]?.last, 'the conversation');
@@ -121,10 +121,10 @@ describe('somebody with a second device', () => {
 
   test('is reminded of the words on the device that made them and on a linked one', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
-    const file = await ben.account.saveKeyFile('six words');
+    const file = await ben.account.createBackup('six words');
     const words = await ben.account.words();
     const [fromFile, fromWords] = [await browser(), await browser()];
-    await (await fromFile.account.readKeyFile(file, 'six words')).use();
+    await (await fromFile.account.checkBackup(file, 'six words')).use();
     await fromWords.account.startWithWords(words.first!);
     const [offer, linked] = [await ben.account.offerDevice(), await browser()];
     const joined = linked.account.joinDevice(offer.code, () => undefined);

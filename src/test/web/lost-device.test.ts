@@ -49,8 +49,8 @@ const colleague = async (name: string, at = node) => newcomer(name, await ada.li
 /** Another device with the same keys. */
 async function secondDevice(user: Parley): Promise<Parley> {
   const device = await browser(node);
-  const file = await user.account.saveKeyFile('a passphrase');
-  await (await device.account.readKeyFile(file, 'a passphrase')).use();
+  const file = await user.account.createBackup('a passphrase');
+  await (await device.account.checkBackup(file, 'a passphrase')).use();
   await connected(device);
   return device;
 }
@@ -490,11 +490,11 @@ test('a backup from before the lock-out brings back its messages, and none of it
   const stolen = await secondDevice(ines);
   await lockOut(ines);
   await stolen.people.block(addressOf(ada));
-  const backup = await stolen.account.saveKeyFile('a passphrase');
+  const backup = await stolen.account.createBackup('a passphrase');
   const phone = await browser(node);
   await phone.account.startWithWords((await ines.account.words()).first!);
   await connected(phone);
-  const read = () => phone.account.readKeyFile(backup, 'a passphrase');
+  const read = () => phone.account.checkBackup(backup, 'a passphrase');
   // The phone learns of the former key from the shared settings.
   await until(async () => !(await read()).replaces, 'the former key');
 

@@ -121,7 +121,7 @@ export const signingKeyOf = async (user: Parley): Promise<Uint8Array> =>
 /** A device that has a signing key from a wallet's file, and no secret for encryption. */
 export async function withImportedKey(key: Uint8Array): Promise<Parley> {
   const device = await browser();
-  await (await device.account.readKeyFile(new Blob([keyFile({ key }, '')]), '')).use();
+  await (await device.account.checkBackup(new Blob([keyFile({ key }, '')]), '')).use();
   return device;
 }
 

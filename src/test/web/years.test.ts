@@ -90,8 +90,8 @@ describe('over the years', () => {
     await openGroup(ben, club);
     const away = ada;
     const laptop = await browser(node);
-    const copy = await ada.account.saveKeyFile(PASSPHRASE);
-    await (await laptop.account.readKeyFile(copy, PASSPHRASE)).use();
+    const copy = await ada.account.createBackup(PASSPHRASE);
+    await (await laptop.account.checkBackup(copy, PASSPHRASE)).use();
     ada = laptop;
     await off(away, ada, ben);
 
@@ -133,13 +133,13 @@ describe('over the years', () => {
     const { id } = await dialog(ada, ben);
     await say(ada.opened.value!, 'Goodbye');
     const left = env.now();
-    const first = await ada.account.saveKeyFile(PASSPHRASE);
+    const first = await ada.account.createBackup(PASSPHRASE);
     await off(ada, ben);
     await pass(20);
     const laptop = await browser(node);
-    await (await laptop.account.readKeyFile(first, PASSPHRASE)).use();
+    await (await laptop.account.checkBackup(first, PASSPHRASE)).use();
     await hasEverything(laptop, left + 20 * DAY);
-    const archive = await laptop.account.saveKeyFile(PASSPHRASE);
+    const archive = await laptop.account.createBackup(PASSPHRASE);
     await off(laptop);
     await pass(380);
     ben = await on(ben);
@@ -157,7 +157,7 @@ describe('over the years', () => {
     await ada.open(id);
     await eventually(() => assert.deepEqual(texts(ada.opened.value!), ['Goodbye', 'expired', 'Welcome back']));
 
-    await (await ada.account.readKeyFile(archive, PASSPHRASE)).use();
+    await (await ada.account.checkBackup(archive, PASSPHRASE)).use();
     await until(() => days().join() === '20,35', 'a shorter period');
     await ada.open(id);
     ada.backfill.dismissMissing();

@@ -444,12 +444,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     wordsOfPasskey: async () => WORDS,
     setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),
-    readKeyFile: async (_, passphrase) => {
+    checkBackup: async (_, passphrase) => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
       return { address: mara.address, replaces: false, use: () => begin('Mara') };
     },
-    saveKeyFile: async passphrase => {
-      called('saveKeyFile', passphrase);
+    createBackup: async passphrase => {
+      called('createBackup', passphrase);
       return new Blob(['{}']);
     },
     confirmWords: async words => {

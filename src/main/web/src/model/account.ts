@@ -62,9 +62,9 @@ export interface Account {
   setPicture(picture: Uint8Array | undefined): Promise<void>;
 
   /** Checks an archive or a key file, and finds out whose it is. `progress` gets a share from 0 to 1. */
-  readKeyFile(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
+  checkBackup(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
   /** An archive with the keys, the history and the saved files, encrypted with `passphrase`. */
-  saveKeyFile(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
+  createBackup(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
   /** Six random words. */
   proposePassphrase(): Promise<string>;
 

@@ -177,7 +177,7 @@ test('the passphrase of a backup file is one that a single line can take', () =>
     await page.getByLabel('Passphrase').fill(' two\nlines \n');
     await Promise.all([page.waitForEvent('download'), press('Save backup file')(page)]);
     await page.getByRole('dialog').getByText('two lines').waitFor();
-    await expect.poll(() => calls(page)).toStrictEqual(['saveKeyFile two lines']);
+    await expect.poll(() => calls(page)).toStrictEqual(['createBackup two lines']);
   }));
 
 test('a mistyped passphrase does not lock the device', () =>

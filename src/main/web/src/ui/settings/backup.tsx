@@ -31,7 +31,7 @@ export function Backup(): JSX.Element {
   // The field that opens the file has one line, and nobody sees a space at the end of what they write down.
   const passphrase = typed.trim().replace(/\s+/g, ' ');
   const save = async (): Promise<void> => {
-    download(await parley.account.saveKeyFile(passphrase, setShare).finally(() => setShare(0)), fileName());
+    download(await parley.account.createBackup(passphrase, setShare).finally(() => setShare(0)), fileName());
     setSavedWith(passphrase);
   };
   return (

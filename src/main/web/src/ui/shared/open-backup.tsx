@@ -23,7 +23,7 @@ export function OpenBackup({ action, onOpen }: Props): JSX.Element {
   const [file, setFile] = useState<File>();
   const [passphrase, setPassphrase] = useState('');
   const [share, setShare] = useState(0);
-  const open = async (): Promise<void> => onOpen(await account.readKeyFile(file!, passphrase, setShare), setShare);
+  const open = async (): Promise<void> => onOpen(await account.checkBackup(file!, passphrase, setShare), setShare);
   return (
     <Form action={action} disabled={!file} onSubmit={() => open().finally(() => setShare(0))}>
       <Card>

@@ -11,8 +11,8 @@ export class AccountActions implements Account {
   readonly startWithPasskey: Account['startWithPasskey'] = async (...args) =>
     (await this.keys()).startWithPasskey(...args);
   readonly wordsOfPasskey: Account['wordsOfPasskey'] = async (...args) => (await this.keys()).wordsOfPasskey(...args);
-  readonly readKeyFile: Account['readKeyFile'] = async (...args) => (await this.keys()).readKeyFile(...args);
-  readonly saveKeyFile: Account['saveKeyFile'] = async (...args) => (await this.keys()).saveKeyFile(...args);
+  readonly checkBackup: Account['checkBackup'] = async (...args) => (await this.keys()).checkBackup(...args);
+  readonly createBackup: Account['createBackup'] = async (...args) => (await this.keys()).createBackup(...args);
   readonly proposePassphrase: Account['proposePassphrase'] = async (...args) =>
     (await this.keys()).proposePassphrase(...args);
   readonly words: Account['words'] = async (...args) => (await this.keys()).words(...args);

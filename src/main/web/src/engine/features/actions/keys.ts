@@ -71,7 +71,7 @@ export class KeyActions {
     return wordsOf(entropy);
   }
 
-  async readKeyFile(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
+  async checkBackup(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
     this.requireSafePage();
     const { isArchive, openArchive } = await import('../archive');
     if (await isArchive(file)) return openArchive(this.device, file, passphrase, progress);
@@ -85,7 +85,7 @@ export class KeyActions {
     };
   }
 
-  async saveKeyFile(passphrase: string, progress = ignore): Promise<Blob> {
+  async createBackup(passphrase: string, progress = ignore): Promise<Blob> {
     return (await import('../archive')).saveArchive(activeUser(this.device.user.peek()), passphrase, progress);
   }
 
