@@ -1,4 +1,4 @@
-// Builds the web client: node build.mjs DIRECTORY. Does nothing if no source is newer than what is there.
+// Builds the web client: node build.mjs DIRECTORY. Does nothing if the output is newer than all sources.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -22,7 +22,7 @@ const home = dirname(fileURLToPath(import.meta.url));
 
 const FAVICON = '../resources/web/favicon.svg';
 
-/** All that the built page depends on. */
+/** The inputs of the build, for the up-to-date check. */
 export const SOURCES = [
   'src',
   'public',
@@ -61,7 +61,7 @@ export function install(directory = home) {
   writeFileSync(installed, lock);
 }
 
-/** Checks a directory with a tsconfig.json. */
+/** Type-checks a directory that has a tsconfig.json. */
 export function checkTypes(directory) {
   const compiler = join(home, 'node_modules/typescript/bin/tsc');
   if (spawnSync(process.execPath, [compiler, '-p', directory], { stdio: 'inherit' }).status !== 0) process.exit(1);
@@ -115,7 +115,7 @@ async function build(directory) {
     absWorkingDir: home,
     bundle: true,
     minify: true,
-    // Smaller than the default, which lists the path of each file that has a licence notice.
+    // Inline licence comments are smaller than the default, which lists the path of each file that has one.
     legalComments: 'inline',
     format: 'esm',
     charset: 'utf8',
@@ -186,9 +186,9 @@ async function build(directory) {
 
   const main = built('src/main.tsx');
   const style = built('src/style.css');
-  // Without the hash, a changed script would run for as long as the browser's HTTP cache keeps it.
+  // Without the integrity hash, a tampered script would run for as long as the browser's HTTP cache keeps it.
   const checked = name => `"client/${name}" integrity="sha256-${hashOf(join(directory, name))}"`;
-  // The browser need not wait for the script to learn what it imports.
+  // Preloading lets the browser fetch the main script's imports in parallel with it.
   const preloads = main.imports.map(name => `  <link rel="modulepreload" href=${checked(name)}>\n  `);
   const index = readFileSync(join(home, 'public/index.html'), 'utf8')
     .replace('"client/main.js"', checked(main.name))

@@ -7,15 +7,18 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { readLanguages } from './languages.mjs';
 
-/** Skin tones and hair styles on their own. */
+/** The emojibase group of bare skin tones and hair styles. */
 const COMPONENTS = 2;
 
 const pathOf = language => fileURLToPath(new URL(`node_modules/emojibase-data/${language}/data.json`, import.meta.url));
 
-/** The form that keyboards send, so that equal reactions are counted together. The package adds needless selectors. */
+/**
+ * Normalizes an emoji to the form that keyboards send, so that equal reactions are counted together. The package adds
+ * redundant variation selectors.
+ */
 const standardForm = ({ emoji }) => emoji.replace(/(\p{Emoji_Presentation})\uFE0F/gu, '$1');
 
-/** The English words find an emoji in every language. */
+/** Lists the emoji of a language. English keywords are always included for the search. */
 export function listEmoji(language = 'en') {
   const lists = [...new Set([language, 'en'])].map(one => JSON.parse(readFileSync(pathOf(one), 'utf8')));
   const byCode = lists.map(list => new Map(list.map(entry => [entry.hexcode, entry])));

@@ -13,7 +13,7 @@ const inner = (x, y, size) => coverage(x, y, size, 5 / 12, 0.02);
 const outer = (x, y, size) => coverage(x, y, size, 1, 0.22);
 const colour = (...pixel) => BLUE.map(blue => blue + (255 - blue) * inner(...pixel));
 
-/** Each gives the red, green, blue and alpha of a pixel. */
+/** Each of these functions returns the RGBA value of a pixel. */
 const rounded = (...pixel) => [...colour(...pixel), 255 * outer(...pixel)];
 const opaque = (...pixel) => [...colour(...pixel), 255];
 const stencil = (...pixel) => [255, 255, 255, 255 * (outer(...pixel) - inner(...pixel))];
@@ -39,7 +39,7 @@ function chunk(type, ...parts) {
 }
 
 function png(size, paint) {
-  // Each row begins with a zero, which says that it is not filtered.
+  // Each PNG row starts with the filter type 0, for none.
   const rowBytes = 1 + 4 * size;
   const rows = new Uint8ClampedArray(size * rowBytes);
   for (let y = 0; y < size; y++) {

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 const FOLDER = fileURLToPath(new URL('src/texts', import.meta.url));
 
-/** The texts of the admin's page. Few people see them, so the English ones are not part of the first screen. */
+/** Whether a text belongs to the operator's dashboard. Few people see those, so they are not in the initial bundle. */
 const isForOperator = key => key.startsWith('operator.');
 
 const formsOf = text => (typeof text === 'string' ? [text] : Object.values(text));
@@ -16,7 +16,7 @@ const placeholdersIn = form => form.match(/\{[^{}]*\}?|\}/g) ?? [];
 
 const select = (texts, isWanted) => Object.fromEntries(Object.entries(texts).filter(entry => isWanted(...entry)));
 
-/** What is wrong with the placeholders of a translation. A plural form may spell its number out. */
+/** Lists the placeholder errors of a translation. A plural form may spell its number out. */
 function mistakesIn(text, english) {
   const originals = formsOf(english).map(placeholdersIn);
   const isOptional = name =>
@@ -29,7 +29,7 @@ function mistakesIn(text, english) {
     ]);
 }
 
-/** The texts of a file that can be shown. Translation tools leave empty ones, and keep those that English has lost. */
+/** Filters out the empty and obsolete texts that translation tools leave in a file. */
 function usable(file, texts, english) {
   const isComplete = text => formsOf(text).every(Boolean) && (typeof text === 'string' || 'other' in text);
   const kept = select(texts, (key, text) => key in english && isComplete(text));
@@ -40,7 +40,7 @@ function usable(file, texts, english) {
   return kept;
 }
 
-/** All languages of a folder, English first. One with a region gets the texts that it lacks from that without. */
+/** Reads all languages of a folder, English first. A regional variant falls back to its base language. */
 export function readLanguages(folder = FOLDER) {
   const read = file => JSON.parse(readFileSync(join(folder, file), 'utf8'));
   const english = read('en.json');
@@ -96,7 +96,7 @@ export const languageFiles = {
     build.onStart(() => {
       modules = languageModules();
     });
-    // The path gives a file its name.
+    // esbuild names the output file after this path.
     build.onResolve({ filter: /^texts:/ }, ({ path }) => ({
       path: `${path.replace(':', '-')}.json`,
       namespace: 'texts',

@@ -40,7 +40,7 @@ function layerOf(file) {
 const problems = [];
 const checked = new Set();
 
-/** @param path the files whose imports have led here */
+/** @param path the import chain that has led to this file, for cycle detection */
 function checkLayers(file, path) {
   if (path.includes(file)) problems.push(`import cycle: ${[...path.slice(path.indexOf(file)), file].join(' -> ')}`);
   if (checked.has(file)) return;

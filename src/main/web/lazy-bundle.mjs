@@ -5,12 +5,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 
-/** The modules of the first screen. */
+/** The entry modules of the initial bundle. */
 const FIRST = ['ui/app', 'engine/index'];
 
-/** In the order in which users need them. A module belongs to the first bundle whose pattern matches its path. */
+/**
+ * The lazy bundles, in the order in which users need them. A module belongs to the first whose pattern matches its
+ * path.
+ */
 const BUNDLES = [
-  // What everybody with an account needs at once.
+  // The modules that every signed-in user needs at startup.
   [
     'chats',
     /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/messages|files|keys\/new-account|push\/subscription))/,
@@ -27,7 +30,7 @@ const sourcesIn = directory =>
     return entry.isDirectory() ? sourcesIn(path) : /\.tsx?$/.test(path) ? [path] : [];
   });
 
-/** @param apart the names of the scripts that were built by themselves, by their module */
+/** @param apart the file names of the separately built scripts, by module */
 export function bundleLazyModules(directory, apart) {
   const moduleOf = (source, path) => relative(directory, resolve(dirname(source), path)).replaceAll(sep, '/');
   const imported = sourcesIn(directory).flatMap(source =>
@@ -37,10 +40,10 @@ export function bundleLazyModules(directory, apart) {
   const bundleOf = module => BUNDLES.findIndex(([, pattern]) => pattern.test(module));
   const nameOf = module => `part${modules.indexOf(module)}`;
 
-  // A bundle that cannot be fetched fails with an error that the page expects.
+  // A bundle that cannot be fetched fails with `NotLoaded`, which is an expected error.
   const handlerImport = `import { notLoaded as bundleNotLoaded } from ${JSON.stringify(join(directory, 'engine/base/errors'))};`;
 
-  /** A bundle imports all that comes before it. So each of them is one file, whatever parts of it the later ones use. */
+  /** Each bundle imports all earlier ones, so that esbuild does not split shared code into further chunks. */
   const contentsOf = bundle =>
     [
       ...[...FIRST, ...modules.filter(module => bundleOf(module) < bundle)].map(module => `import './${module}';`),

@@ -13,13 +13,13 @@ export const pageBase = (): URL => new URL('.', location.href);
 export const scopedName = (name: string, { pathname }: URL): string =>
   pathname === '/' ? name : `${name}:${pathname}`;
 
-/** The cache with the page and its files. */
+/** The name of the offline cache for the web client's assets. */
 export const filesCache = (base: URL): string => scopedName('parley', base);
 
-/** The cache in which the service worker finds what it must know for a push, also if the database is locked. */
+/** The name of the cache with the data that the service worker needs for a push, even if the database is locked. */
 export const pushCache = (base: URL): string => scopedName('notification', base);
 
-/** The key of the user's language in that cache. It is relative, so the page and the worker resolve it alike. */
+/** The key of the user's language in the push cache. It is a relative URL, which tabs and the worker resolve alike. */
 export const LANGUAGE_KEY = 'language';
 
 /** The pictures of a notification: one beside its text, and one for the status bar. */

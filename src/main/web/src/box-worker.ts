@@ -1,4 +1,4 @@
-/** A Web Worker that seals boxes, so that the page stays usable while it makes a chat key for many readers. */
+/** A Web Worker that encrypts a chat key for many recipients (HPKE), so that the main thread stays responsive. */
 import type { BoxToSeal } from './engine/base/environment';
 import { sealBox } from './engine/protocol/e2ee/hpke';
 

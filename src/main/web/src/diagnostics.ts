@@ -9,17 +9,17 @@ const MAX_FRAMES = 12;
 
 const TYPES = [TypeError, RangeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
 
-/** A frame in a script that the build has named. The groups are the file, and the line with the column. */
+/** Matches a stack frame in one of the built scripts. The capture groups are the file, and the line with the column. */
 const FRAME = /^[^?#]*\/(worker\.js|[a-z]+-[A-Z2-7]{8}\.js)(?:[?#]\S*?)?(:\d+:\d+)\)?$/;
 
 export interface ErrorSummary {
   readonly type: string;
-  /** Each is `file:line:column`. */
+  /** The stack frames, as `file:line:column`. */
   readonly frames: readonly string[];
 }
 
 interface Entry extends ErrorSummary {
-  /** When it happened last. */
+  /** The time of the last occurrence. */
   readonly time: string;
   readonly count: number;
 }
@@ -36,7 +36,10 @@ export function summaryOf(error: unknown): ErrorSummary {
   };
 }
 
-/** Chromium starts the stack with the message, whose lines may imitate frames. Empty if its end is not certain. */
+/**
+ * Strips the error message, which Chromium puts first and whose lines may imitate frames. Returns an empty string if
+ * the end of the message is uncertain.
+ */
 function stackWithoutMessage({ stack = '', message }: Error): string {
   const prefix = /^.*?: /.exec(stack)?.[0];
   if (!prefix) return stack;
@@ -44,7 +47,7 @@ function stackWithoutMessage({ stack = '', message }: Error): string {
   return stack.startsWith(header) ? stack.slice(header.length) : '';
 }
 
-/** Counts equal errors. When it is full, the error that has not happened for the longest time goes. */
+/** A bounded log that counts equal errors, with LRU eviction. */
 export class ErrorLog {
   private readonly entries = new Map<string, Entry>();
 

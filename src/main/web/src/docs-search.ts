@@ -9,7 +9,7 @@ interface Section {
   id: number;
   address: string;
   title: string;
-  /** The title of its page, or the chapter if it is the beginning of a page. */
+  /** The title of the section's page, or the chapter for the first section of a page. */
   parent: string;
   text: string;
   weight: number;

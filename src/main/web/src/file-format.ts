@@ -1,4 +1,4 @@
-/** What a file is: by its author's claims before it is fetched, and by its first bytes afterwards. */
+/** Detects a file's type: from its author's metadata before the download, and from its magic bytes afterwards. */
 import type { Attachment, Format } from './model';
 import { pictureIn } from './picture';
 
@@ -8,12 +8,12 @@ export const MAX_FILES = 32;
 /** How many bytes of a file one piece holds. */
 export const SLICE_BYTES = 262_128;
 
-/** A thumbnail is one small piece. */
+/** The size limit of a thumbnail, which fits into one piece. */
 export const MAX_THUMBNAIL_BYTES = 0xffff;
 
 export type FileKind = 'picture' | 'video' | 'sound' | 'voice' | 'document';
 
-/** How to draw a file before any of it is fetched. Only its `Format` may decide which decoder gets it. */
+/** Chooses a file's placeholder from untrusted metadata. Only the sniffed `Format` may select a decoder. */
 export function kindOf({
   name,
   width,
@@ -27,7 +27,7 @@ export function kindOf({
 
 const OTHER: Format = { kind: 'other', type: 'application/octet-stream' };
 
-/** Pictures in the container of MP4. */
+/** The MP4 container brands of still images, such as AVIF and HEIC. */
 const STILL_BRANDS = /^(avi[fs]|hei[cxms]|hev[cxms]|m[is]f1|crx )$/;
 
 function playableType(bytes: Uint8Array): string | undefined {
@@ -39,11 +39,11 @@ function playableType(bytes: Uint8Array): string | undefined {
   if (head.startsWith('\x1a\x45\xdf\xa3')) return 'video/webm';
   if (head.startsWith('OggS')) return 'audio/ogg';
   if (head.startsWith('RIFF') && head.startsWith('WAVE', 8)) return 'audio/wav';
-  // A tag, or the header of a frame of layer III.
+  // An MP3 starts with an ID3 tag or a layer III frame header.
   return head.startsWith('ID3') || (bytes[0] === 0xff && (bytes[1]! & 0xe6) === 0xe2) ? 'audio/mpeg' : undefined;
 }
 
-/** The format that a file's first bytes give. A picture that is too large to show is `other`. */
+/** Sniffs a file's format from its first bytes. A picture that is too large to show is `other`. */
 export function formatOf(firstBytes: Uint8Array): Format {
   const picture = pictureIn(firstBytes);
   if (picture) return { kind: 'picture', ...picture };

@@ -4,7 +4,7 @@ const PLAIN: Record<string, string> = { ı: 'i', ß: 'ss', ø: 'o', ł: 'l', đ:
 /** Removes case and accents, so that a search for "elise" finds "Élise". The search index depends on it. */
 export const fold = (text: string): string =>
   text
-    // Normalizing sorts each run of marks, which takes quadratic time.
+    // Strip combining marks first, since normalization sorts each run of them in quadratic time.
     .replace(/\p{M}/gu, '')
     .normalize('NFKD')
     .toLowerCase()

@@ -1,16 +1,16 @@
 /**
- * How a player gets the bytes of an encrypted file. It requests ranges of a URL; the service worker passes each request
- * on to the page that has made it, and that page decrypts them. The worker keeps nothing, so the browser may stop it.
+ * Streams encrypted files to media elements. The service worker forwards each HTTP range request to the requesting tab,
+ * which decrypts the bytes. The worker is stateless, so the browser may stop it.
  */
 
-/** A URL below the node's base URL. The node has nothing there. */
+/** Creates a virtual media URL under the node's base URL, which only the service worker serves. */
 export const newMediaUrl = ({ href }: URL): string => `${href}media/${crypto.randomUUID()}`;
 
 /** Other applications of the same origin may have a path `media/` too. */
 export const isMediaUrl = (url: string, { href }: URL): boolean =>
   url.startsWith(href) && /^media\/[0-9a-f-]{36}$/.test(url.slice(href.length));
 
-/** From the worker to the page, with a port for the answer. `to` is exclusive, and may be infinite. */
+/** A message from the service worker to a tab, sent with a reply port. `to` is exclusive, and may be infinite. */
 export interface RangeRequest {
   readonly media: string;
   readonly from: number;
@@ -28,20 +28,20 @@ interface Page {
   postMessage(question: RangeRequest, ports: MessagePort[]): void;
 }
 
-/** A page that was closed or frozen never answers. */
+/** The timeout of a range request, since a closed or frozen tab never responds. */
 const TIMEOUT_MS = 120_000;
 
 const refuse = (status: number): Response => new Response(null, { status });
 
 /**
- * Answers a request for a media URL. Only an audio or video element gets bytes: in a tab, a frame or a script, a file
- * would have the rights of the page.
+ * Serves a media URL, but only to audio and video elements. In a tab, a frame or a script, an attachment would run with
+ * the client's origin (XSS).
  */
 export async function answerRange(request: Request, page: Page | undefined): Promise<Response> {
   const isPlayer = request.destination === 'audio' || request.destination === 'video';
   if (!page || !isPlayer || request.mode === 'navigate' || request.method !== 'GET') return refuse(404);
   const range = /^bytes=(\d{1,15})-(\d{0,15})$/.exec(request.headers.get('range') ?? '');
-  // WebKit on Linux asks for the whole file. The page then gives it a blob.
+  // WebKit on Linux requests the whole file. The player then falls back to a blob.
   if (!range) return refuse(416);
   const from = Number(range[1]);
   const answer = await ask(page, { media: request.url, from, to: range[2] ? Number(range[2]) + 1 : Infinity });

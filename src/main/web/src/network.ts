@@ -3,10 +3,10 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
 import type { LostAccount, ReplaceOptions } from './succession';
 
-/** 0 means for ever, or no limit. Sizes are in bytes. */
+/** A private network's retention and size limits. 0 means unlimited. Sizes are in bytes. */
 export interface NetworkSettings {
   readonly messageDays: number;
-  /** Here 0 means as long as messages. */
+  /** The file retention in days; 0 means the same as for messages. */
   readonly fileDays: number;
   readonly quota: number;
   readonly largestFile: number;
@@ -27,11 +27,11 @@ export interface Network {
 /** Where a link leads. The engine has checked it against the link. */
 export interface LinkPreview {
   readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node' | 'replacement';
-  /** Of the group or channel, or else of the network. */
+  /** The title of the group or channel, or else the network's name. */
   readonly title: string;
   /** The name of the private network that a group or channel is in. */
   readonly network?: string;
-  /** 0 for the link of a network's first admin. */
+  /** The destination's member count; 0 for the link of a network's first admin. */
   readonly members: number;
   readonly chat?: ChatId;
   readonly inviter?: Person;
@@ -39,9 +39,9 @@ export interface LinkPreview {
   readonly replacesAccount?: true;
   /** The user is a former member. Joining makes a new account, if the link is a new personal one. */
   readonly isReturn?: true;
-  /** Who joins by it waits until an admin approves. */
+  /** Whether invitees must wait for an admin's approval. */
   readonly needsApproval?: true;
-  /** The user is in already, so joining only opens the chat. */
+  /** Whether the user is already a member, so that joining only opens the chat. */
   readonly joined: boolean;
 }
 
@@ -58,7 +58,9 @@ export interface Joining {
   readonly request: ReadonlySignal<JoinRequest | undefined>;
   /** The code in a pasted link; undefined if the text is no such link. */
   readCode(text: string): string | undefined;
-  /** Asks the node about a link, and sends nothing else. It works in every phase. Rejects with `link_invalid` or `link_ended`. */
+  /**
+   * Previews an invite link without side effects. Works in every phase. Rejects with `link_invalid` or `link_ended`.
+   */
   look(code: string): Promise<LinkPreview>;
   /**
    * Joins, and resolves to the chat to open, if there is one. In the phase `welcome` it first creates an account with
@@ -80,17 +82,17 @@ export interface Link {
   readonly replaces?: Person;
   /** The group; its title is empty if the user is not in it. */
   readonly group?: { readonly id: ChatId; readonly title: string };
-  /** Absent if it was made in the server's shell. */
+  /** The link's creator; absent if it was created on the server's command line. */
   readonly maker?: Person;
   readonly created: Time;
-  /** Both are `Infinity` without a limit. */
+  /** The link's expiry and use limit. Each is `Infinity` if unlimited. */
   readonly expires: Time;
   readonly uses: number;
   readonly used: number;
-  /** At most 100. */
+  /** The link's invitees, at most 100. */
   readonly joined: readonly Person[];
   readonly state: LinkState;
-  /** Only its maker has it, unless it is the poster's. */
+  /** The link's URL. Only its creator has it, unless it is a poster. */
   readonly url?: string;
 }
 
@@ -100,22 +102,30 @@ export interface LinkOptions {
 }
 
 export interface Links {
-  /** For the network's admins: a link that also opens a dialog with the user. Once it is used, this device lists that. */
+  /**
+   * Creates a personal invite link, which also opens a dialog with the user once it is used. For network admins only.
+   */
   forPerson(): Promise<Link>;
-  /** For the group's admins. Unless the user is an admin of the network too, it works for colleagues only. */
+  /**
+   * Creates a group's invite link, for its admins. Unless the user is a network admin too, only network members can use
+   * it.
+   */
   forGroup(chat: ChatId, options?: LinkOptions): Promise<Link>;
-  /** For the network's admins. */
+  /** Creates an invite link to the network. For network admins only. */
   forNetwork(options?: LinkOptions): Promise<Link>;
-  /** The URL of the network's lasting link with approval, if it has one. Every member may pass it on. */
+  /**
+   * Returns the URL of the network's poster, a permanent invite link that needs approval, if any. Every member may
+   * share it.
+   */
   poster(): Promise<string | undefined>;
-  /** For the network's admins: the same, after making one if necessary. */
+  /** Returns the poster's URL, and creates the poster if necessary. For network admins only. */
   forPoster(): Promise<string>;
   forNode(): Promise<Link>;
   /** The links of a group, or else of the network, that the user may see. Newest first. */
   list(chat?: ChatId): Promise<readonly Link[]>;
   /**
-   * Turns a link off, in the group and in the network. With `removeInvitees`, all who came by it are removed too. Rejects with
-   * `many_joins` unless the user has `confirmed` that.
+   * Revokes a link in the group and in the network, optionally removing its invitees. Rejects with `many_joins` if that
+   * needs the user's confirmation.
    */
   revoke(link: Link, options?: { readonly removeInvitees?: boolean; readonly confirmed?: boolean }): Promise<void>;
 }
@@ -127,19 +137,19 @@ export interface ListedGroup {
   readonly title: string;
   readonly members: number;
   readonly admins: number;
-  /** All people join it without a tap. */
+  /** Whether all members of the network join the group automatically. */
   readonly forEveryone: boolean;
-  /** The user's standing. `due`: the engine is about to join it. */
+  /** The user's membership status. `due`: the engine is about to auto-join the group. */
   readonly state: 'member' | 'open' | 'due' | 'banned';
 }
 
 export interface ListedGroups {
-  /** Those for everyone first, then by title. */
+  /** Fetches the listed groups: auto-joined ones first, then by title. */
   list(): Promise<readonly ListedGroup[]>;
   join(chat: ChatId): Promise<void>;
   /** @param history whether new members see earlier messages */
   create(kind: ListedGroup['kind'], title: string, history: boolean): Promise<ChatId>;
-  /** For the network's admins. */
+  /** Sets whether all members of the network join a group automatically. For network admins only. */
   setForEveryone(chat: ChatId, isOn: boolean): Promise<void>;
   /** For somebody who has just come into the network: joins the groups for everyone, and resolves to the first. */
   arrive(): Promise<ChatId | undefined>;
@@ -151,7 +161,7 @@ export interface Colleague {
   readonly since: Time;
   /** Who added the person, or made the link. Absent if that was the server's shell. */
   readonly invitedBy?: Person;
-  /** In bytes; only admins get it. */
+  /** The bytes that the nodes store for this person; visible only to admins. */
   readonly stored?: number;
 }
 
@@ -164,7 +174,7 @@ export interface ColleagueQuery {
 
 /** The people of a private network. There may be 10 000, so only the names that are shown are verified. */
 export interface Colleagues {
-  /** `total` is the number of all that match. */
+  /** Searches the network's members. `total` counts all matches. */
   find(query: ColleagueQuery): Promise<{ readonly colleagues: readonly Colleague[]; readonly total: number }>;
   /** For admins: those who have asked to join. */
   readonly waiting: ReadonlySignal<readonly Person[]>;
@@ -180,21 +190,21 @@ export interface Colleagues {
 
 export interface NetworkNode {
   readonly address: Address;
-  /** These three are unknown until the node has published them. */
+  /** The node's peer id, name and URL, which are unknown until it has published them. */
   readonly peerId?: string;
   readonly name?: string;
   readonly url?: string;
   readonly isThis: boolean;
   readonly connected: boolean;
-  /** Set if neither it nor this node can be dialled, as with two nodes at home. Then this node cannot tell if it runs. */
+  /** Set if neither that node nor the current one accepts inbound connections, so its liveness is unknown. */
   readonly isOutOfReach?: true;
   readonly lastSeen?: Time;
-  /** The bytes of new records that it has brought to this node in the last day, and how many of them strangers wrote. */
+  /** The bytes of new records received from that node in the last day, and the part of them that strangers wrote. */
   readonly brought: number;
   readonly broughtOfStrangers: number;
   /**
-   * Set if it has brought much data of strangers, and such data is still stored. `most` means that no node has brought
-   * more, also none that was removed since. It proves nothing: honest nodes pass on what they get.
+   * Set if that node has delivered much data of strangers, and such data is still stored. `most`: no current or former
+   * node has delivered more. This is no proof of abuse, since honest nodes relay what they receive.
    */
   readonly strangers?: 'most' | 'some';
 }
@@ -209,9 +219,9 @@ export interface Outsider {
 
 export interface Overview {
   readonly nodes: readonly NetworkNode[];
-  /** The bytes of keys that were never in the network. */
+  /** The bytes stored by keys that were never in the network. */
   readonly storedByStrangers: number;
-  /** The largest first, at most 100. */
+  /** The non-members who store the most, largest first; at most 100. */
   readonly outsiders: readonly Outsider[];
 }
 
@@ -222,15 +232,15 @@ export interface Purge {
   readonly strangers?: boolean;
 }
 
-/** What a removal would leave behind. */
+/** The people, links and nodes that are connected to a person or node about to be removed. */
 export interface Leftovers {
-  /** The people whom the person or node has let in, and the new accounts of those. */
+  /** The people whom the person or node has admitted, and their successor accounts. */
   readonly invitees: readonly Person[];
-  /** The live links by which the person came. */
+  /** The still valid invite links through which the person joined. */
   readonly usedLinks: readonly Link[];
   /** Further live links of others that the person or node could know. */
   readonly links: readonly Link[];
-  /** The other nodes that came by the node's link. They are always removed with it. */
+  /** The other nodes that joined through the node's link. They are always removed with it. */
   readonly nodes: readonly Pick<NetworkNode, 'address' | 'name' | 'url'>[];
 }
 
@@ -243,17 +253,17 @@ export interface RemoveOptions {
   readonly withLinks?: boolean;
   /** Also purges the records of all who are removed; for a node, those of all strangers. */
   readonly purge?: boolean;
-  /** See `Links.revoke`. */
+  /** Whether the user has confirmed a `many_joins` warning. */
   readonly confirmed?: boolean;
 }
 
-/** What the admins of a private network can do. A removal works without the roster's ops too, as in a flooded roster. */
+/** The admin API of a private network. Removals work even if the roster's ops cannot be resolved, as after a flood. */
 export interface Admin {
   overview(): Promise<Overview>;
   rename(name: string): Promise<void>;
   configure(settings: Partial<NetworkSettings>): Promise<void>;
   add(people: readonly Address[]): Promise<void>;
-  /** Both answer people who wait for approval. */
+  /** Approves join requests. */
   approve(people: readonly Address[]): Promise<void>;
   decline(people: readonly Address[]): Promise<void>;
   setRole(person: Address, role: Role): Promise<void>;
@@ -263,13 +273,13 @@ export interface Admin {
   handOver(person: Address, groups: readonly ChatId[]): Promise<void>;
   leftovers(personOrNode: Address): Promise<Leftovers>;
   /**
-   * Both also remove the people from the groups in which the user is an admin. They resolve to the titles of those
+   * Removes a person from the network, and from the groups that the user administers. Resolves to the titles of the
    * groups in which that has failed.
    */
   remove(person: Address, options?: RemoveOptions): Promise<readonly string[]>;
   removeNode(node: Address, options?: RemoveOptions): Promise<readonly string[]>;
   lostAccount(person: Address): Promise<LostAccount>;
-  /** Removes a lost account and those that have claimed its place. Resolves to the link by which its owner comes back. */
+  /** Removes a lost account and all that claim to succeed it. Resolves to a replacement link for its owner. */
   replace(person: Address, options?: ReplaceOptions): Promise<Link>;
   purge(what: Purge): Promise<void>;
 }

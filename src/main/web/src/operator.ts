@@ -1,4 +1,4 @@
-/** What the operator's page sees of the node. The fields are those of `GET /operator`, which openapi.json describes. */
+/** The node's state for the operator's dashboard. The fields are those of `GET /operator`: see openapi.json. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Address, Time } from './model';
 
@@ -26,7 +26,7 @@ export interface Operator {
 }
 
 export interface Authors {
-  /** The largest first. */
+  /** The authors who store the most, largest first. */
   readonly largest: readonly { readonly address: Address; readonly bytes: number }[];
   readonly blocked: readonly Address[];
 }
@@ -89,7 +89,7 @@ export interface NodeProblem {
   readonly help: string | null;
 }
 
-/** One answer to the question whether the network would survive a bad day. */
+/** One check of the network's readiness for disaster recovery. */
 export interface RecoveryCheck {
   readonly code: 'admins' | 'nodes' | 'backup' | 'copy' | 'root_key' | 'restore' | 'version';
   readonly risk: 'ok' | 'note' | 'warning';
@@ -110,7 +110,7 @@ export interface Peer {
   readonly equal_ms_ago: number | null;
   readonly to_fetch: number;
   readonly to_send: number;
-  /** How far its clock is ahead of the node's. */
+  /** How far the peer's clock is ahead of the node's. */
   readonly clock_ms: number | null;
   readonly lost: Time | null;
   readonly last_comparison: string;

@@ -26,7 +26,10 @@ export function pictureIn(bytes: Uint8Array, maxPixels = MAX_PIXELS): Picture | 
 export const MAX_PROFILE_BYTES = 4_096;
 const MAX_PROFILE_SIDE = 512;
 
-/** Like `pictureIn`, for the picture of a person or group. It must not move: a few kilobytes hold hundreds of frames. */
+/**
+ * Like `pictureIn`, for a profile or group picture. Animations are rejected, since a few kilobytes can hold hundreds of
+ * frames.
+ */
 export function profilePictureIn(bytes: Uint8Array): Picture | undefined {
   const picture = bytes.length <= MAX_PROFILE_BYTES ? pictureIn(bytes) : undefined;
   if (!picture || Math.max(picture.width, picture.height) > MAX_PROFILE_SIDE) return undefined;

@@ -1,4 +1,4 @@
-/** What a word is for the search. A change here or in `fold` needs a step in `schema.ts` that builds the index anew. */
+/** The search tokenizer. A change here or in `fold` needs a migration in `schema.ts` that rebuilds the index. */
 import { fold } from './fold';
 
 /**
@@ -13,17 +13,17 @@ export const WORD = new RegExp(`[${JOINING}][${JOINING}\\p{M}]*|(?:(?![${JOINING
 const PREFIX_LENGTHS = [2, 3, 4, 6, 8];
 const MAX_QUERY_CHARS = 500;
 
-/** The words of a text, folded. */
+/** Tokenizes a text, with case and accents folded. */
 export const wordsOf = (text: string): string[] => fold(text).match(WORD) ?? [];
 
-/** The words that the user has typed. A text is found if it has all of them. */
+/** Tokenizes a query. A text matches if it contains all its words. */
 export const wantedBy = (query: string): string[] => [...new Set(wordsOf(query.slice(0, MAX_QUERY_CHARS)))];
 
-/** Where a folded word has a wanted one, or -1. */
+/** Returns the offset at which a folded word matches a query word, or -1. */
 export const indexIn = (word: string, wanted: string): number =>
   word.startsWith(wanted) ? 0 : JOINED.test(word) ? word.indexOf(wanted) : -1;
 
-/** What the index notes of a word. If a word has a wanted one, it has all fragments of that too. */
+/** The fragments of a word that are indexed. A word that matches a query word contains all of that word's fragments. */
 export const fragmentsOf = (word: string): string[] =>
   JOINED.test(word)
     ? word.split('').flatMap((character, at) => [character, word.slice(at, at + 2)])

@@ -9,19 +9,19 @@ export interface Shared {
   readonly files: readonly File[];
 }
 
-/** The browser reads the whole form into memory. */
+/** The size limit of a share, since the browser reads the whole form into memory. */
 const MAX_BYTES = 256 * 1024 * 1024;
-/** Much more than fits into a message, so the composer says by how much a text is too long. */
+/** The limit on shared text. It is above the message limit, so that the composer can report the excess. */
 const MAX_TEXT = 50_000;
-/** How long the page may take to start. */
+/** How long a share is kept while the client starts. */
 const KEPT_MS = 60_000;
 
 export const isShare = ({ method, url }: Request, base: URL): boolean =>
   method === 'POST' && url === `${base.href}share`;
 
 /**
- * Any page can post a form here. One that hides its origin looks like the system, so the page decodes nothing and
- * fills no chat before the user has seen the content and chosen one.
+ * Detects cross-site form posts. A site that hides its origin looks like the operating system, so shared content is
+ * also never decoded or put into a chat before the user has seen it and chosen one.
  */
 const isFromPage = ({ destination, referrer, headers }: Request, { origin }: URL): boolean =>
   destination !== 'document' ||
@@ -33,7 +33,7 @@ async function read({ body, headers }: Request): Promise<Shared> {
     transform: (chunk, out) => ((size += chunk.length) > MAX_BYTES ? out.error() : out.enqueue(chunk)),
   });
   const form = await new Response(body!.pipeThrough(bounded), { headers }).formData();
-  // One more than fits, so that the composer says why the others are missing.
+  // Keep one file more than the limit, so that the composer explains why the others are missing.
   const files = form
     .getAll('files')
     .filter(file => file instanceof File)
@@ -54,7 +54,10 @@ export class ShareInbox {
 
   constructor(private readonly base: URL) {}
 
-  /** Leads to the page, with a random id that only this page learns. `keepAlive` keeps the worker running. */
+  /**
+   * Stores a share, and redirects to the client with a random id that only that tab learns. `keepAlive` keeps the
+   * worker running.
+   */
   async receive(request: Request, keepAlive: (until: Promise<void>) => void): Promise<Response> {
     if (isFromPage(request, this.base)) return Response.redirect(this.base, 303);
     const id = crypto.randomUUID();
@@ -63,7 +66,7 @@ export class ShareInbox {
     return Response.redirect(`${this.base.href}#share=${id}`, 303);
   }
 
-  /** Gives a share away once. */
+  /** Removes and returns the share with this id. */
   take(id: unknown): Shared | undefined {
     const { held } = this;
     if (!held || held.id !== id) return undefined;

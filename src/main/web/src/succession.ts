@@ -1,12 +1,14 @@
 /** The interface between the UI and the engine for lost devices and new accounts. See `model/`. */
 import type { Address, ChatId, Conversation, Person, Role, Time } from './model';
 
-/** Somebody has lost an account. All of it follows from the roster's signed ops. */
+/** The replacement of a lost account, as derived from the roster's signed ops. */
 export interface NewAccount {
   readonly before: Person;
-  /** Absent if there is none yet, or if several accounts claim to be it. */
+  /** The successor account; absent if there is none yet, or if several claim to be it. */
   readonly now?: Person;
-  /** The admin who says so. Otherwise it is only the word of the old account, which may be stolen. */
+  /**
+   * The admin who has confirmed the successor. Without one, only the old account vouches for it, which may be stolen.
+   */
   readonly confirmedBy?: Person;
 }
 
@@ -14,35 +16,36 @@ export interface Replacement extends NewAccount {
   readonly now: Person;
 }
 
-/** A person or a node that has got a role through an old account of the user, and is still in. */
+/** A current member or node that was granted its role by a former account of the user. */
 export interface Added {
   readonly person: Person;
   readonly role: Role | 'node';
-  /** Undefined for the network. */
+  /** The group in which the role was granted; undefined for the network. */
   readonly chat: Conversation | undefined;
   readonly since: Time;
 }
 
-/** What is left to do after a lock-out. */
+/** The user's remaining tasks after a lock-out. */
 export interface LockedOut {
-  /** The groups in which an admin has to put the new account in. */
+  /** The groups to which an admin still has to add the new account. */
   readonly waiting: readonly Conversation[];
   /** The groups that an old account has created. With a node's help it could take them over. */
   readonly created: readonly Conversation[];
-  /** Those of the last 30 days, the latest first. A thief may have added them. */
+  /** The people and nodes added in the last 30 days, newest first. A thief may have added them. */
   readonly added: readonly Added[];
 }
 
 export interface LostDevice {
   /**
-   * Replaces the user's account with a new one, which has new recovery words, in a private network. If it fails or the
-   * page is closed, it goes on with the next connection. Rejects with `not_invited` if somebody else was first.
+   * Replaces the user's account in a private network with a new one, which has new recovery words. After an
+   * interruption it resumes on the next connection. Rejects with `not_invited` if somebody else has retired the key
+   * first.
    */
   lockOut(): Promise<void>;
   leftToDo(): Promise<LockedOut>;
   /** Ends `Me.lockOut`, after the user has seen what is left to do. */
   dismiss(): Promise<void>;
-  /** Goes on with a person's new account. Resolves to the dialog, which continues the one with the old account. */
+  /** Accepts a person's successor account. Resolves to the dialog that continues the old one. */
   accept(change: Replacement): Promise<ChatId>;
   /** Puts the new account of a member in the place of the old one. */
   replaceIn(chat: ChatId, change: Replacement): Promise<void>;
@@ -50,15 +53,15 @@ export interface LostDevice {
 
 /** What an admin needs to know to replace a lost account. */
 export interface LostAccount {
-  /** The accounts that this one has followed, the latest first, and when each was left. A thief may have done that. */
+  /** The account's predecessors, newest first, and when each was retired, possibly by a thief. */
   readonly earlier: readonly { readonly person: Person; readonly until: Time }[];
-  /** Whether it, or an account that took its place, is or was an admin of the network. */
+  /** Whether the account or one of its successors is or was a network admin. */
   readonly wasAdmin: boolean;
-  /** Whether it is an admin, or was one when it went out. Then the new account becomes one too. */
+  /** Whether the account is an admin, or was one when it left. Its replacement then becomes one too. */
   readonly returnsAsAdmin: boolean;
-  /** The accounts that have claimed its place and are still in the network. */
+  /** The accounts that claim to succeed this one and are still in the network. */
   readonly followers: readonly Person[];
-  /** The people whom it or they have let in, and the new accounts of those, the latest first. */
+  /** The people whom the account or its successors have admitted, and their own successors, newest first. */
   readonly invitees: readonly { readonly person: Person; readonly since: Time }[];
 }
 
@@ -67,6 +70,6 @@ export interface ReplaceOptions {
   readonly remove?: readonly Address[];
   /** Undoes what the account has done as an admin of the network since then. */
   readonly undoSince?: Time | undefined;
-  /** See `Links.revoke`. */
+  /** Whether the user has confirmed a `many_joins` warning. */
   readonly confirmed?: boolean;
 }

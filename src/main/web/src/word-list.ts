@@ -25,7 +25,7 @@ export function corrections(typed: string): string[] {
   return completions(typed.slice(0, UNIQUE_LETTERS));
 }
 
-/** A typo is a letter that is wrong, missing, added, or swapped with the next one. */
+/** Whether two words are within an edit distance, counting substitutions, insertions, deletions and transpositions. */
 function isWithin(typos: number, a: string, b: string): boolean {
   if (Math.abs(a.length - b.length) > typos) return false;
   if (!a || !b) return true;

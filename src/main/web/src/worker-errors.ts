@@ -7,7 +7,7 @@ const LAST_ERROR = 'last-error';
 
 const channelOf = (base: URL) => new BroadcastChannel(scopedName('errors', base));
 
-/** For the worker. Returns a function that tells the open pages of an error, or else the next one. */
+/** Returns the service worker's error reporter, which notifies the open tabs, or else the next one to open. */
 export function errorSender(base: URL, openPages: () => Promise<readonly unknown[]>): (summary: ErrorSummary) => void {
   const channel = channelOf(base);
   const storeIfUnseen = async (summary: ErrorSummary): Promise<void> => {
@@ -16,12 +16,12 @@ export function errorSender(base: URL, openPages: () => Promise<readonly unknown
   };
   return summary => {
     channel.postMessage(summary);
-    // To report this failure would cause the next one.
+    // Ignore a failure here, since reporting it would recurse.
     storeIfUnseen(summary).catch(() => undefined);
   };
 }
 
-/** For the page. Passes on the stored error, and all later ones. */
+/** In a tab, receives the service worker's stored error and all later ones. */
 export async function receiveErrors(base: URL, keep: (summary: ErrorSummary) => void): Promise<void> {
   channelOf(base).onmessage = ({ data }) => keep(data);
   const cacheName = pushCache(base);

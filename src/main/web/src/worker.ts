@@ -55,7 +55,7 @@ const CACHE = filesCache(BASE);
 const PAGE = BASE.href;
 const MANIFEST = `${PAGE}client/manifest.webmanifest`;
 const HASHES = new Map(Object.entries(FILES).map(([path, hash]) => [PAGE + path, hash]));
-/** No hash covers the headers, so the cache gives back only these. Another one could redirect the page. */
+/** The allowlist of cached response headers. No hash covers them, and another header could redirect the client. */
 const HEADERS = /^(content-type|content-security-policy|permissions-policy|referrer-policy|x-content-type-options)$/;
 const TIMEOUT_MS = 2_000;
 const otherLanguages = languages.filter(one => one !== preferred(navigator.languages));
@@ -65,7 +65,7 @@ const CACHED_ON_USE = [CONVERTER, ...otherLanguages.flatMap(({ file }) => (file 
 );
 
 const env = browserEnvironment(errorSender(BASE, openPages));
-/** The browser hides the failure of a promise that an event waits for. */
+/** Reports errors explicitly, since browsers swallow rejections of the promises that an event waits for. */
 const report = tolerate(env);
 
 addEventListener('error', event => {
@@ -82,10 +82,10 @@ const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
 const isCached = ({ method, mode, url }: Request): boolean =>
   method === 'GET' && HASHES.has(withoutQuery(url)) && (mode === 'navigate') === (withoutQuery(url) === PAGE);
 
-/** With the hash in its key, a waiting worker does not overwrite the files of the active one. */
+/** The cache key includes the hash, so that a waiting worker does not overwrite the files of the active one. */
 const keyOf = (url: string): string => `${url}?${HASHES.get(url)}`;
 
-/** A copy of a response, if it has the content that was built with this worker. */
+/** Returns a copy of a response if its hash matches this build. */
 async function verified(url: string, response: Response): Promise<Response | undefined> {
   const content = await response.clone().arrayBuffer();
   if (base64(new Uint8Array(await crypto.subtle.digest('SHA-256', content))) !== HASHES.get(url)) return undefined;
@@ -101,13 +101,13 @@ async function cached(url: string): Promise<Response | undefined> {
 /** Caches a response if its content is right and there is room. Returns whether the content is right. */
 async function store(url: string, response: Response): Promise<boolean> {
   const copy = await verified(url, response);
-  // The page deletes the cache when its user logs out.
+  // Do not recreate the cache after a logout has deleted it.
   if (copy && (await caches.has(CACHE)))
     await (await caches.open(CACHE)).put(keyOf(url), copy).catch(e => isStorageFull(e) || Promise.reject(e));
   return copy !== undefined;
 }
 
-/** Asks the node, past the browser's HTTP cache: that may hold a changed file too. */
+/** Fetches a file from the node, bypassing the HTTP cache, which may be poisoned too. */
 async function download(url: string): Promise<Response> {
   const response = await fetch(url, { cache: 'reload' });
   await store(url, response);

@@ -26,7 +26,7 @@ export class Device {
   readonly phase: Signal<Phase> = signal('loading');
   readonly user: Signal<User | undefined> = signal(undefined);
   readonly locked: Signal<boolean> = signal(false);
-  /** Outlives a user, since a newcomer joins before the account exists. */
+  /** The state for sibling nodes. It belongs to the device rather than the user, since a join precedes the account. */
   readonly siblings: Siblings;
   private key: Uint8Array | undefined;
   private given = (_: Uint8Array): void => undefined;
@@ -92,7 +92,7 @@ export class Device {
     });
   }
 
-  /** Another tab may have the key, so that the user enters the passphrase once. */
+  /** Requests the database key from other tabs, so that the user enters the passphrase only once. */
   private askTabs(): Promise<Uint8Array | undefined> {
     this.tabs.broadcast({ ask: true });
     return within(this.env, KEY_ANSWER_MS, new Promise(resolve => (this.given = resolve)));
@@ -104,7 +104,7 @@ export class Device {
     this.db.use(key ? lockedVault(key, this.env.random) : openVault);
   }
 
-  /** Starts the user of the stored account, if there is one. The first screen does not need that part of the script. */
+  /** Starts the session of the stored account, if there is one. Its code is loaded lazily. */
   async start(): Promise<void> {
     const stored = this.store.tables.account.at('me');
     if (!stored.peek()) return;
@@ -135,7 +135,7 @@ export class Device {
     await this.start();
   }
 
-  /** Encrypts everything with a new key; an empty passphrase removes the encryption. */
+  /** Re-encrypts the database with a new key. An empty passphrase removes the protection. */
   async lock(passphrase: string): Promise<void> {
     const key = passphrase ? newVaultKey(this.env.random) : undefined;
     await this.db.seal(
@@ -146,7 +146,7 @@ export class Device {
     this.tabs.broadcast({ vault: key ?? null });
   }
 
-  /** Deletes everything, in all tabs. */
+  /** Deletes all local data, and signs out all tabs. */
   async remove(): Promise<void> {
     if (this.phase.peek() === 'removed') return;
     const silent = this.endPush();

@@ -1,4 +1,4 @@
-/** The engine: everything that the page shows and does, without HTML. */
+/** The entry point of the engine: all state and logic of the web client, without the UI. */
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';

@@ -24,7 +24,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const admin = async () => new (await import('./features/network/admin')).AdminActions(user());
   const answered = signal<Access | undefined>(undefined);
   const newUrl = signal<string | undefined>(undefined);
-  /** Once there is a user, the connection to the node stores the answer. */
+  /** Fetches the node's access mode before sign-in. Afterwards, the connection keeps it up to date. */
   async function fetchAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
     const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', credentials: 'omit' })
@@ -49,7 +49,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
         const present = device.user.value;
         const { asked, roster } = stored.get('current') ?? {};
         const refusal = present?.status.value.problems.find(problem => problem.code === 'not_invited');
-        // Another device of the user may have asked.
+        // Another device of the user may have sent the join request.
         const isOpen = asked !== undefined || (refusal?.waiting && device.store.tables.chat.ids.value.length === 0);
         if (!isOpen) return undefined;
         const state = refusal ? (refusal.waiting ? 'waiting' : 'declined') : roster ? 'approved' : 'waiting';

@@ -90,7 +90,7 @@ export class User {
   readonly contacts: Contacts;
   readonly deletions: Deletions;
   readonly files: Files;
-  /** Undefined until it is loaded, soon after the start. */
+  /** The device list; undefined until its module is loaded, soon after startup. */
   readonly devices: Signal<DeviceList | undefined> = signal(undefined);
   readonly openChat: OpenChat;
   readonly me: ReadonlySignal<Me>;
@@ -99,11 +99,11 @@ export class User {
   readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
   /** For an admin of the network: those who wait for approval. */
   readonly waiting = computed(() => this.session.store.tables.network.get('current')?.roster?.waiting ?? []);
-  /** Whether a chat is in the user's list, and no request. It is reactive. */
+  /** Whether a chat is in the user's main list rather than among the requests. Reactive. */
   readonly isAccepted = (id: ChatId): boolean => this.conversations.listOf(id).value === 'accepted';
-  /** It is reactive. */
+  /** Returns a chat's view model. Reactive. */
   readonly conversationOf = (id: ChatId): Conversation => this.conversations.at(id).value;
-  /** False after a storage error. */
+  /** Whether the local storage works; false after a storage error. */
   readonly stores: Signal<boolean> = signal(true);
 
   private readonly end = new AbortController();
@@ -232,7 +232,9 @@ export class User {
       }));
   }
 
-  /** Only a reload starts the sync again. This tab stays the leader, so the other tabs are told too. */
+  /**
+   * Handles a crash of the sync, which only a reload restarts. This tab stays the leader, so it notifies the others.
+   */
   private syncDied(e: unknown): void {
     this.failed(e);
     if (this.end.signal.aborted) return;
@@ -260,7 +262,7 @@ export class User {
     tabs.broadcast({ ask: true });
     await tabs.lead(end);
     this.leads = true;
-    // The status so far was that of the last leader.
+    // Reset the status, which came from the previous leader tab.
     this.board.change(CONNECTING);
     this.session.background(this.shared().then(shared => shared.lead(end)));
     this.session.background(exchangeKeys(this, end));

@@ -6,12 +6,12 @@ export interface Me {
   readonly address: Address;
   readonly name: string;
   readonly picture?: PictureUrl;
-  /** Set if a passkey gives the recovery words. */
+  /** Set if the recovery words derive from a passkey. */
   readonly passkey?: OwnPasskey;
   readonly locked: boolean;
   /** False while the user should write down recovery words: those that this device has, and an admin's in any case. */
   readonly saved: boolean;
-  /** Why the user should write them down now: others have answered, or the browser may delete its data. */
+  /** Why the user should save the recovery words now: somebody has replied, or the browser may evict its data. */
   readonly copyDue?: 'answered' | 'may_forget';
   /** Set while a lost device is being locked out, and after that or a former member's return until `LostDevice.dismiss`. */
   readonly lockOut?: 'running' | 'done' | 'returned';
@@ -24,23 +24,23 @@ export interface Me {
 export interface OwnPasskey {
   /** The credential id, in base64. */
   readonly id: string;
-  /** Whether the user has typed its words back on this device. */
+  /** Whether the user has confirmed the passkey's recovery words on this device. */
   readonly areWordsSaved: boolean;
 }
 
 /** A passkey, after the user has unlocked it. */
 export interface UnlockedPasskey {
   readonly id: string;
-  /** The result of its PRF. */
+  /** The output of the passkey's WebAuthn PRF extension. */
   readonly secret: Uint8Array;
-  /** Whether it outlives this device, as in the keychain of Apple or Google. */
+  /** Whether the passkey outlives this device, as in the keychain of Apple or Google. */
   readonly isBackedUp: boolean;
 }
 
 /** The recovery words that this device has, and the user has not written down yet. Twelve each, with spaces. */
 export interface UnsavedWords {
   readonly first?: string | undefined;
-  /** After a reset of the encryption key, or for a signing key that has no words. */
+  /** The second set of words, which exists after a reset of the encryption key, or for a signing key without words. */
   readonly second?: string | undefined;
 }
 
@@ -61,19 +61,22 @@ export interface Account {
   /** Sets or removes the picture. It must pass `profilePictureIn`. */
   setPicture(picture: Uint8Array | undefined): Promise<void>;
 
-  /** Checks an archive or a key file, and finds out whose it is. `progress` gets a share from 0 to 1. */
+  /** Validates an archive or a key file, and identifies its owner. `progress` receives a fraction from 0 to 1. */
   checkBackup(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
   /** An archive with the keys, the history and the saved files, encrypted with `passphrase`. */
   createBackup(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
-  /** Six random words. */
+  /** Generates a passphrase of six random words. */
   proposePassphrase(): Promise<string>;
 
   words(): Promise<UnsavedWords>;
-  /** Rejects with `passkey_wrong` unless they are the user's. */
+  /** Derives the recovery words from a passkey. Rejects with `passkey_wrong` unless they are the user's. */
   wordsOfPasskey(passkey: UnlockedPasskey): Promise<string>;
   /** Checks that these are the user's first or second words. Then this device forgets them. */
   confirmWords(words: string): Promise<void>;
-  /** Rejects with `words_no_account` if the node does not know their user, unless `anyway` is set. */
+  /**
+   * Signs in with recovery words. Rejects with `words_no_account` if the node does not know the user, unless `anyway`
+   * is set.
+   */
   startWithWords(words: string, options?: { anyway?: boolean }): Promise<void>;
   /** Imports the encryption key that another device uses now, from the words that it derives from. */
   useWords(words: string): Promise<void>;
@@ -85,8 +88,8 @@ export interface Account {
   unlock(passphrase: string): Promise<void>;
 
   /**
-   * Starts to link another device of the user. For a move that is the page of the node in use, and this page deletes
-   * itself afterwards.
+   * Starts to link another device. In a move, the new device is the current node's web client, and this one deletes its
+   * data afterwards.
    */
   offerDevice(purpose?: 'link' | 'move'): Promise<DeviceOffer>;
   /**
@@ -103,6 +106,6 @@ export interface Copy {
   readonly address: Address;
   /** Whether this browser already has another user's key; `use` then fails with `other_user`. */
   readonly replaces: boolean;
-  /** Takes the account, and merges what an archive holds. A failure changes nothing. */
+  /** Imports the account, and merges an archive's content, atomically. */
   use(progress?: (share: number) => void): Promise<void>;
 }

@@ -1,4 +1,3 @@
-/** The open chat. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Replacement } from '../succession';
 import type { Conversation } from './conversations';
@@ -19,19 +18,22 @@ export interface Chat {
   /** A window of at most 300 messages, oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]>;
   readonly members: ReadonlySignal<readonly Member[]>;
-  /** Of a group; empty if it has none. */
+  /** The group's description; empty if it has none. */
   readonly description: ReadonlySignal<string>;
   readonly features: ChatFeatures;
-  /** The members whose new account the user, as an admin, can put in the place of the old one. */
+  /** The members with a successor account that the user, as an admin, can substitute for the old one. */
   readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /**
-   * Set if nobody can manage the group any more, so that a member has to recreate it. `newAccounts` are those of members
-   * who are out.
+   * Set if the group has no admin left, so that a member has to recreate it. `newAccounts` are the successors of
+   * members who have left the network.
    */
   readonly withoutAdmin: ReadonlySignal<{ readonly newAccounts: readonly Replacement[] } | undefined>;
-  /** What an admin should decide: old links that are not revoked yet, or a former admin whom nobody can shut out. */
+  /**
+   * Open decisions for an admin: dead links that are not revoked yet, or a former admin whose authority nobody can
+   * terminate.
+   */
   readonly housekeeping: ReadonlySignal<{ readonly isOverdue?: boolean; readonly departedSenior?: Person }>;
-  /** `end`: the device and the node have nothing earlier. */
+  /** Whether older messages can be loaded. `end`: neither the device nor the node has any. */
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
   /** Whether the window ends before the newest message. */
   readonly later: ReadonlySignal<boolean>;
@@ -86,9 +88,11 @@ export interface Chat {
   /** Deletes a message of the user that failed, or whose file is still being sent. False if the message stays. */
   discard(message: MessageId): Promise<boolean>;
 
-  /** What the user may do with a message now. It reads signals, so it is reactive. */
+  /** Returns the actions that the user may currently take on a message. Reactive. */
   can(message: Message): { react: boolean; edit: boolean; delete: boolean; forward: boolean };
-  /** Sets the user's reaction; an empty `emoji` takes it back. Like all changes it shows at once, also offline. */
+  /**
+   * Sets the user's reaction; an empty `emoji` removes it. Like all changes it is applied optimistically, even offline.
+   */
   react(message: MessageId, emoji: string): Promise<void>;
   /** Who has reacted to a message, and how. */
   reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
@@ -101,33 +105,38 @@ export interface Chat {
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
   setTimer(seconds: number): Promise<void>;
-  /** The latest change that could not be sent and was taken back, until `dismissRefused`. */
+  /** The latest change that failed and was rolled back, until `dismissRefused`. */
   readonly refused: ReadonlySignal<RefusedChange | undefined>;
   dismissRefused(): void;
 
-  /** Tells the others that the user is typing, and prepares the send. Call it for each keystroke. */
+  /** Sends a typing indicator, and prepares the chat key. Call it on each keystroke. */
   typed(): void;
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this row as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
   /** Notes that some messages of `unseen` were on the screen. */
   markSeen(messages: readonly MessageId[]): void;
-  /** Asks whether a second node has a sent message of the user. If so, its `delivery` says it. Never fails. */
+  /** Checks whether a sent message is replicated to a second node, and updates its `delivery`. Never rejects. */
   checkCopies(message: MessageId): Promise<Copies>;
-  /** Asks who in a group has read how far. Before that, the readers in a `delivery` are only some. Never fails. */
+  /** Fetches all read positions of a group. Until then, the readers in a `delivery` are incomplete. Never rejects. */
   askReaders(): Promise<void>;
 }
 
-/** A message is `missing` if the node does not have it: it has expired, or was lost with the node that took it. */
+/**
+ * The result of a replication check. `missing`: the message has expired, or was lost with the node that accepted it.
+ */
 export type Copies = 'replicated' | 'missing' | 'unknown';
 
 /**
- * `unreadable`: it is on this device, but cannot be shown. `gone`: the node does not have it either. `further_back`: it
- * was not among the messages that one call fetches; another call continues.
+ * The result of jumping to a quoted message. `unreadable`: it is stored, but cannot be shown. `gone`: the node does not
+ * have it either. `further_back`: it was not reached yet, and another call continues.
  */
 export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 
-/** `delete` is that of an admin; the user's own messages show their failed changes in `delivery`. */
+/**
+ * A change that was rolled back. `delete` means an admin's; failed changes of the user's own messages appear in
+ * `delivery`.
+ */
 export interface RefusedChange {
   readonly change: 'reaction' | 'timer' | 'delete' | keyof ResponseNames;
   readonly problem: Problem;

@@ -2,7 +2,9 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Period, Time } from './values';
 
-/** `local`: everybody on the node's machine. `private`: the people of its network. `open`: everybody. */
+/**
+ * Who may use the node. `local`: everybody on its machine. `private`: the members of its network. `open`: everybody.
+ */
 export type Access = 'local' | 'private' | 'open';
 
 export interface Connection {
@@ -13,9 +15,12 @@ export interface Connection {
   readonly catchingUp: boolean;
   /** For how many days the node says that it keeps messages; absent if for ever, or if it has not answered yet. */
   readonly messageDays?: number;
-  /** `exposed`: plain HTTP from another machine, where others in the network can take the key. */
+  /**
+   * How the client was loaded. `exposed`: by plain HTTP from another machine, where an on-path attacker can steal the
+   * keys.
+   */
   readonly origin: 'this_machine' | 'https' | 'exposed';
-  /** Set while the page uses another node than its own, or is at a former URL of its own. */
+  /** Set after a failover, or if the client was loaded from a former URL of its home node. */
   readonly elsewhere?: Elsewhere | undefined;
 }
 
@@ -23,9 +28,12 @@ export interface Elsewhere {
   /** The base URLs of the node in use, and of the one that has served the page. */
   readonly url: string;
   readonly home: string;
-  /** Only then is the user urged to move. A mere outage could be the work of the node that would get the user's keys. */
+  /**
+   * Whether the home node was removed from the network. A mere outage does not prompt a move, since the node that would
+   * receive the user's keys could have caused it.
+   */
   readonly isHomeRemoved: boolean;
-  /** Whether `url` is the new address of the page's own node. Then the user is asked to move too. */
+  /** Whether `url` is the home node's new URL. That also prompts the user to move. */
   readonly isNewUrl: boolean;
   /** Set if `parley web` serves the page. Then no move is offered. */
   readonly isSelfHosted?: boolean;
@@ -33,7 +41,7 @@ export interface Elsewhere {
 
 /** The device fetches all messages of the accepted chats in the background. */
 export interface Backfill {
-  /** Undefined if nothing is left to fetch. */
+  /** The progress of the backfill; undefined if it is complete. */
   readonly fetching: ReadonlySignal<Fetching | undefined>;
   /** The newest period whose messages had expired before this device could fetch them, until `dismissMissing`. */
   readonly missing: ReadonlySignal<Period | undefined>;
@@ -41,9 +49,9 @@ export interface Backfill {
 }
 
 export interface Fetching {
-  /** In chats. */
+  /** The number of chats that are complete, out of `of`. */
   readonly done: number;
   readonly of: number;
-  /** All messages after this time are here. */
+  /** All messages after this time are stored on this device. */
   readonly reached: Time;
 }

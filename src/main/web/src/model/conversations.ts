@@ -13,7 +13,7 @@ export interface Conversation {
   readonly peer?: Person;
   /** The title of a group or channel, sanitized like a name. */
   readonly title: string;
-  /** Of a group or channel that is no request. */
+  /** The picture of a group or channel. It is hidden for a chat request. */
   readonly picture?: PictureUrl;
   /** The others who are typing; absent if nobody is. */
   readonly typing?: readonly Person[];
@@ -23,20 +23,20 @@ export interface Conversation {
   readonly listed?: true;
   /** The user has a new account, which no admin of this group has added yet. */
   readonly awaitsAdmin?: true;
-  /** The server has lost that the user joined this group. Messages wait until it knows that again. */
+  /** The node has lost the user's join of this group. Outgoing messages wait until the join is restored. */
   readonly joinLost?: true;
   /** Set in a dialog until the user has accepted the peer's new account. */
   readonly newAccount?: NewAccount;
-  /** Set in a dialog of a replaced account: the dialog that shows it, and in which the user writes now. */
+  /** For a dialog with a replaced account: the dialog that continues and displays it. */
   readonly continuedIn?: ChatId;
   /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
   readonly returning?: Person;
   readonly last?: Line;
   readonly time: Time;
   readonly unread: number;
-  /** There are more than `unread`. */
+  /** Whether the true unread count exceeds `unread`. */
   readonly unreadCapped: boolean;
-  /** The user has marked it as unread, and has not opened it since. */
+  /** Whether the user has marked the chat as unread, and has not opened it since. */
   readonly markedUnread?: boolean;
   /** An unread message mentions the user. */
   readonly mentioned: boolean;
@@ -47,40 +47,40 @@ export interface Conversation {
   readonly encryption: Encryption;
   readonly pinned: boolean;
   readonly archived: boolean;
-  /** Turns false by itself at `mutedUntil`. */
+  /** Whether the chat is muted. Becomes false automatically at `mutedUntil`. */
   readonly muted: boolean;
-  /** Set while it is muted; `Infinity` for always. */
+  /** When the mute ends; `Infinity` for never. Absent unless the chat is muted. */
   readonly mutedUntil?: Time;
   readonly draft: string;
   readonly draftMentions?: readonly DraftMention[];
 }
 
-/** A conversation's last message, shortened for the list. In a group without one to show, how the user joined. */
+/** The preview of a chat's last message. In a group without one, it says how the user joined. */
 export interface Line {
   readonly author: Person;
   readonly own: boolean;
   readonly content: Content;
   readonly time: Time;
-  /** Set only for the user's own message. */
+  /** The delivery state; set only for the user's own message. */
   readonly delivery?: Delivery;
 }
 
 export type Encryption =
   /** In a group, `without` are the members who have no key, and cannot read it yet. */
   | { readonly state: 'encrypted'; readonly without: readonly Person[] }
-  /** Not known before the node has answered for the first time. */
+  /** The encryption state is unknown until the node's first response. */
   | { readonly state: 'unknown' }
   /** The other user of a dialog has no key. Messages wait until there is one. */
   | { readonly state: 'no_key' };
 
-/** What an exported page says, in the user's language. */
+/** The translated strings for an HTML export. */
 export type ExportWords = Readonly<
   Record<'title' | 'locale' | 'unknown' | 'edited' | 'forwarded' | 'deleted' | 'reply', string>
 >;
 
 /** Organizes the list of conversations, on all of the user's devices. */
 export interface Chats {
-  /** The texts of a chat on this device, without those that disappear. */
+  /** Exports a chat's locally stored texts as HTML, without disappearing messages. */
   exportPage(chat: ChatId, words: ExportWords): Promise<Blob>;
   exportJson(chat: ChatId): Promise<Blob>;
   /** Pinning also takes a chat out of the archive. */
@@ -91,13 +91,18 @@ export interface Chats {
   mute(chat: ChatId, until: Time): void;
   /** Marks all messages as read. */
   markRead(chat: ChatId): void;
-  /** Marks a chat on all the user's devices, until it is opened or marked as read. Others are not told. */
+  /**
+   * Marks a chat as unread on all the user's devices, until it is opened or marked as read. Others are not notified.
+   */
   markUnread(chat: ChatId): void;
   /** Hides a chat from the lists and the search at once. A new message brings it back, without the older ones. */
   delete(chat: ChatId): Deletion;
 }
 
-/** Call exactly one of the two. If the page closes before that, the deletion is completed at a later start. */
+/**
+ * A pending chat deletion. Call exactly one of its methods. If the tab closes first, a later start completes the
+ * deletion.
+ */
 export interface Deletion {
   undo(): void;
   /** Erases the chat's messages and files from this device, and then from the user's others. */

@@ -8,40 +8,42 @@ export interface OwnDevice {
   readonly id: string;
   readonly name: string;
   readonly added: Time;
-  /** Up to a day before it was last connected. */
+  /** When the device was last connected; up to a day too early. */
   readonly seen: Time;
   readonly isThis: boolean;
-  /** It has logged in after this device, and the user has not dismissed that here. */
+  /** Whether the device logged in after this one, and the user has not dismissed the notice here. */
   readonly isNew: boolean;
 }
 
 export interface Devices {
-  /** This device first, then the one that was seen last. Empty for a moment after the start. */
+  /** The user's devices: this one first, then the most recently seen. Briefly empty at startup. */
   readonly all: ReadonlySignal<readonly OwnDevice[]>;
   /** Renames this device. */
   rename(name: string): Promise<void>;
   /** Takes another device off the list until it connects again. This locks nobody out. */
   forget(id: string): Promise<void>;
-  /** Ends `isNew`. */
+  /** Dismisses the notice about a new device. */
   dismiss(id: string): Promise<void>;
   readonly transfers: ReadonlySignal<readonly HistoryTransfer[]>;
   /** Stops a transfer if it still runs, and takes it off the list. */
   endTransfer(id: string): Promise<void>;
-  /** It stays after the page has deleted itself. */
+  /** The account's move to another node. It stays set after this client has deleted its data. */
   readonly move: ReadonlySignal<Move | undefined>;
 }
 
-/** The account on its way to the page of another node. */
+/** A move of the account to the web client of another node. */
 export interface Move {
-  /** Of its transfer. */
+  /** The id of the move's history transfer. */
   readonly id: string;
-  /** The base URL of that node. */
+  /** The base URL of the destination node. */
   readonly to: string;
-  /** `words` and `unsent`: only this page has recovery words or messages. `ready`: it can be deleted. */
+  /**
+   * `words` and `unsent`: only this client has the recovery words or some messages. `ready`: its data can be deleted.
+   */
   readonly step: 'copying' | 'words' | 'unsent' | 'ready';
 }
 
-/** `no_space`: the node has no room for it. `expired`: it made no progress for a week. */
+/** How a history transfer has ended. `no_space`: the node is out of space. `expired`: no progress for a week. */
 export type TransferOutcome = 'done' | 'stopped' | 'no_space' | 'damaged' | 'expired';
 
 /** The history on its way to a device that was just linked. */
@@ -49,9 +51,9 @@ export interface HistoryTransfer {
   readonly id: string;
   /** Which of the two devices this one is. */
   readonly role: 'old' | 'new';
-  /** From 0 to 1. */
+  /** The progress, from 0 to 1. */
   readonly share: number;
-  /** Absent while it runs. */
+  /** Absent while the transfer is running. */
   readonly outcome?: TransferOutcome | undefined;
 }
 
@@ -66,11 +68,11 @@ export type OfferState =
 
 export interface DeviceOffer {
   readonly code: string;
-  /** For a QR code; absent where a phone could not open it. */
+  /** The link for a QR code; absent if a phone could not open it. */
   readonly link?: string;
   readonly expires: Time;
   readonly state: ReadonlySignal<OfferState>;
-  /** Why the node could not be asked for new devices just now. The code stays valid. */
+  /** Why the latest poll for a new device has failed. The code stays valid. */
   readonly problem: ReadonlySignal<Problem | null>;
   confirm(): Promise<void>;
   cancel(): void;

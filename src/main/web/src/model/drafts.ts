@@ -4,17 +4,17 @@ import type { NewFile } from './files';
 import type { Address, MessageId } from './values';
 
 export interface Draft {
-  /** May be empty if there is a file. */
+  /** The text, which may be empty if there is an attachment. */
   readonly text: string;
   readonly markdown?: boolean;
   readonly mentions?: readonly DraftMention[];
-  /** At most 32. */
+  /** The attachments, at most 32. */
   readonly files?: readonly NewFile[];
   readonly replyTo?: MessageId;
   readonly extensions?: Extensions;
 }
 
-/** In UTF-16 indexes of the draft's text; `@all` has no address. */
+/** A mention, as a UTF-16 range of the draft's text. `@all` has no address. */
 export interface DraftMention {
   readonly start: number;
   readonly end: number;

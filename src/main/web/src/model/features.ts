@@ -1,16 +1,16 @@
-/** What the model has for the features in the registry. It names none of them. */
+/** The model's extension points for the features in the registry. It depends on none of them. */
 import type { Address } from './values';
 
 /** The encoded items of a message that the core does not interpret, in base64. Features decode them. */
 export type Extensions = string;
 
-/** What a response says. The feature that owns the kind defines the other fields. */
+/** The content of a response, such as a vote. The feature that owns the kind defines the other fields. */
 export interface Answer {
-  /** 0 to 255. */
+  /** The kind of response, from 0 to 255. */
   readonly kind: number;
   /** Up to 16 bytes in hex, such as a date. A user has one response for each kind and sub-key. */
   readonly subKey: string;
-  /** In hex. */
+  /** The feature-specific payload, in hex. */
   readonly payload: string;
 }
 

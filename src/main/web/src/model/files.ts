@@ -5,11 +5,11 @@ import type { ChatId, MessageId, Time } from './values';
 
 /** A file attached to a message. */
 export interface Attachment {
-  /** Without paths, and without characters that could hide or reverse text. May be empty. */
+  /** The file name, without paths and characters that could hide or reverse text. May be empty. */
   readonly name: string;
-  /** In bytes. */
+  /** The file size in bytes. */
   readonly size: number;
-  /** Of a picture or a video; 0 for other files. Like the following fields, it is only the author's claim. */
+  /** The pixel size of a picture or video; 0 for other files. Like the following fields, it is unverified. */
   readonly width: number;
   readonly height: number;
   /** The duration of a video or a sound, 1 if it is unknown; 0 for other files. */
@@ -22,40 +22,43 @@ export interface Attachment {
 
 export interface NewFile extends Omit<Attachment, 'size' | 'thumbnail'> {
   readonly blob: Blob;
-  /** It is left out if it has more than `MAX_THUMBNAIL_BYTES`. */
+  /** The thumbnail, which is dropped if it exceeds `MAX_THUMBNAIL_BYTES`. */
   readonly thumbnail?: Blob | undefined;
 }
 
 /**
- * What a file is by its bytes. A file of the kind `other` must only be saved: if opened, it would run with this page's
+ * A file's sniffed format. A file of the kind `other` must only be saved: if opened, it would run with the client's
  * origin.
  */
 export interface Format {
   readonly kind: 'picture' | 'playable' | 'other';
   /** A MIME type. */
   readonly type: string;
-  /** Of a picture. */
+  /** The pixel size; set only for a picture. */
   readonly width?: number;
   readonly height?: number;
 }
 
 export type FileState =
-  /** It is not loaded. `stored`: all of it is on this device, so loading needs no connection. */
+  /** The file is not in memory. `stored`: it is complete on this device, so loading works offline. */
   | { readonly state: 'absent'; readonly stored: boolean }
-  /** In bytes. `arriving`: the node does not have the next piece yet. */
+  /** The download progress in bytes. `arriving`: the node does not have the next piece yet. */
   | { readonly state: 'loading' | 'arriving'; readonly done: number; readonly of: number }
   | { readonly state: 'here'; readonly file: Blob; readonly format: Format }
-  /** `gone`: the nodes no longer keep it. `no_space`: the browser's storage is full. */
+  /** Loading has failed. `gone`: the nodes no longer store the file. `no_space`: the browser's storage is full. */
   | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' };
 
 /** One file of a message. */
 export interface ChatFile {
   readonly state: ReadonlySignal<FileState>;
-  /** Loads the whole file, without the pieces that the device has. It also retries after a failure. */
+  /** Loads the whole file, downloading only the missing pieces. Also retries after a failure. */
   load(): void;
   /** Stops loading. The state is `absent` again. */
   cancel(): void;
-  /** Fetches only the first piece. Show a picture only by the format in `state`, which has seen all of it. */
+  /**
+   * Sniffs the format from the first piece. To display a picture, use the format in `state`, which covers the whole
+   * file.
+   */
   format(): Promise<Format>;
   /** The bytes from `from` to before `to`, or to the end. Fetches only their pieces. Rejects with a `Refusal`. */
   read(from: number, to: number): Promise<Uint8Array>;
@@ -87,7 +90,7 @@ export interface SentFiles {
   readonly chat: Conversation;
   readonly time: Time;
   readonly files: readonly Attachment[];
-  /** In bytes, with the thumbnails. */
+  /** The total size in bytes, including thumbnails. */
   readonly size: number;
   /** Deletes the message for everybody, which frees that much of the quota. */
   delete(): Promise<void>;

@@ -10,11 +10,13 @@ export interface Member {
   /** An admin's rank: 1 for the most senior one, who can remove all others. */
   readonly rank?: number;
   readonly since: Time;
-  /** For somebody who came by a link, its maker. Who has joined a listed group has added themselves. */
+  /**
+   * Who has added the member, or has created the invite link. Members who joined a listed group have added themselves.
+   */
   readonly addedBy: Person;
   /** An admin has removed this member, who is back without a later add or a newer link. */
   readonly hasReturned?: boolean;
-  /** What the user may do with this member now. */
+  /** The actions that the user may currently take on this member. */
   readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };
 }
 
@@ -31,19 +33,19 @@ export interface Groups {
   /** Clears `Member.hasReturned` on this device. */
   keep(chat: ChatId, members: readonly Address[]): Promise<void>;
   rename(chat: ChatId, title: string): Promise<void>;
-  /** At most 500 bytes; an empty one removes it. It is not encrypted. */
+  /** Sets a group's description, which is not encrypted. At most 500 bytes; an empty text removes it. */
   setDescription(chat: ChatId, text: string): Promise<void>;
   /** Decides whether new members see the messages that were written while this was on. */
   setHistory(chat: ChatId, isOn: boolean): Promise<void>;
-  /** As `Account.setPicture`. */
+  /** Sets or removes a group's picture, which must pass `profilePictureIn`. */
   setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
   leave(chat: ChatId): Promise<void>;
   /**
-   * Creates a new group, and announces it in the old one. It has the same members, except `without` and those who are out
-   * of the network, and `also`.
+   * Creates a new group, and announces it in the old one. Its members are the old ones plus `also`, minus `without` and
+   * those who have left the network.
    */
   recreate(chat: ChatId, without: readonly Address[], also?: readonly Address[]): Promise<ChatId>;
-  /** Revokes what `Chat.housekeeping` calls overdue. */
+  /** Revokes the dead links and departed admins that `Chat.housekeeping` reports as overdue. */
   revokeOverdue(chat: ChatId): Promise<void>;
   /** Declines to replace a group whose most senior admin has left. */
   trustSenior(chat: ChatId): Promise<void>;
@@ -52,7 +54,7 @@ export interface Groups {
 export interface Undo {
   readonly back: readonly Person[];
   readonly gone: readonly Person[];
-  /** Everybody else whom the admin has let in. An op's date proves nothing, so the user decides about them. */
+  /** The other members whom the admin has added. An op's timestamp can be forged, so the user decides about them. */
   readonly staying: readonly Person[];
   /** @param alsoRemoved some of `staying` */
   apply(alsoRemoved?: readonly Address[]): Promise<void>;

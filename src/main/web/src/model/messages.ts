@@ -12,24 +12,24 @@ export interface Message {
   readonly time: Time;
   readonly content: Content;
   readonly encrypted: boolean;
-  /** Set only for the user's own messages. */
+  /** The delivery state; set only for the user's own messages. */
   readonly delivery?: Delivery;
-  /** It arrived after this device had shown its part of the conversation without it. */
+  /** Whether the message arrived after this device had shown that part of the chat without it. */
   readonly late?: true;
-  /** When it was last edited. */
+  /** When the message was last edited. */
   readonly edited?: Time;
-  /** At most 20, the most used first. */
+  /** The reactions per emoji: at most 20, most used first. */
   readonly reactions?: readonly Reaction[];
-  /** The responses that count, oldest first. Absent unless its feature takes responses. */
+  /** The valid responses, such as votes, oldest first. Absent unless the message's feature accepts responses. */
   readonly responses?: readonly CountedResponse[];
-  /** When it is erased from this device. */
+  /** When the message's timer expires. */
   readonly disappears?: Time;
 }
 
 export interface Reaction {
   readonly emoji: string;
   readonly count: number;
-  /** The user is among those who chose it. */
+  /** Whether the user has reacted with this emoji. */
   readonly own: boolean;
 }
 
@@ -39,7 +39,7 @@ export interface Mention {
   readonly end: number;
   /** Absent for `@all`. */
   readonly person?: Person;
-  /** It names the user, or everybody. */
+  /** Whether the mention is of the user, or `@all`. */
   readonly me: boolean;
 }
 
@@ -62,7 +62,7 @@ export type Content =
   | { readonly type: 'missing' }
   /** Messages of this period had expired before this device could fetch them, if there were any. */
   | ({ readonly type: 'expired' } & Period)
-  /** It is undecrypted. `waiting`: another member's device may still give its key. */
+  /** An undecryptable message. `waiting`: another member's device may still grant its key. */
   | { readonly type: 'closed'; readonly reason: 'waiting' | 'unavailable' | 'newer_version' | 'damaged' }
   /** The author has decided whether new members see earlier messages. */
   | { readonly type: 'history'; readonly isOn: boolean }
@@ -71,9 +71,9 @@ export type Content =
   /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
   /**
-   * A membership change. `whom` is absent if it concerns the author. `joined`: the author came by a link, and `whom` is
-   * its maker; it is absent in a listed group. `gained_access` and `lost_access`: the author has become a reader, or is
-   * none any more, without an add or a removal by a person.
+   * A membership change. `whom` is absent if it concerns the author. `joined`: the author used an invite link that
+   * `whom` created, or joined a listed group. `gained_access` and `lost_access`: the author's read access has changed
+   * without an add or removal by a person.
    */
   | {
       readonly type: 'member';
@@ -103,7 +103,7 @@ export interface Quote {
   readonly id: MessageId;
   /** Absent if this device does not have the message, or if it is `unavailable`. */
   readonly author?: Person;
-  /** It was deleted, has disappeared or cannot be read, so there is nothing to fetch. */
+  /** Whether the quoted message is deleted, expired or undecryptable, so that there is nothing to fetch. */
   readonly unavailable?: true;
   readonly text: string;
   readonly files?: readonly Attachment[];
@@ -111,18 +111,17 @@ export interface Quote {
 
 export type Delivery =
   /**
-   * In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer.
-   * `uploaded` is the part of its files that was sent before the connection broke, from 0 to 1. With `reader`, it
-   * waits until that person has a key.
+   * The message is in the outbox. It waits for a connection if `offline`, or for `reader` to publish a key, or else
+   * just for its turn. `uploaded` is the fraction of its files sent before the connection broke.
    */
   | { readonly state: 'waiting'; readonly offline: boolean; readonly uploaded?: number; readonly reader?: Person }
-  /** This many bytes of its files have been sent. */
+  /** The upload progress of the message's files, in bytes. */
   | { readonly state: 'sending'; readonly done: number; readonly of: number }
   | { readonly state: 'sent' }
-  /** It was sent, but the server has lost it and does not take it back yet. The device keeps trying. */
+  /** The node has lost the sent message, and has not accepted its re-upload yet. The device keeps retrying. */
   | { readonly state: 'lost' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
-  /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
+  /** The message was read. `time` is when the last reader read it, known only while they have read nothing newer. */
   | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
   /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
   | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };

@@ -29,13 +29,13 @@ export interface Parley {
   readonly access: ReadonlySignal<Access | undefined>;
   /** For a visitor without an account: the node's new base URL, if the page is at a former one. */
   readonly newUrl: ReadonlySignal<string | undefined>;
-  /** Set at a private node, once the user is in its network. It is kept on the device. */
+  /** The private network that the user is a member of. Cached on the device. */
   readonly network: ReadonlySignal<Network | undefined>;
-  /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
+  /** The chat list without archived chats: pinned ones in pinning order, then the others by latest activity. */
   readonly conversations: ReadonlySignal<readonly Conversation[]>;
   /** True after signing in, until the server's list of chats has arrived. An empty list means nothing then. */
   readonly isLoadingChats: ReadonlySignal<boolean>;
-  /** Latest activity first. */
+  /** The archived chats, by latest activity. */
   readonly archived: ReadonlySignal<readonly Conversation[]>;
   /** Conversations that strangers began and the user has neither accepted nor blocked. They cause no notifications. */
   readonly requests: ReadonlySignal<readonly Conversation[]>;
@@ -76,12 +76,12 @@ export interface Parley {
   open(chat: ChatId): Promise<void>;
   close(): void;
   /**
-   * Searches names, titles and messages on this device; with a filter, only messages. The answer is `found`. An empty
+   * Searches names, titles and messages locally; with a filter, only messages. The result appears in `found`. An empty
    * text without a filter ends the search.
    */
   search(text: string, filter?: SearchFilter): void;
   change(settings: Partial<Settings>): void;
-  /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
+  /** Enables or disables Web Push, for notifications while no tab is open. */
   setPush(on: boolean): Promise<void>;
   /**
    * Calls `listener` for each incoming live message, only in the tab that should announce it. Not for
@@ -99,7 +99,7 @@ export interface Parley {
   diagnostics(): Diagnostics;
 }
 
-/** Only codes and numbers: no texts, names, keys or addresses. */
+/** The engine's state for a bug report. It has only codes and numbers: no texts, names, keys or addresses. */
 export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | 'origin'> {
   /** The node's version, once it has answered. */
   readonly version?: string;

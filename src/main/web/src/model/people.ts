@@ -9,25 +9,25 @@ export interface Person {
    * a word of the page (such as "You"), an address or a tag, or if the person is blocked.
    */
   readonly name: string;
-  /** Set if `name` is the user's own name for the person: the name that the person has chosen, which may be empty. */
+  /** The person's own profile name, which may be empty. Set only if `name` is a nickname that the user has given. */
   readonly profileName?: string;
-  /** It is the user. The dialog with this person is the Note to self. */
+  /** Whether this person is the user. The dialog with oneself is the Note to self. */
   readonly isMe?: true;
   /**
    * Four or more decimal digits that derive from the address, to be shown beside the name. All people whose names look
    * alike have one, and their tags differ.
    */
   readonly tag?: string;
-  /** Absent for strangers and blocked people. */
+  /** The profile picture; absent for strangers and blocked people. */
   readonly picture?: PictureUrl;
-  /** It says that it is a program. */
+  /** Whether the account declares itself a bot. */
   readonly bot?: true;
   /** When the user has compared the safety number. */
   readonly verified?: Time;
   readonly blocked?: true;
-  /** Not in the private network. It is checked for the open dialog, and by `Colleagues.checkDepartures`. */
+  /** Whether the person is not a member of the private network. */
   readonly outside?: true;
-  /** The person has lost this account. It is never verified. */
+  /** Whether this is a lost account that was replaced. Such an account is never shown as verified. */
   readonly replaced?: true;
 }
 
@@ -43,7 +43,7 @@ export interface People {
   /** Hides this person's messages, and moves groups to which the person adds the user to `hidden`. */
   block(address: Address): Promise<void>;
   unblock(address: Address): Promise<void>;
-  /** 12 groups of 5 digits, the same on both sides. */
+  /** The safety number for verifying a person: 12 groups of 5 digits, the same on both sides. */
   safetyNumber(address: Address): string;
   /** Gives a person a name that only the user sees; an empty one removes it. */
   setNickname(address: Address, name: string): Promise<void>;

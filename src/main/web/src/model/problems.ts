@@ -2,7 +2,7 @@
 import type { Person } from './people';
 import type { Address, ChatId, Time } from './values';
 
-/** Why a link does not let the user in. */
+/** Why an invite link cannot be used. */
 export type LinkEnd =
   'expired' | 'used_up' | 'revoked' | 'inviter_left' | 'removed' | 'group_full' | 'members_only' | 'too_many_waiting';
 
@@ -15,7 +15,7 @@ export class Refusal extends Error {
 }
 
 export type Problem =
-  /** A defect of the page. It has been reported. */
+  /** A bug in the client, which has been reported. */
   | { readonly code: 'unexpected' }
   /** The device's clock is off by `ms`; positive if it is slow. */
   | { readonly code: 'clock'; readonly ms: number }
@@ -33,7 +33,7 @@ export type Problem =
         | 'group_busy'
         | 'group_frozen';
     }
-  /** The browser has no room for more. The engine goes on by itself when it has. */
+  /** The browser's storage is full. The engine resumes automatically once there is space. */
   | { readonly code: 'storage_full' }
   /** The other user of the dialog is out of the network. */
   | { readonly code: 'no_reader' }
@@ -54,8 +54,10 @@ export type Problem =
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
-  /** `limit` is in bytes. `names` are those of the files, if they are known. */
-  /** `isVideo`: the page has tried to make a video among them smaller. */
+  /**
+   * A file exceeds `limit` bytes. `names` lists the files, if known. `isVideo`: the client has tried to compress a
+   * video among them.
+   */
   | {
       readonly code: 'file_too_large';
       readonly limit: number;
@@ -79,7 +81,7 @@ export type Problem =
   | { readonly code: 'word_differs'; readonly position: number }
   | { readonly code: 'word_count'; readonly count: number }
   | { readonly code: 'words_checksum' | 'words_no_account' | 'words_replaced' }
-  /** `passkey_wrong`: it does not give the words of the account that is open. */
+  /** A passkey cannot be used. `passkey_wrong`: it does not belong to the signed-in account. */
   | { readonly code: 'passkey_no_account' | 'passkey_replaced' | 'passkey_wrong' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
   /**
@@ -93,7 +95,7 @@ export type Problem =
   | { readonly code: 'other_secret' }
   /** The link is damaged, the node does not know it, or the node's answer does not match it. */
   | { readonly code: 'link_invalid' }
-  /** `ask` is the link's maker. */
+  /** The invite link is no longer valid. `ask` is its creator. */
   | { readonly code: 'link_ended'; readonly reason: LinkEnd; readonly ask?: Person }
   /** The link is for a node, not for a person. */
   | { readonly code: 'link_for_node' }
@@ -121,7 +123,7 @@ export type Problem =
   | { readonly code: 'node_removed' }
   /** The node is not of the private network that this device has joined. */
   | { readonly code: 'other_network' }
-  /** The action would keep `count` joins for good: ask, and call again with `confirmed`. */
+  /** The action would make `count` joins permanent. Ask the user, and call again with `confirmed`. */
   | { readonly code: 'many_joins'; readonly count: number }
   /** The user stores more than `limit` bytes on the nodes, so large messages are refused. */
   | { readonly code: 'quota_exceeded'; readonly limit: number }

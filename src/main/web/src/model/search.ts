@@ -20,7 +20,7 @@ export interface Found {
   readonly conversations: readonly Conversation[];
   /** Matching contacts whose dialog is not among `conversations`. */
   readonly people: readonly Person[];
-  /** The newest first. */
+  /** The matching messages, newest first. */
   readonly messages: readonly { readonly chat: Conversation; readonly message: Message }[];
   /** There are older matches than `messages`. */
   readonly capped?: boolean;

@@ -15,12 +15,12 @@ export interface Settings {
   readonly tellReads: boolean;
   /** Whether the page has offered to turn on notifications. */
   readonly notificationsOffered: boolean;
-  /** The reminder to save the recovery words is put off until then. */
+  /** The time until which the reminder to save the recovery words is snoozed. */
   readonly remindAfter: Time;
   /** The emoji that the user has picked last, the latest first and without skin tones. */
   readonly recentEmoji: readonly string[];
-  /** Of emoji: 1 to 5 from light to dark, or 0 for none. */
+  /** The skin tone of emoji: 1 to 5 from light to dark, or 0 for none. */
   readonly skinTone: number;
-  /** How many bytes of files the device keeps. Within that, it fetches pictures and voice messages by itself. */
+  /** The local storage budget for files, in bytes. Pictures and voice messages are prefetched within it. */
   readonly fileBudget: number;
 }

@@ -1,9 +1,9 @@
 /** Identifiers and other basic values. */
 
-/** `0x` and 40 lowercase hex digits. */
+/** A user's id: `0x` and 40 lowercase hex digits. */
 export type Address = string;
 
-/** 64 lowercase hex digits. */
+/** A chat's id: 64 lowercase hex digits. */
 export type ChatId = string;
 
 /** 64 lowercase hex digits. The id does not change when the message is sent. */

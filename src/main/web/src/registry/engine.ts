@@ -1,4 +1,4 @@
-/** The features' parts of the engine. They are loaded once there is an account. */
+/** Registers the features' engine components, which are loaded once there is an account. */
 import type { BackgroundJob, ChatContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';

@@ -1,4 +1,4 @@
-/** The features' message formats. The first screen and the service worker include all that this module imports. */
+/** Registers the features' message formats. All imports end up in the initial bundle and the service worker. */
 import { pollFormat } from '../engine/features/polls/format';
 import type { TextFormat } from '../engine/protocol/format';
 

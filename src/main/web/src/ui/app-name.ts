@@ -7,15 +7,15 @@ import { isIphone } from './notifications/install';
 /** The name of the network that a newcomer is invited to. */
 export const invitedTo = signal<string | undefined>(undefined);
 
-/** What stands before the name in the tab's title. */
+/** The prefix of the tab's title. */
 export const titlePrefix = signal('');
 
 export const appName = ({ network }: Parley): string => network.value?.name || invitedTo.value || 'Parley';
 
 /**
- * Call it when the address is as an installed app should open it. An iPhone's manifest has no `start_url`, so that the
- * app opens an invite link too, and no name, so that the title counts. The HTML names no manifest, because Safari may
- * keep the first one that it sees.
+ * Links the web app manifest, and keeps the app's name current. Call it once the URL is the one that an installed app
+ * should open. The iPhone manifest omits `start_url` and the name, so that the current URL and title are used. The HTML
+ * links no manifest, because Safari may keep the first that it sees.
  */
 export function followAppName(parley: Parley): void {
   const manifest = Object.assign(document.createElement('link'), { rel: 'manifest' });
@@ -28,7 +28,7 @@ export function followAppName(parley: Parley): void {
     document.title = titlePrefix.value + appName(parley);
   });
   effect(() => {
-    // The server tells strangers no name, so the service worker puts it into the manifest.
+    // The node does not reveal the network's name to strangers, so the service worker injects it into the manifest.
     const name = parley.network.value?.name;
     if (name) enableOfflineCache();
     const query = name && hasWorker.value ? `?${new URLSearchParams({ name })}` : '';

@@ -28,7 +28,7 @@ const arriving = computed(() => (route.value.at === 'arriving' ? route.value.lin
 
 function App({ parley }: { parley: Parley }): JSX.Element | null {
   const link = arriving.value;
-  // The user may have logged in here already, without the history.
+  // An account move is accepted even after sign-in, since the user may still need the history.
   if (link && ['welcome', 'ready'].includes(parley.phase.value))
     return (
       <WelcomeFrame>
@@ -93,7 +93,7 @@ function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Eleme
   );
 }
 
-/** Says that the page could not start. */
+/** Renders the error screen for a failed startup. */
 export function showFailure(root: HTMLElement, isOutdated: boolean): void {
   void setLanguage(preferred(navigator.languages));
   render(
@@ -106,7 +106,7 @@ export function showFailure(root: HTMLElement, isOutdated: boolean): void {
   );
 }
 
-/** Shows the page for this engine, in its user's language and colours. */
+/** Renders the app for an engine, in the user's language and theme. */
 export function show(parley: Parley, root: HTMLElement): void {
   effect(() => {
     const { language } = parley.settings.value;

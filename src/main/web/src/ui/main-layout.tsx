@@ -31,7 +31,7 @@ const Settings = lazy(async () => (await import('./settings/settings')).Settings
 const Operator = lazy(async () => (await import('./operator')).Operator);
 const ShortcutHelp = lazy(async () => (await import('./shortcut-help')).ShortcutHelp);
 
-/** The page of a user who has an account. */
+/** The root layout for a signed-in user. */
 export function MainLayout(): JSX.Element {
   const parley = useParley();
   const open = 'chat' in route.value ? route.value.chat : undefined;
@@ -60,7 +60,7 @@ function OpenedLink(): JSX.Element | null {
   const link = openedLink(parley);
   if (!link || isCreatingAccount.value) return null;
   const isAfterSignIn = link.code === codeBeforeAccount.value;
-  // Only the list tells whether the user is where the link leads already.
+  // Wait for the chat list, which shows whether the user has already joined the link's destination.
   if (isAfterSignIn && parley.isLoadingChats.value) return null;
   return <JoinSheet key={link.code} link={link} isAfterSignIn={isAfterSignIn} />;
 }

@@ -19,7 +19,7 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['?'], 'keys.help'],
 ];
 
-/** What to type in a message, and the key that does the same with the selection. */
+/** The Markdown syntax and the keyboard shortcut of each text format. */
 const FORMATS: typeof KEYS = [
   [['*…*', 'Ctrl B'], 'format.bold'],
   [['_…_', 'Ctrl I'], 'format.italic'],

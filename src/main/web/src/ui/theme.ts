@@ -10,7 +10,7 @@ export function followTheme(parley: Parley): void {
     document.documentElement.dataset['theme'] = parley.settings.value.theme;
     const isWelcome = !['loading', 'ready'].includes(parley.phase.value);
     for (const meta of document.querySelectorAll<HTMLMetaElement>('meta[name="theme-color"]')) {
-      // The tag takes no CSS variable, so the browser resolves it first.
+      // The `theme-color` meta tag accepts no CSS variable, so resolve it through the computed style.
       meta.style.color = isWelcome ? 'var(--own)' : 'var(--paper)';
       meta.content = getComputedStyle(meta).color || meta.content;
     }

@@ -1,6 +1,6 @@
 import { nextTask } from './pace';
 
-/** The work that a part of the engine has in progress. */
+/** Tracks the asynchronous work that a component has in progress, so that callers can wait until it is idle. */
 export class Activity {
   private readonly running = new Set<Promise<unknown>>();
 

@@ -3,7 +3,6 @@ import { ExpectedError } from './errors';
 
 export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
 
-/** The error for malformed data. */
 export class Malformed extends ExpectedError {}
 
 export function unhex(text: string): Uint8Array {

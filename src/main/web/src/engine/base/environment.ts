@@ -1,14 +1,16 @@
-/** What the engine gets from outside. Each engine has its own, so a test can give every device another clock. */
+/**
+ * The engine's injected dependencies: clocks, timers, randomness and error reporting. Tests give each device its own.
+ */
 import type { Time } from '../../model';
 
 /** Stops a timer. Does nothing if the timer has ended. */
 export type Cancel = () => void;
 
-/** Returns random bytes that are fit for keys. */
+/** Returns cryptographically secure random bytes. */
 export type Random = (length: number) => Uint8Array;
 
 export interface BoxToSeal {
-  /** It must pass `isUsable`. */
+  /** The recipient's public key, which must pass `isUsable`. */
   readonly publicKey: Uint8Array;
   readonly info: Uint8Array;
   readonly content: Uint8Array;
@@ -24,13 +26,13 @@ export interface Environment {
   readonly after: (ms: number, run: () => void) => Cancel;
   readonly every: (ms: number, run: () => void) => Cancel;
   readonly random: Random;
-  /** Seals batches of boxes on another thread, in order. A batch has no result if that is not possible. */
+  /** Runs batches of HPKE encryptions in a Web Worker, in order. A batch resolves to undefined if the worker fails. */
   readonly sealInWorker: (batches: readonly (readonly BoxToSeal[])[]) => Promise<Uint8Array[] | undefined>[];
-  /** Takes an error that is a defect. `errors.ts` says which ones are. */
+  /** Reports an unexpected error, as defined in `errors.ts`. */
   readonly report: (error: unknown) => void;
 }
 
-/** An abort ends the wait early. */
+/** Resolves after `ms`, or early if the signal aborts. */
 export function sleep(env: Environment, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise(resolve => {
     const wake = (): void => {
@@ -44,7 +46,7 @@ export function sleep(env: Environment, ms: number, signal?: AbortSignal): Promi
   });
 }
 
-/** The result of `work`, or undefined if that takes longer than `ms`. The work goes on. */
+/** Awaits `work` with a timeout, after which it returns undefined. The work is not cancelled. */
 export function within<T>(env: Environment, ms: number, work: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     work.finally(env.after(ms, () => resolve(undefined))).then(resolve, reject);
@@ -58,5 +60,5 @@ export function timeoutSignal(env: Environment, ms: number): AbortSignal {
   return timeout.signal;
 }
 
-/** Between half of `ms` and all of it, so that clients that have failed together do not retry together. */
+/** Returns a random delay between `ms / 2` and `ms`, so that clients that fail together do not retry together. */
 export const withJitter = (ms: number, random: Random): number => ms * (0.5 + random(1)[0]! / 512);

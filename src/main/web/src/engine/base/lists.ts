@@ -1,5 +1,3 @@
-/** Small functions on lists. */
-
 export const chunks = <T>(items: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, i) => items.slice(i * size, (i + 1) * size));
 
@@ -9,7 +7,10 @@ export function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
   else map.set(key, [value]);
 }
 
-/** Works on up to `limit` items at a time. After a failure it begins no more, and fails when the others have ended. */
+/**
+ * Processes items with at most `limit` in flight. After a failure it starts no more, and rejects once the running ones
+ * have settled.
+ */
 export async function forEachConcurrently<T>(
   items: readonly T[],
   limit: number,

@@ -4,21 +4,19 @@ import { type Environment, sleep } from './environment';
 const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 30_000;
 
-/** Waits longer after each failure, and at least `leastMs`. An abort ends the wait. */
+/** Sleeps with exponential backoff, for at least `leastMs`. Returns early if the signal aborts. */
 export function backOff(env: Environment, failures: number, signal: AbortSignal, leastMs = 0): Promise<void> {
   return sleep(env, Math.min(MAX_BACKOFF_MS, Math.max(leastMs, INITIAL_BACKOFF_MS * 2 ** failures)), signal);
 }
 
-/** What runs work in the background. */
 interface Runner {
   readonly env: Environment;
   readonly background: (work: Promise<unknown>) => void;
 }
 
 /**
- * Runs `work` while `isDue` holds, one run at a time. After a run that fails or returns false it pauses, longer each
- * time, unless `isDue` has changed meanwhile. A run that returns a number pauses for so many milliseconds.
- * Returns how to stop.
+ * Runs `work` while `isDue` holds, one run at a time. A run that fails or returns false is retried with backoff, unless
+ * `isDue` has changed meanwhile. A run that returns a number sets the delay in milliseconds. Returns a stop function.
  */
 export function retryWhileDue(
   { env, background }: Runner,

@@ -1,10 +1,10 @@
-/** Computed signals that spare their dependents needless work. */
+/** Memoized computed signals, which avoid needless recomputation of their dependents. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 
 /**
- * One computed signal for each id, made on first use. What depends on such a signal is computed again only if its value
- * has changed, not whenever the document behind it has.
- * @param compute gets the id and its previous value
+ * Lazily creates one computed signal per id. Dependents are recomputed only if that value changes, not on every change
+ * of the underlying document.
+ * @param compute receives the id and its previous value
  */
 export function computedFor<T>(compute: (id: string, old: T | undefined) => T): (id: string) => ReadonlySignal<T> {
   const signals = new Map<string, ReadonlySignal<T>>();
@@ -20,7 +20,7 @@ export function computedFor<T>(compute: (id: string, old: T | undefined) => T): 
   };
 }
 
-/** A computed list that stays the same object while its items do. */
+/** A computed list that keeps its object identity while its items are unchanged. */
 export function computedList<T>(compute: () => readonly T[]): ReadonlySignal<readonly T[]> {
   let list: readonly T[] = [];
   return computed(() => {

@@ -4,7 +4,7 @@ import { type ErrorSummary, summaryOf } from '../../diagnostics';
 import type { Environment } from '../base/environment';
 import { scriptUrl } from './script-urls';
 
-/** @param keep gets what the diagnostics may say about a reported error */
+/** @param keep receives the redacted summary of each reported error, for the diagnostics */
 export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Environment => ({
   isSelfHosted: globalThis.document?.documentElement.hasAttribute('data-self-hosted'),
   now: () => Date.now(),
@@ -24,7 +24,8 @@ export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Envir
     const results = batches.map(() => new Promise<Uint8Array[] | undefined>(resolve => waiting.push(resolve)));
     worker.onmessage = ({ data }) => waiting.shift()?.(data);
     worker.onerror = event => {
-      // The script may be missing after an update of the node. Any other error happens again on the page.
+      // The worker script may be missing after a node upgrade. Any other error recurs in the fallback on the main
+      // thread.
       event.preventDefault();
       waiting.splice(0).forEach(resolve => resolve());
     };

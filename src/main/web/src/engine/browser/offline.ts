@@ -8,13 +8,13 @@ import { scriptUrl } from './script-urls';
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;
 
-/** The registration of this node's worker. The browser may name another one, whose scope contains the node's. */
+/** Returns the registration of this node's service worker, ignoring one with a wider scope. */
 export async function ownRegistration(base: string): Promise<ServiceWorkerRegistration | undefined> {
   const registration = await workers()?.getRegistration(base);
   return registration?.scope === base ? registration : undefined;
 }
 
-/** Installs the worker. The signal gets a function that loads a newer version, as soon as the browser has one. */
+/** Registers the service worker. Once an update is available, the returned signal holds a function that loads it. */
 export function installWorker(
   env: Environment,
   isConnected: ReadonlySignal<boolean>,
@@ -48,13 +48,15 @@ export function installWorker(
   return update;
 }
 
-/** Lets the worker serve the files of this page, also if the page is the one that has installed it. */
+/** Makes the service worker control this tab, even if this tab has only just installed it. */
 export function enableOfflineCache(): void {
   const container = workers();
   if (container && !container.controller) void container.ready.then(({ active }) => active?.postMessage('claim'));
 }
 
-/** Deletes the page and its worker from the browser. Other nodes and applications of the same origin keep theirs. */
+/**
+ * Deletes the cached web client and its service worker. Other nodes and applications of the same origin keep theirs.
+ */
 export async function removeWorker(base: URL): Promise<void> {
   await (await ownRegistration(base.href))?.unregister();
   if ('caches' in globalThis) await Promise.all([caches.delete(filesCache(base)), caches.delete(pushCache(base))]);

@@ -1,4 +1,4 @@
-/** The scripts that the page may start as workers. Its policy allows only URLs that are Trusted Types. */
+/** The URLs of the worker scripts. The Content Security Policy requires them to be Trusted Types. */
 
 /** The path of `box-worker.ts`. The build fills it in. */
 declare const BOX_WORKER: string;
@@ -14,7 +14,7 @@ interface Policies {
 /** Relative to the page, so that the service worker's scope is the node's base URL. */
 const rules: Policy = { createScriptURL: name => (name === 'boxes' ? BOX_WORKER : 'worker.js') };
 
-/** The page may create it only once. */
+/** The Trusted Types policy, which can be created only once. */
 let policy: Policy | undefined;
 
 export function scriptUrl(name: 'service' | 'boxes'): string {

@@ -33,7 +33,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
   };
 }
 
-/** Undoes `marked`, and keeps what has happened since. Older messages that came meanwhile were not stored. */
+/** Undoes a chat deletion, and keeps later changes. Old messages that arrived meanwhile were not stored. */
 function restored({ deleting, ...chat }: Chat): Chat {
   if (!deleting) return chat;
   const { before } = deleting;
@@ -92,7 +92,9 @@ export class Deletions {
     return deletion;
   }
 
-  /** Completes the deletions of pages that were closed. A deletion in another open tab can still be undone there. */
+  /**
+   * Completes the chat deletions that closed tabs have left pending. One in another open tab can still be undone there.
+   */
   async finish(among = this.chats.ids.peek()): Promise<void> {
     const begun = among.filter(id => this.chats.at(id).peek()!.deleting);
     await Promise.all(begun.map(id => this.exclusively(id, () => this.erase(id))));
@@ -102,7 +104,7 @@ export class Deletions {
     return this.session.store.tabs.exclusively(`delete-${id}`, work);
   }
 
-  /** Describes the messages that a chat has at this moment. */
+  /** Returns a deletion marker that covers the chat's current messages. */
   private async snapshotMessages(id: ChatId): Promise<Deleted> {
     const { store, api } = this.session;
     const [chat, number] = [this.chats.at(id).peek()!, this.chats.numberOf(id)!];
@@ -116,7 +118,7 @@ export class Deletions {
   }
 
   private async erase(id: ChatId): Promise<void> {
-    // Read from the disk, since the notice of another tab's undo may still be on its way.
+    // Read from disk, since the notification of another tab's undo may not have arrived yet.
     const chat = (await this.session.store.db.get('chat', id))?.value;
     if (!chat?.deleting) return;
     await (await import('../store/erase')).erase(this.session.store, chat);

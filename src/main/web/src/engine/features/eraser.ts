@@ -1,4 +1,4 @@
-/** Erases messages when their time has come. Every tab does it, since timers are slow in a hidden one. */
+/** Erases messages when their erasure is due. Runs in every tab, since browsers throttle timers in hidden tabs. */
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Cancel } from '../base/environment';
 import { tolerate } from '../base/errors';
@@ -7,7 +7,7 @@ import type { Groups } from '../sync/groups';
 import { hasCode } from '../sync/node/api';
 import type { Session } from '../sync/session';
 
-/** Timers stand still while a device sleeps, so a long wait is made of short ones. */
+/** The maximum timer delay. Timers are suspended while a device sleeps, so long waits are split. */
 const LONGEST_WAIT_MS = 60_000;
 
 export class Eraser {
@@ -21,7 +21,7 @@ export class Eraser {
     private readonly end: AbortSignal,
   ) {}
 
-  /** Erases what is due now, and from then on until `end`. */
+  /** Erases the due messages, and keeps doing so until `end` aborts. */
   async start(): Promise<void> {
     const stop = this.session.store.onMessages(({ due }) => due !== undefined && this.wakeAt(due));
     this.end.addEventListener('abort', () => {
@@ -44,7 +44,7 @@ export class Eraser {
     const { api, env, store } = this.session;
     const { db, tables } = store;
     this.next = Infinity;
-    // Also if this fails.
+    // Schedule the next sweep first, in case this one fails.
     this.wakeAt(env.now() + LONGEST_WAIT_MS);
     // Only the node can tell whether the device has slept, or its clock has jumped.
     if (api.unconfirmedMs > 0 && ((await db.nextDue()) ?? Infinity) <= env.now())
@@ -52,7 +52,7 @@ export class Eraser {
     const now = env.now();
     for (const [number, ids] of await db.due(api.confirmedNow())) {
       const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number);
-      // Another tab has just made the chat.
+      // Another tab has just created the chat, and this tab does not know it yet.
       if (!chat) return;
       const unconfirmed = await this.messages.review(chat, ids);
       if (unconfirmed.length > 0) this.session.background(this.eraseForAdmins(chat, unconfirmed));
@@ -61,7 +61,10 @@ export class Eraser {
     this.wakeAt(due > now ? due : due + api.unconfirmedMs);
   }
 
-  /** The admin may have been removed while this device was offline. Without an answer, it tries again a day later. */
+  /**
+   * Erases messages that an admin has deleted, after checking that the admin was not removed while this device was
+   * offline. If the node is unreachable, it retries a day later.
+   */
   private async eraseForAdmins(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
     try {
       await this.groups.current(chat);

@@ -1,4 +1,4 @@
-/** What the engine offers to the features in the registry. */
+/** The engine's API for the feature modules in the registry. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId, Quote } from '../../model';
 import type { MessageView } from '../protocol/conversation/message-view';
@@ -18,14 +18,14 @@ export interface FoundMessage {
   readonly view: MessageView;
 }
 
-/** Both functions are reactive. */
+/** Looks up quoted messages. Both functions are reactive. */
 export interface QuoteSource {
   quote(id: MessageId): Quote;
   /** Whether the lookup on disk that `quote` has started is complete. */
   isLookedUp(id: MessageId): boolean;
 }
 
-/** The open chat. */
+/** A feature's access to the open chat. */
 export interface ChatContext {
   readonly id: ChatId;
   readonly session: Session;

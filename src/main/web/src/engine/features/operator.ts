@@ -8,7 +8,7 @@ import { problemOf } from '../sync/node/problems';
 
 const LARGEST_AUTHORS = 10;
 
-/** An operator's requests go to the page's own node, also while the page uses another. */
+/** Operator requests always go to the node that served the web client, even after a failover. */
 export const operatorOf = ({ env, base, signer }: Api): Operator => new NodeOperator(new Api(env, base, signer));
 
 export class NodeOperator implements Operator {

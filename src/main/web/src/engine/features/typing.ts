@@ -1,4 +1,4 @@
-/** Who is typing where. Nothing of it is stored, and it is off together with read receipts. */
+/** Typing indicators. They are never stored, and are disabled together with read receipts. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Time } from '../../model';
 import { Cache } from '../base/cache';
@@ -14,7 +14,7 @@ const SHOWN_MS = 7_000;
 /** Nodes ignore a signal that is signed less than 3 seconds after the last one. */
 const THROTTLE_MS = 4_000;
 const FRESH_MS = 30_000;
-/** The people who are shown as typing at one time, in all chats. */
+/** The maximum number of people shown as typing, across all chats. */
 const MAX_TYPING = 64;
 const REMEMBERED = 1_000;
 
@@ -25,7 +25,7 @@ interface Typist {
 }
 
 export class Typing {
-  /** The people who are typing in a chat, the first one first. The list stays the same object while they do. */
+  /** The people who are typing in a chat, earliest first. The list keeps its identity while it is unchanged. */
   readonly in: (chat: ChatId) => ReadonlySignal<readonly Address[]> = computedFor((id, old) => {
     const now = this.typists.value
       .filter(({ chat, author }) => chat === id && this.isOn && !this.people.at(author).value.blocked)
@@ -33,7 +33,7 @@ export class Typing {
     return old?.join() === now.join() ? old : now;
   });
 
-  /** Somebody types in one chat at a time. */
+  /** The people who are typing, each in at most one chat. */
   private readonly typists = signal<readonly Typist[]>([]);
   /** The signed time of each person's last signal or message. A signal may arrive after its message, or twice. */
   private readonly latest = new Cache<Address, Time>(REMEMBERED);
@@ -57,7 +57,7 @@ export class Typing {
     return this.session.store.tables.settings.get('settings')?.tellReads ?? true;
   }
 
-  /** Tells the others that the user is typing, unless that was a moment ago. A signal that fails is not repeated. */
+  /** Sends a typing indicator. It is throttled, and never retried. */
   send(id: ChatId): void {
     const { api, store, self } = this.session;
     const chat = store.tables.chat.at(id).peek();
@@ -70,7 +70,7 @@ export class Typing {
       .catch(tolerate(this.session.env));
   }
 
-  /** Takes a signal from the node, and tells the other tabs. Throws if it is forged. */
+  /** Handles a typing indicator from the node, and forwards it to the other tabs. Throws if it is forged. */
   take(wire: WireSignal): void {
     const { chat_id: chat, author, ts } = wire;
     const isFresh = Math.abs(ts - this.session.env.now() - this.session.api.clockErrorMs) <= FRESH_MS;

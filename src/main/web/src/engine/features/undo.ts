@@ -1,4 +1,4 @@
-/** Plans the removal that makes void what an admin has done since some time, in a group or in the roster. */
+/** Plans a removal that invalidates an admin's ops since a given time, in a group or in the roster. */
 import type { Address, Time } from '../../model';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op, roleOf } from '../protocol/group';
 import type { Change } from '../sync/op-sender';
@@ -9,7 +9,7 @@ import { receivedAt } from '../store/group-log';
 
 export interface UndoPlan {
   readonly removal: Change;
-  /** What the removal names. */
+  /** The ops that the removal references as its ancestors. */
   readonly seen: readonly string[];
   readonly after: GroupState;
 }
@@ -39,15 +39,15 @@ export function planUndo(
     // The group without these ops of the admin and of the admin's links, and without their descendants.
     const kept = resolve(ops.filter(({ op_id }) => !reverted.has(op_id)));
     if (!kept || !roleOf(kept, admin)) return undefined;
-    // The removal ends the admin's links, and keeps only the joins that it is after.
+    // The removal terminates the admin's links. Only the joins among its ancestors stay authorized.
     const ownJoins = membershipsOf(kept, admin).flatMap(({ byLink, add }) => (byLink ? add : []));
     const seen = [...new Set([...kept.heads.slice(0, MAX_HEADS), ...ownJoins, ...joinsIn(kept)])];
     const removal: Change = { op: 'remove', target: admin, role: 'member', kind: kept.create.kind };
     const after = resolve([...ops, previewOp(removal, self, seen, now)]);
     if (!after) return undefined;
-    // The removal must be after each add that would keep the admin in. Those that it makes void don't matter.
+    // The removal must descend from each add that would keep the admin a member, except those that it invalidates.
     const needed = new Set(membershipsOf(after, admin).flatMap(({ add, until }) => (until === undefined ? add : [])));
-    // The loop also visits what it adds.
+    // Computes the transitive closure: iterating a `Set` also visits the ids added meanwhile.
     for (const id of needed) byId.get(id)!.prev?.forEach(parent => needed.add(parent));
     if (![...needed].some(id => reverted.has(id))) return { removal, seen, after };
     needed.forEach(id => reverted.delete(id));

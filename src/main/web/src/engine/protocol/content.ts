@@ -1,4 +1,4 @@
-/** The kinds of message: their numbers, what they say, and one table of how a device treats each. */
+/** The message types: their numbers, their codecs, and a table of how each is stored and displayed. */
 import type { Extensions, MessageId, Time } from '../../model';
 import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
 import { isOneEmoji } from './conversation/emoji';
@@ -26,7 +26,7 @@ import { decodeResponseItem, encodeResponseItem, type ResponseItem } from './res
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
-/** How many messages one delete can name. */
+/** The maximum number of targets of one delete. */
 export const MAX_TARGETS = 16;
 
 /** The types of messages. */
@@ -49,7 +49,7 @@ export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
 
-/** What the id of a message derives from, beside its author. */
+/** The inputs of a message id, apart from the author. */
 export interface Attempt {
   readonly digest: string;
   readonly ts: Time;
@@ -59,22 +59,22 @@ export interface Text extends Markup {
   readonly type: typeof TEXT;
   readonly text: string;
   readonly replyTo?: MessageId | undefined;
-  /** Absent rather than empty. */
+  /** The attachments. The list is omitted if it would be empty. */
   readonly files?: readonly FileItem[] | undefined;
   readonly forwarded?: boolean | undefined;
-  /** How many seconds after its signed time it disappears; absent or 0 for never. */
+  /** The seconds after the signed time at which the text disappears; absent or 0 for never. */
   readonly timer?: number | undefined;
   readonly previous?: Previous | undefined;
   /** The first attempt to send this text, if it had to be signed again. */
   readonly repeats?: Attempt | undefined;
-  /** If a registered format decodes them, the text has no markup. */
+  /** The items of feature modules. If a registered format decodes them, the text has no markup. */
   readonly extensions?: Extensions | undefined;
 }
 
 export interface Reaction {
   readonly type: typeof REACTION;
   readonly target: MessageId;
-  /** Empty to take the reaction back. */
+  /** The emoji, or empty to remove the reaction. */
   readonly emoji: string;
 }
 
@@ -87,7 +87,7 @@ export interface Edit extends Markup {
   readonly type: typeof EDIT;
   readonly target: MessageId;
   readonly text: string;
-  /** Stored for later versions. They do not replace those of the target. */
+  /** The edit's extension items, stored for forward compatibility. They do not replace those of the target. */
   readonly extensions?: Extensions | undefined;
 }
 
@@ -102,7 +102,7 @@ export interface Timer {
   readonly seconds: number;
 }
 
-/** What the rules of a conversation read. For a new member, the compiler names each table that lacks its row. */
+/** The decoded content of a message. When a type is added, the compiler flags each table that lacks an entry for it. */
 export type Content = Text | Reaction | Response | Edit | Delete | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
@@ -163,21 +163,21 @@ function encodeText(content: Text): Encoded {
 
 type Encoded = [text: string, ...items: Uint8Array[]];
 
-/** What the list of chats shows of a content. */
+/** The content fields that the chat list previews. */
 export type Previewed = Partial<Pick<Text, 'text' | 'markdown' | 'mentions' | 'files'> & Pick<Timer, 'seconds'>>;
 
 /** How a device treats the readable messages of one type. */
 interface MessageKind {
   /**
-   * `row`: by itself. `setting`: by itself, but only if it is well-formed, encrypted and in a dialog. `target`: in the
-   * rows of the messages that it changes. `none`: not among the chat's messages.
+   * How the message is stored. `row`: in its own row. `setting`: likewise, but only if it is well-formed, encrypted and
+   * in a dialog. `target`: in the rows of the messages that it changes. `none`: not with the chat's messages.
    */
   readonly stored: 'row' | 'setting' | 'target' | 'none';
-  /** `silently`: the page does not announce its arrival. */
+  /** Whether the message is displayed. `silently`: yes, but its arrival is not announced. */
   readonly shown: 'yes' | 'silently' | 'no';
-  /** It counts as unread. Nodes count too, so it keeps its type when it is encrypted. */
+  /** Whether the message counts as unread. Nodes count too, so encryption does not hide its type. */
   readonly isUnread?: true;
-  /** The readers of a channel may send it too. */
+  /** Whether non-admins may send this type in a channel. */
   readonly isResponse?: true;
 }
 
@@ -190,7 +190,7 @@ interface Codec<C> {
 
 type Targeting = { readonly target: MessageId } | { readonly targets: readonly MessageId[] };
 
-/** A content with a target is stored there. Any other one that is shown has a preview. */
+/** The table entry for a content type. A change is stored with its target; any other displayed type needs a preview. */
 type KindFor<C> = MessageKind &
   Codec<C> &
   (C extends Targeting
@@ -275,7 +275,7 @@ type Kinds = typeof KINDS;
 /** The types that the page displays. */
 export type ShownType = { [Type in keyof Kinds]: Kinds[Type]['shown'] extends 'no' ? never : Type }[keyof Kinds];
 
-/** A later version may understand it, so it is kept. */
+/** Messages of unknown types are hidden, but stored for forward compatibility. */
 const UNKNOWN: MessageKind = { stored: 'row', shown: 'no' };
 
 export const messageKind = (type: number): MessageKind & Partial<Codec<Content>> =>
@@ -294,7 +294,7 @@ export function encodeContent(content: Content): Fields {
 export const targetsOf = (content: Content | undefined): readonly MessageId[] =>
   !content ? [] : 'targets' in content ? content.targets : 'target' in content ? [content.target] : [];
 
-/** A change as it would be if it had only this target. */
+/** Returns a copy of a change with this single target. */
 export const withTarget = (change: Content, target: MessageId): Content =>
   'targets' in change ? { ...change, targets: [target] } : 'target' in change ? { ...change, target } : change;
 

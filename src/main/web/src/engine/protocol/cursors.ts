@@ -1,4 +1,6 @@
-/** Positions among the messages of a chat. A node's cursor is an hlc, with or without the first digits of an id. */
+/**
+ * Cursors and sort positions within a chat. A node's cursor is an HLC timestamp, optionally with a message id prefix.
+ */
 import { blake3 } from '@noble/hashes/blake3.js';
 import type { MessageId } from '../../model';
 import { hex, unhex } from '../base/bytes';
@@ -11,21 +13,23 @@ export const hlcOf = (cursor: string): string => cursor.split('-')[0]!;
 /** The sort position before all messages with this cursor. */
 export const orderBefore = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
 
-/** Whether a cursor is older than another. Undefined stands for the place after the newest message. */
+/** Whether a cursor is older than another. Undefined means the end of the chat. */
 export const isBefore = (cursor: string | undefined, other: string | undefined): boolean =>
   cursor !== undefined && (other === undefined || orderBefore(cursor) < orderBefore(other));
 
-/** Sorts messages as the node does. A sender can choose the stamp, but not 64 bits of the id. */
+/**
+ * A message's sort position, in the node's order. A sender can choose the HLC timestamp, but not the 64-bit id prefix.
+ */
 export const orderOf = ({ hlc, id }: { readonly hlc: string; readonly id: MessageId }): string =>
   `${orderBefore(hlc)}-${id.slice(0, 16)}`;
 
 /** The sort position after all messages. */
 export const LAST = '~';
 
-/** The sort position after all messages with this hlc. */
+/** The sort position after all messages with this HLC timestamp. */
 export const orderAfter = (hlc: string): string => orderBefore(hlc) + LAST;
 
-/** What a device and a node compare of a range of messages. */
+/** The count and hash of a range of messages, which a device compares with the node's to detect differences. */
 export interface Digest {
   readonly count: number;
   readonly hash: string;

@@ -17,7 +17,7 @@ export const hasFormat = (text: ExtendedText): boolean => decode(text) !== undef
 
 export const isEditable = (text: ExtendedText): boolean => decode(text)?.format.isEditable ?? true;
 
-/** Returns undefined for an ordinary text. */
+/** Returns the one-line preview of a text in a registered format; undefined for an ordinary text. */
 export function formatPreview(text: ExtendedText): string | undefined {
   const decoded = decode(text);
   return decoded?.format.preview(decoded.value);
@@ -29,13 +29,13 @@ export function knownExtensions(text: ExtendedText): Extensions | undefined {
   return decoded?.format.encode(decoded.value).extensions;
 }
 
-/** What a response to one text must satisfy. */
+/** The validity conditions for responses to one text, such as the votes on a poll. */
 export interface Question {
   readonly hash: string;
   allows(answer: Answer): boolean;
 }
 
-/** Returns undefined if the text takes no responses. */
+/** Returns the conditions for responses to a text; undefined if it accepts none. */
 export function questionOf(text: ExtendedText): Question | undefined {
   const { format, value } = decode(text) ?? {};
   const rules = format?.responses;

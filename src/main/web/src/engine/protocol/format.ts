@@ -1,4 +1,7 @@
-/** How a feature gives a text a structured value. A client without the feature shows only the text. */
+/**
+ * The interface by which a feature encodes a structured value in a text. A client without the feature shows only the
+ * text.
+ */
 import type { Answer, Extensions, ResponseNames } from '../../model';
 
 export interface ExtendedText {
@@ -7,7 +10,7 @@ export interface ExtendedText {
   readonly files?: readonly unknown[] | undefined;
 }
 
-/** All functions are pure: the store and the service worker call them too. */
+/** A feature's codec. All functions must be pure, since the store and the service worker call them too. */
 export interface TextFormat<Value> {
   /** Returns undefined if the text does not have this format, or is malformed. */
   decode(text: ExtendedText): Value | undefined;
@@ -21,7 +24,7 @@ export interface TextFormat<Value> {
 export interface ResponseRules<Value> {
   readonly kind: number;
   readonly name: keyof ResponseNames;
-  /** The hash of what is answered. A response with another hash does not count. */
+  /** Hashes the content that a response refers to. A response with another hash is ignored. */
   hash(value: Value): string;
   /** Validates the sub-key and the payload, before sending and before counting. */
   allows(value: Value, answer: Answer): boolean;

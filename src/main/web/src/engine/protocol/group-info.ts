@@ -8,7 +8,7 @@ export const MAX_DESCRIPTION_BYTES = 500;
 export const MAX_PINS = 5;
 const PIN_BYTES = 40;
 
-/** It holds no copy of the message, which would outlast a delete or a timer. */
+/** A reference to a pinned message. It holds no copy, which would outlive a delete or a timer. */
 export interface Pin {
   readonly id: MessageId;
   /** The signed time of the message. */
@@ -18,7 +18,7 @@ export interface Pin {
 const termOf = ({ op, terms }: OpFields, type: number): Uint8Array | undefined =>
   op === 'configure' && terms ? readTerms(terms).get(type) : undefined;
 
-/** The description that an op sets if it counts; undefined if it sets none. */
+/** Returns the description that an op sets, assuming that it is authorized; undefined if it sets none. */
 export function descriptionIn(op: OpFields): string | undefined {
   const value = termOf(op, Term.description);
   try {
@@ -29,7 +29,7 @@ export function descriptionIn(op: OpFields): string | undefined {
   }
 }
 
-/** The same for the pins, the newest first. */
+/** Returns the pins that an op sets, newest first; undefined if it sets none. */
 export function pinsIn(op: OpFields): Pin[] | undefined {
   const value = termOf(op, Term.pins);
   if (!value || value.length % PIN_BYTES !== 0 || value.length > MAX_PINS * PIN_BYTES) return undefined;

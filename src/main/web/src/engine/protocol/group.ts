@@ -1,4 +1,4 @@
-/** The state of a group, and questions about it. `rules/resolve.ts` computes it from the ops. */
+/** The resolved state of a group, and queries on it. `rules/resolve.ts` computes it from the ops. */
 import type { Address, Role } from '../../model';
 import type { Pin } from './group-info';
 import type { OpFields, OpRole } from './records';
@@ -10,20 +10,23 @@ export interface Op extends OpFields {
   readonly hlc: string;
 }
 
-/** The role that one add op gives to a user, a link or a node; `until` is when it was taken back. */
+/** The role that one add op grants to a user, an invitation or a node. `until` is when it was revoked. */
 export interface Grant {
   /** The id of the op. */
   readonly add: string;
   readonly user: Address;
   readonly role: OpRole;
-  /** The op's author, or the maker of the link that signed it. If that is the node of a listed group, the user. */
+  /**
+   * The op's author, or the creator of the invite link that signed it. If that is a listed group's node, the added
+   * user.
+   */
   readonly addedBy: Address;
   /** The op's author. */
   readonly signer: Address;
   readonly byLink: boolean;
   readonly from: bigint;
   readonly until?: bigint | undefined;
-  /** The op that took it back first. */
+  /** The first op that revoked the role. */
   readonly endedBy?: Op | undefined;
 }
 
@@ -41,24 +44,26 @@ export interface GroupState {
   /** Whether new members see earlier messages. */
   readonly history: boolean;
   readonly description: string;
-  /** The newest first. */
+  /** The pinned messages, newest first. */
   readonly pins: readonly Pin[];
   /** Whether all members may react. Only some channels don't allow it. */
   readonly takesResponses: boolean;
-  /** Whether a node has created it for all people of its network. That node is not among the memberships. */
+  /**
+   * Whether this is a listed group, which a node has created for all of its network. That node is not in `memberships`.
+   */
   readonly listed: boolean;
   /** The ids of the admins' newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly grants: readonly Grant[];
   /** The grants of admins and members. */
   readonly memberships: readonly Membership[];
-  /** The same memberships, by user. */
+  /** The memberships, indexed by user. */
   readonly byUser: ReadonlyMap<Address, readonly Membership[]>;
   /** The admins whose rights are in effect, the most senior one first. */
   readonly admins: readonly Address[];
-  /** The ids of the ops that count, the oldest first. */
+  /** The ids of the authorized ops, oldest first. */
   readonly authorized: ReadonlySet<string>;
-  /** The ids of the ops that end a grant. A member's leave does so, although it is not among the ops that count. */
+  /** The ids of the ops that revoke a role. That includes a member's leave, which is not in `authorized`. */
   readonly terminators: ReadonlySet<string>;
   /** The depths of the ops whose ancestors are all present, by id. */
   readonly complete: ReadonlyMap<string, number>;
@@ -84,9 +89,7 @@ export function roleOf(state: GroupState, user: Address, at?: bigint): Role | un
   return held.some(one => one.role === 'admin') ? 'admin' : 'member';
 }
 
-/**
- * Whether readers may see a message of this author: a member (in a channel: an admin) now, or at the time of its stamp.
- */
+/** Authorizes a message: its author must be a member (in a channel, an admin) now, or at its HLC timestamp. */
 export function mayWrite(state: GroupState, author: Address, hlc: string): boolean {
   const roles = [roleOf(state, author), roleOf(state, author, BigInt(hlc))];
   return roles.includes('admin') || (state.create.kind === 'group' && roles.includes('member'));
@@ -117,8 +120,8 @@ export function memberSince(state: GroupState, user: Address): bigint {
 }
 
 /**
- * When a user last left or was removed; 0 if never. That can be after `memberSince`: an add with an early stamp leaves
- * no gap between two memberships.
+ * When a user last left or was removed; 0 if never. That can be after `memberSince`, since a backdated add leaves no
+ * gap between two memberships.
  */
 export function removedAt(state: GroupState, user: Address): bigint {
   const own = membershipsOf(state, user);
@@ -127,7 +130,7 @@ export function removedAt(state: GroupState, user: Address): bigint {
   return own.filter(one => !isDemotion(one)).reduce((latest, { until = 0n }) => (until > latest ? until : latest), 0n);
 }
 
-/** How a current member came in after the last removal, whoever has changed the role since. */
+/** Returns the add by which a current member entered after their last removal, ignoring later role changes. */
 export function entryOf(state: GroupState, user: Address): Membership {
   const removed = removedAt(state, user);
   return membershipsOf(state, user)

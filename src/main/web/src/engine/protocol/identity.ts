@@ -6,7 +6,7 @@ import { isName } from './names';
 const PREFIX = Uint8Array.of(0xe2, 0xe1);
 const FORM = 3;
 const LENGTH_BYTES = 2;
-/** What the forms 1 and 2 have before their items. Their number is also the size of an item's length. */
+/** The item types of an identity. */
 const NAME = 1;
 const PICTURE = 2;
 const BOT = 3;
@@ -19,7 +19,7 @@ interface Item {
 }
 
 export interface Identity {
-  /** Absent if the user has none, or HPKE would refuse it. */
+  /** The public encryption key; absent if the user has none, or it is invalid for HPKE. */
   readonly key?: Uint8Array | undefined;
   /** All other items. */
   readonly items: readonly Item[];
@@ -73,7 +73,7 @@ export function nameOf(identity: Identity | undefined): string {
   }
 }
 
-/** The same identity with another name, or without one. */
+/** Returns a copy of an identity with another name, or without one. */
 export function withName(identity: Identity, name: string): Identity {
   const value = utf8(name);
   if (value.length > MAX_NAME_BYTES || (name && !isName(name))) throw new Malformed('not a name');
@@ -84,10 +84,10 @@ export function withName(identity: Identity, name: string): Identity {
 export const pictureOf = (identity: Identity | undefined): Uint8Array | undefined =>
   identity?.items.find(item => item.type === PICTURE)?.value;
 
-/** The same identity with another picture; without one if it is empty. */
+/** Returns a copy of an identity with another picture. An empty array removes the picture. */
 export const withPicture = (identity: Identity, picture: Uint8Array): Identity => withItem(identity, PICTURE, picture);
 
-/** Whether the user says that it is a program. */
+/** Whether the user declares itself a bot. */
 export const isBot = (identity: Identity | undefined): boolean => !!identity?.items.some(item => item.type === BOT);
 
 function withItem(identity: Identity, type: number, value: Uint8Array): Identity {

@@ -5,7 +5,7 @@ import { base64, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
 import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
-/** Further mentions in a message stay plain text. */
+/** The maximum number of mentions in a message. Further ones stay plain text. */
 export const MAX_MENTIONS = 64;
 
 /** The types of the core items. `target` is the message that a text replies to, or that a change changes. */
@@ -35,10 +35,10 @@ export interface Mention {
   readonly user: Address;
 }
 
-/** How to show a text. */
+/** The formatting of a text: its Markdown flag and its mentions. */
 export interface Markup {
   readonly markdown?: boolean | undefined;
-  /** Ordered by their place in the text. */
+  /** The mentions, in text order. */
   readonly mentions?: readonly Mention[] | undefined;
 }
 
@@ -97,7 +97,7 @@ export function decodeTimer(control: Uint8Array): number | undefined {
   return value && new Reader(value).uint(4);
 }
 
-/** An item of a hash and a signed time. */
+/** Decodes an item that consists of a hash and a signed time. */
 export function decodeDated(control: Uint8Array, item: number): Previous | undefined {
   const value = findItem(control, item, 40);
   if (!value) return undefined;
@@ -131,7 +131,7 @@ function indexesOf(text: string): Int32Array {
   return indexes;
 }
 
-/** Drops mentions that are empty, leave the text, cut a character or overlap an earlier one. */
+/** Drops mentions that are empty, out of bounds, split a character or overlap an earlier one. */
 function decodeMentions(text: string, control: Uint8Array): Mention[] {
   const values = findItems(control, Item.mention, MAX_MENTIONS).filter(value => value.length === 24);
   if (values.length === 0) return [];

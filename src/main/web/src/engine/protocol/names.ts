@@ -54,7 +54,7 @@ export function skeleton(name: string): string {
     .normalize('NFKD')
     .replace(BLANK, '')
     .replace(/[\p{M}\p{Cf}\p{Default_Ignorable_Code_Point}\s]/gu, '')
-    // A dot after a name is easy to miss.
+    // Ignore trailing punctuation, which is easy to overlook.
     .replace(/(.)[\p{P}\p{Sk}]+$/u, '$1')
     // The Greek capital looks like a Y, but its small letter like a u.
     .replace(/Υ/g, 'Y')
@@ -65,11 +65,14 @@ export function skeleton(name: string): string {
     .replace(/vv/g, 'w');
 }
 
-/** What the page shows in place of a name, and the word of the mark after the user's own name, as skeletons. */
+/** The skeletons of reserved names: the UI's own placeholders for names, and the word in its "(you)" suffix. */
 const ENGLISH = { names: ['You', 'Unknown person', 'Blocked person', 'Note to self'].map(skeleton), marks: ['you'] };
 const reserved = signal(ENGLISH);
 
-/** Reserves the same words in the user's language. Those of other languages mislead nobody here, and may be real names. */
+/**
+ * Reserves the UI's placeholder names in the user's language. Those of other languages mislead nobody, and may be real
+ * names.
+ */
 export function reserveNames(names: readonly string[], mark: string): void {
   reserved.value = {
     names: [...ENGLISH.names, ...names.map(name => skeleton(name).replace(/\p{P}/gu, ''))],
@@ -77,14 +80,14 @@ export function reserveNames(names: readonly string[], mark: string): void {
   };
 }
 
-/** These match skeletons, in which 0 is o and 1 is i. */
+/** These patterns are applied to skeletons, in which 0 has become o, and 1 has become i. */
 const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
 const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
 const IN_BRACKETS = /\p{Ps}([^\p{Ps}\p{Pe}]*)/gu;
 
 /**
- * Whether a name is invisible, or could be taken for something that the page says itself: a reserved name, also before
- * a colon, a part of a shortened address, a tag, or the mark "(you)".
+ * Whether a name is invisible or could spoof the UI: a reserved name, also before a colon, a part of a shortened
+ * address, a numeric tag, or the suffix "(you)".
  * @param letters the name's skeleton, if the caller has it already
  */
 export function isMisleading(name: string, letters = skeleton(name)): boolean {
@@ -101,7 +104,7 @@ const SHORTEST_TAG = 4;
 const tagOf = (address: Address, digits: number): string =>
   BigInt(address).toString().padStart(digits, '0').slice(-digits);
 
-/** Gives different addresses tags with as many digits as it takes to tell them apart: an impostor can choose a few. */
+/** Gives addresses numeric tags that are long enough to differ, since an impostor can brute-force a few digits. */
 export function distinctTags(addresses: readonly Address[]): [Address, string][] {
   let digits = SHORTEST_TAG;
   while (new Set(addresses.map(address => tagOf(address, digits))).size < new Set(addresses).size) digits++;

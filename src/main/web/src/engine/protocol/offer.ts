@@ -1,18 +1,18 @@
-/** What a node says about a link. */
+/** A node's description of an invite link. */
 import type { Address, ChatId } from '../../model';
 import type { GroupKind } from './records';
 import type { WireIdentity } from './wire';
 
-/** A chat in which the link is live. */
+/** A chat for which the invite link is valid. */
 export interface Destination {
   readonly chat_id: ChatId;
   readonly kind: GroupKind;
   readonly title: string;
   readonly members: number;
-  /** The add of the link, which a join names. */
+  /** The id of the op that added the invitation. A join references it. */
   readonly op_id: string;
   readonly for_nodes: boolean;
-  /** Who joins by it waits for an admin. */
+  /** Whether invitees must wait for an admin's approval. */
   readonly approval: boolean;
 }
 
@@ -27,6 +27,6 @@ export interface Offer {
   readonly inviter?: Inviter | undefined;
   /** The lost key whose owner the link is for. */
   readonly replaces?: Address | undefined;
-  /** The removed key whose owner may use the link with a new key, as the answer to its join has said. */
+  /** The removed key whose owner may use the link with a new key, according to the node's response to its join. */
   readonly returning?: Address | undefined;
 }

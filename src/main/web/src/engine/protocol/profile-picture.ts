@@ -1,11 +1,11 @@
-/** The pictures of people and groups, between the bytes that are signed and the URLs that the page shows. */
+/** Converts the signed bytes of profile and group pictures to displayable URLs. */
 import { type Content, Refusal } from '../../model';
 import { MAX_PROFILE_BYTES, profilePictureIn } from '../../picture';
 import { base64, equal } from '../base/bytes';
 import type { Op } from './group';
 import { readTerms, Term } from './terms';
 
-/** A `data:` URL; undefined if there is no picture, or it must not be given to a decoder. */
+/** Returns a `data:` URL; undefined if there is no picture, or it is unsafe to decode. */
 export function pictureUrl(bytes: Uint8Array | undefined): string | undefined {
   const picture = bytes && profilePictureIn(bytes);
   return picture && `data:${picture.type};base64,${base64(bytes)}`;
@@ -21,8 +21,8 @@ export function requireValidPicture(bytes: Uint8Array | undefined): void {
 export const pictureOfOp = ({ terms }: Op): Uint8Array => readTerms(terms).get(Term.picture) ?? new Uint8Array();
 
 /**
- * The lines for the ops that change a group's picture and keep its title, by their ids.
- * @param titles the ops that count and have a title, oldest first
+ * Returns the timeline notices for the ops that change only a group's picture, by op id.
+ * @param titles the authorized ops that have a title, oldest first
  */
 export function pictureChanges(titles: readonly Op[]): Map<string, Content> {
   const pictures = titles.map(pictureOfOp);

@@ -29,7 +29,9 @@ export function groupId(creator: Address, kind: GroupKind, nonce: string): ChatI
   return hex(hash('p2p-mes/group/1', unhex(creator), uint(KINDS.indexOf(kind), 1), unhex(nonce)));
 }
 
-/** How a purge names a file. The author is part of it, so a message cannot point at the file of somebody else. */
+/**
+ * The id by which a purge references a file. It includes the author, so a message cannot point at another user's file.
+ */
 export function filePurgeId(author: Address, fileId: string): string {
   return hex(hash('p2p-mes/file-ref/1', unhex(author), unhex(fileId)));
 }
@@ -45,18 +47,18 @@ export const messageId = (author: Address, ts: number, content: Uint8Array): str
 export const opId = (author: Address, ts: number, content: Uint8Array): string =>
   recordId('op', author, ts, blake3(content));
 
-/** The largest possible time of a stamp. */
+/** The largest time that an HLC timestamp can hold. */
 export const LATEST = 2 ** 47 - 1;
-/** The most addresses in `to`, and the most ids in `erases`. */
+/** The maximum length of the directives `to` and `erases`. */
 export const MAX_NAMED = 16;
 
-/** What a message asks of the nodes. It has at most one of these fields, whose lists are ascending. */
+/** The signed fields that tell nodes how to treat a message. At most one is set, and lists are sorted. */
 export interface Directive {
-  /** Only these users get it. */
+  /** Nodes deliver the message only to these users. */
   readonly to?: readonly Address[] | undefined;
   /** The nodes delete these messages of the same author. */
   readonly erases?: readonly string[] | undefined;
-  /** The nodes delete it after this time. */
+  /** Nodes delete the message after this time. */
   readonly until?: number | undefined;
 }
 
@@ -83,7 +85,7 @@ export const pathOf = ({
 
 const NOBODY = new Uint8Array(20);
 
-/** How the content of a message or of a file's record begins. */
+/** The common prefix of the signed content of a message and a file record. */
 export const chatContent = ({ chat_id, kind, peer }: Pick<MessageFields, 'chat_id' | 'kind' | 'peer'>): Uint8Array =>
   concat(unhex(chat_id), uint(KINDS.indexOf(kind), 1), peer ? unhex(peer) : NOBODY);
 
@@ -114,7 +116,7 @@ export interface OpFields {
   readonly nonce?: string | undefined;
   readonly title?: string | undefined;
   readonly prev?: readonly string[] | undefined;
-  /** In base64. */
+  /** The op's optional attributes, in base64. */
   readonly terms?: string | undefined;
 }
 

@@ -10,7 +10,7 @@ const HASH_BYTES = 32;
 const SHORT_PAYLOAD_BYTES = 2;
 
 export interface ResponseItem extends Answer {
-  /** The hash of what its author has answered. */
+  /** The hash of the content that was responded to. */
   readonly hash: string;
 }
 

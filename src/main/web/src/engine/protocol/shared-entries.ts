@@ -1,4 +1,4 @@
-/** The entries of the map that a user's devices share: their bytes, and which of two wins. */
+/** The entries of the map that a user's devices share: their encoding, and the last-write-wins rule. */
 import type { Time } from '../../model';
 import { concat, hex, Malformed, Reader, uint, unhex } from '../base/bytes';
 import { LATEST } from './records';
@@ -20,12 +20,12 @@ export const Kind = {
   markedUnread: 14,
 } as const;
 
-/** Nothing is taken that is dated further ahead: no later change could replace it. */
+/** Entries dated further in the future are rejected, since no later change could supersede them. */
 export const MAX_AHEAD_MS = 10 * 60_000;
 const MAX_VALUE_BYTES = 1_024;
 const MAX_MESSAGE_BYTES = 32_768;
 
-/** Key and value are in lowercase hex, without `0x`. An empty value is a removal. */
+/** An entry of the device map. Key and value are in lowercase hex, without `0x`. An empty value is a tombstone. */
 export interface Entry {
   readonly kind: number;
   readonly key: string;
@@ -36,7 +36,7 @@ export interface Entry {
 /** Entries with the same id replace each other. */
 export const idOf = ({ kind, key }: Pick<Entry, 'kind' | 'key'>): string => `${kind} ${key}`;
 
-/** Hex digits sort as their bytes do. */
+/** Last write wins. Ties are broken by the value, whose hex digits sort as its bytes do. */
 export const supersedes = (one: Entry, other: Entry | undefined): boolean =>
   !other || one.time > other.time || (one.time === other.time && one.value > other.value);
 
@@ -76,7 +76,7 @@ export function decodeEntries(bytes: Uint8Array): Entry[] {
   return entries;
 }
 
-/** The entries that count in a message with this signed time. */
+/** Returns the valid entries of a message, given its signed time. */
 export function entriesIn({ text, control, ts }: { text: string; control: Uint8Array; ts: Time }): Entry[] {
   try {
     return text ? [] : decodeEntries(control).filter(({ time }) => time <= ts);

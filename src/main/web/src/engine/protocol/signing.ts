@@ -13,7 +13,7 @@ export interface Signature {
   readonly sig_version: SigVersion;
 }
 
-/** Signs for a user. */
+/** Signs requests and records with a user's key, by which nodes and other clients authenticate them. */
 export interface Signer {
   readonly address: Address;
   sign(text: string): Promise<Signature>;

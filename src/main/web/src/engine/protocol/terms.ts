@@ -32,10 +32,10 @@ export const Term = {
 } as const;
 
 export const MAX_TERMS_BYTES = 600;
-/** The limit in a create and a set_title. */
+/** The size limit of the terms in a `create` or `set_title` op. */
 export const MAX_TITLE_TERMS_BYTES = 5_120;
 
-/** The values of terms in base64, by type. Throws {@link Malformed} if they are cut off or out of order. */
+/** Decodes base64 terms to their values by type. Throws {@link Malformed} if they are truncated or out of order. */
 export function readTerms(terms = ''): Map<number, Uint8Array> {
   const values = new Map<number, Uint8Array>();
   const reader = new Reader(unbase64(terms));
@@ -58,13 +58,13 @@ export function addressIn({ terms }: { readonly terms?: string | undefined }, ty
   return value?.length === 20 ? `0x${hex(value)}` : undefined;
 }
 
-/** The value of a term that holds a limit of so many bytes; Infinity without it. */
+/** Reads a term as an integer limit of the given byte length; Infinity if it is absent. */
 export function limitIn({ terms }: { readonly terms?: string | undefined }, type: number, bytes: number): number {
   const value = readTerms(terms).get(type);
   return value?.length === bytes ? Number(`0x${hex(value)}`) : Infinity;
 }
 
-/** Whether an op turns on that new members see earlier messages, if it counts; undefined if it does not say. */
+/** Whether an op enables history for new members, assuming that it is authorized; undefined if it does not set that. */
 export function historyIn({ op, terms }: { readonly op: string; readonly terms?: string | undefined }) {
   const value = op === 'create' || op === 'set_title' ? readTerms(terms).get(Term.history) : undefined;
   return value?.length === 1 ? value[0] === 1 : undefined;

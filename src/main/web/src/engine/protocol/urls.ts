@@ -3,7 +3,7 @@ import { isAddress } from './wire';
 
 const THIS_MACHINE = ['127.0.0.1', 'localhost', '[::1]'];
 
-/** Where the page comes from. */
+/** Classifies the origin from which the web client was loaded. */
 export function originOf({ protocol, hostname }: Pick<URL, 'protocol' | 'hostname'>): Connection['origin'] {
   if (THIS_MACHINE.includes(hostname) || hostname.endsWith('.localhost')) return 'this_machine';
   return protocol === 'https:' ? 'https' : 'exposed';

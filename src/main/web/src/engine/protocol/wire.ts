@@ -1,4 +1,7 @@
-/** Records as a node sends them, and their verification. */
+/**
+ * Records as a node sends them, and their authentication. Nodes are not trusted, so the client checks the form and the
+ * author's signature of each record before using it.
+ */
 import type { Address, ChatId, MessageId } from '../../model';
 import { Malformed, unbase64 } from '../base/bytes';
 import { MINUTE } from '../base/time';
@@ -71,7 +74,7 @@ const isTime = (value: number): boolean => Number.isSafeInteger(value) && value 
 const isNonce = matches(/^[0-9a-f]{32}$/);
 export const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
 export const isBase64 = matches(/^[0-9A-Za-z+/]*={0,2}$/);
-/** Half a surrogate pair has the same UTF-8 as U+FFFD, so the signature would fit both. */
+/** Rejects lone surrogates, which have the same UTF-8 as U+FFFD, so that one signature would match two texts. */
 export const isText = matches(/^\P{Cs}*$/u);
 
 export const controlOf = ({ control }: { readonly control?: string }): Uint8Array => unbase64(control ?? '');
@@ -174,7 +177,7 @@ export interface WireSignal extends Omit<WireRecord, 'hlc'> {
 export function checkSignal(signal: WireSignal): void {
   const { chat_id: chat, author, peer, ts } = signal;
   require(isHash(chat) && isAddress(author) && isTime(ts) && (peer === undefined || isAddress(peer)), 'fields');
-  // A signal has no stamp.
+  // A typing signal has no HLC timestamp, so derive one from the signed time.
   checkSignature({ ...signal, hlc: hlcAt(ts) }, author, 'signal', signalContent(chat, peer));
 }
 
@@ -201,7 +204,7 @@ export function signedOpOf(op: WireOp): WireOp {
   return { ...opOf(op), origin: op.origin, sig: op.sig, sig_version: op.sig_version };
 }
 
-/** The fields of a verified message. An event has more, and a dishonest node may add any. */
+/** Copies only the known fields of a verified message. An event has more, and a dishonest node may add any. */
 export function signedMessageOf(wire: WireMessage): WireMessage {
   const {
     msg_id,
@@ -247,7 +250,7 @@ export interface WireConversation {
   readonly peer?: Address;
   readonly title?: string;
   readonly accepted: boolean;
-  /** The hlc of the newest message, if there is one. */
+  /** The HLC timestamp of the newest message, if there is one. */
   readonly last_hlc?: string;
   /** The newest message, unless it is too long for the list. */
   readonly last?: WireMessage;

@@ -9,7 +9,7 @@ import type { Chat, Message, Outgoing } from './documents';
 
 type Timestamped = Pick<Message, 'author' | 'hlc'>;
 
-/** A message with a stamp from this period may still be on its way. */
+/** Messages with an HLC timestamp this recent may still be in transit. */
 export const IN_TRANSIT_MS = 60_000;
 
 /** Whether a message is displayed. Of the undecrypted ones, only texts are. */
@@ -26,10 +26,10 @@ export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Timestamp
 }
 
 /**
- * Describes all messages of a chat as deleted. The newest stamp is not a safe limit: a sender could set it in the
- * future, and so hide what others write next. So the limit is never in the future, and ends at the first message of the
- * last minute. The messages after it are named one by one.
- * @param newest the messages on this device since `IN_TRANSIT_MS` before `now`, and the one before them
+ * Builds a deletion marker that covers all current messages of a chat. The newest HLC timestamp is not a safe
+ * high-water mark: a sender could postdate it, and so hide what others write next. So the mark is never in the future,
+ * and stops at the first message of the last minute. Later messages are listed individually.
+ * @param newest the stored messages since `IN_TRANSIT_MS` before `now`, and the one before them
  */
 export function deleteAll(chat: Chat, newest: readonly Timestamped[], now: Time): Deleted {
   const known = [...newest, ...(chat.last ? [chat.last] : [])].sort((a, b) => compareHlc(a.hlc, b.hlc));
@@ -50,14 +50,14 @@ export const isHeld = (chat: Chat | undefined, { id }: Outgoing): boolean =>
 export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
   compareHlc(hlc, joined) < 0;
 
-/** Whether a message, an op or a read position of the user with this hlc accepts a chat. */
+/** Whether the user's message, op or read mark with this HLC timestamp implies that the user has accepted the chat. */
 export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compareHlc(hlc, rejoined) >= 0;
 
 /** Whether a message cannot be decrypted because it was written for the members before the user joined. */
 export const isUndecryptableForNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
   message.closed !== undefined && isBeforeJoining(chat, message);
 
-/** The hlc after which messages can be unread. */
+/** The HLC timestamp after which messages can be unread. */
 export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =>
   [position, joined, deleted?.upTo ?? '0'].reduce(laterHlc);
 
@@ -87,21 +87,21 @@ export const isLate = (chat: Chat, message: Message, self: Address): boolean =>
   compareHlc(message.hlc, chat.shown.from) > 0 &&
   compareHlc(message.hlc, chat.shown.upTo) < 0;
 
-/** The node's count of unread messages, while it is of use. */
+/** The node's unread count, unless it is stale. */
 export const listedUnreadOf = (chat: Chat): ListedUnread | undefined =>
   chat.listedUnread?.after === unreadAfter(chat) ? chat.listedUnread : undefined;
 
 /** How many messages after the read position are unread, also those that this device has not fetched yet. */
 export const unreadOf = (chat: Chat): number => Math.max(chat.unread, listedUnreadOf(chat)?.count ?? 0);
 
-/** Makes the device compare a chat with the node again. */
+/** Marks a chat for another sync with the node. */
 export const withRecheck = (chat: Chat): Chat => ({ ...chat, rechecks: (chat.rechecks ?? 0) + 1 });
 
 export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
 
 /**
- * A new message brings a chat back to the list: after a deletion, and from the archive unless it is muted.
- * @param fetched the hlc of a message that may be new only to this device
+ * Relists a deleted chat after a new message, and unarchives it unless it is muted.
+ * @param fetched the HLC timestamp of a message that may be new only to this device
  */
 export const backInList = (chat: Chat, now: Time, fetched?: string): Chat => ({
   ...chat,

@@ -6,7 +6,7 @@ import type { Store } from './store';
 const CURRENT = 'current';
 export const MAX_PERIODS = 64;
 
-/** Oldest first. An archive or a transfer of the history carries them to another device. It is reactive. */
+/** The periods with a complete history, oldest first. Archives and history transfers include them. Reactive. */
 export const coveredPeriods = ({ tables }: Store): readonly Period[] => tables.coverage.get(CURRENT)?.periods ?? [];
 
 /** The periods in which messages may be missing, oldest first. It is reactive. */

@@ -27,7 +27,7 @@ export type Edit<T extends DocumentType> = (old: Documents[T] | undefined) => Do
 
 const PAGE = 500;
 
-/** Sorts after the messages that are kept aside, too. */
+/** A sort position after all messages, including the hidden ones that sort after `LAST`. */
 const VERY_LAST = LAST + LAST;
 
 function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
@@ -61,7 +61,7 @@ export class Database {
       },
       blocking(_, newVersion) {
         database.close();
-        // With a version, a newer page in another tab upgrades the database.
+        // A null version means deletion. Otherwise a newer client in another tab is upgrading the database.
         if (newVersion === null) closed();
         else globalThis.location?.reload();
       },
@@ -117,12 +117,12 @@ export class Database {
     });
   }
 
-  /** For the stores of files, whose code is loaded later. */
+  /** Raw read access, for lazily loaded modules such as the file store. */
   read<T>(work: (db: IDBPDatabase<Schema>, cipher: RowCipher) => Promise<T>): Promise<T> {
     return this.transactions.read(cipher => work(this.db, cipher));
   }
 
-  /** See `read`. */
+  /** Runs `work` in a write transaction. */
   write<T>(work: (write: Write) => Promise<T>): Promise<T> {
     return this.transactions.write(work);
   }
@@ -155,7 +155,7 @@ export class Database {
     return this.transactions.activity;
   }
 
-  /** The changes of a message that this device does not have. */
+  /** Returns the stored changes whose target message has not arrived. */
   waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
     return this.transactions.read(async cipher => {
       const row = await this.db.get('changes', waitingTag(cipher, chat, target));
@@ -185,8 +185,7 @@ export class Database {
   }
 
   /**
-   * A message of a chat, also by the id of another attempt to send it. That of another chat is not found, since a reply
-   * can name any id.
+   * Finds a message by its id or that of another send attempt. Scoped to one chat, since a reply can reference any id.
    */
   message(chat: number, id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
@@ -269,7 +268,7 @@ export async function changeDocument<T extends DocumentType>(
     if (type === 'outgoing') await cleanUpAfter(write, old!.value as Outgoing);
     return undefined;
   }
-  // The state that an undo would restore has the preview and the draft of a deleted chat.
+  // The undo state contains a deleted chat's preview and draft, so shred it when the deletion completes.
   if (type === 'chat' && (old?.value as Chat | undefined)?.deleting && !(value as Chat).deleting)
     shredCopies(write, id);
   const row = documentRow(cipher, type, id, value);
@@ -278,8 +277,8 @@ export async function changeDocument<T extends DocumentType>(
 }
 
 /**
- * A message that was sent lives on in its chat, with its files. Any other is erased now, and its files are withdrawn.
- * One that is signed and has not failed may have reached the node, so it counts as sent there.
+ * Cleans up after a message leaves the outbox. A sent message keeps its files; any other is erased, and its files are
+ * withdrawn. A signed message that has not failed may have reached the node, so its files stay there.
  */
 async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
   const { tx, cipher } = write;

@@ -35,47 +35,53 @@ import type { RenewalFields } from './chat/renewals';
 import type { Closed, SummaryFields } from './chat/summary';
 import type { SyncFields } from './chat/sync';
 
-/** The document types; the comment on each names its id. */
+/** The document types of the local database. */
 export interface Documents {
-  /** `me`; the first tab that writes it decides. */
+  /** A singleton with the id `me`. The first tab to write it wins. */
   account: Account;
-  /** `settings` */
+  /** A singleton with the id `settings`. */
   settings: Partial<Settings>;
-  /** `current` */
+  /** A singleton with the id `current`. */
   node: NodeState;
-  /** `current` */
+  /** A singleton with the id `current`. */
   nodes: NodeList;
-  /** A network id. The verified ops of its roster that decide about its nodes. */
+  /** The verified roster ops that determine a network's nodes, by network id. */
   rosterOps: readonly Op[];
-  /** `current` */
+  /** A singleton with the id `current`. */
   network: StoredNetwork;
-  /** `current` */
+  /** A singleton with the id `current`. */
   joining: JoinAttempt;
-  /** A chat id. */
+  /** The chats, by chat id. */
   chat: Chat;
-  /** `current` */
+  /** A singleton with the id `current`. */
   coverage: Coverage;
-  /** A chat id. */
+  /** The chat keys, by chat id. */
   keys: readonly StoredKey[];
-  /** A chat id and a key id. Who read the chat while the key did fit. It is stored apart, since it can be long. */
+  /**
+   * The readers of a chat while a key was current, by chat id and key id. Stored separately, since the list can be
+   * long.
+   */
   keyReaders: readonly Address[];
-  /** A chat id. */
+  /** The key requests, by chat id. */
   keyRequests: KeyRequests;
-  /** An address. */
+  /** The known users, by address. */
   person: Person;
-  /** A chat id. */
+  /** The ops of each group, by chat id. */
   group: Group;
-  /** The id of an accepted group or of the roster. Its members are stored apart from its ops, which are slow to load and resolve. */
+  /**
+   * The members of an accepted group or the roster, by its id. Stored apart from the ops, which are slow to load and
+   * resolve.
+   */
   members: readonly Address[];
-  /** The kind and key of an entry in the map that the user's devices share. */
+  /** The entries of the map that the user's devices share, by kind and key. */
   entry: StoredEntry;
-  /** `this` */
+  /** A singleton with the id `this`. */
   device: ThisDevice;
-  /** A random id. */
+  /** The outbox, by a random id. */
   outgoing: Outgoing;
-  /** The id of a file of the user that the nodes must delete. */
+  /** The user's files that the nodes must delete, by file id. */
   withdrawal: ChatAddress;
-  /** A random id. */
+  /** The history transfers, by a random id. */
   transfer: Transfer;
 }
 
@@ -87,7 +93,9 @@ export interface Account {
   readonly key: string;
   /** The entropy of the recovery words, until the user has written them down. Absent if a passkey is their backup. */
   readonly entropy?: string | undefined;
-  /** The same for the second set of words, from which a new secret derives. */
+  /**
+   * The entropy of the second set of words, from which a reset encryption secret derives, until they are written down.
+   */
   readonly secondEntropy?: string | undefined;
   /** The passkey from which the words derive. */
   readonly passkey?: OwnPasskey | undefined;
@@ -95,30 +103,33 @@ export interface Account {
   readonly madeHere: boolean;
   /** The secret for encryption; absent if only a signing key was imported. */
   readonly secret?: string | undefined;
-  /** A new secret and its words. They replace the present ones once the user's identity announces them. */
+  /**
+   * A pending encryption secret and its words. They replace the current ones once the user's identity publishes the
+   * key.
+   */
   readonly next?: { readonly secret: string; readonly secondEntropy: string } | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
   readonly name?: string | undefined;
-  /** The same for the picture, in base64; empty if the user has removed it. */
+  /** The chosen picture in base64, until it is published; empty if the user has removed it. */
   readonly picture?: string | undefined;
   /** Set from the moment the user has asked to lock out a device until the new key is in use. */
   readonly lockOut?: LockOutPlan | undefined;
-  /** Set after the change to a new key until the other documents have followed. */
+  /** Set after the switch to a new key, until the other documents are migrated. */
   readonly carryOver?: { readonly from: Address; readonly groups: LockOutPlan['groups'] } | undefined;
-  /** Set after that change, until the user has seen what is left to do. */
+  /** Set after the switch to a new key, until the user has seen the remaining tasks. */
   readonly lockedOut?: boolean | 'returned' | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
-  /** The ids that it had before. A node that the page has left may still have one of them. */
+  /** The ids of earlier push subscriptions, which a previously used node may still have. */
   readonly formerPushes?: readonly string[] | undefined;
 }
 
 export interface LockOutPlan {
-  /** Of the recovery words of the new key. */
+  /** The entropy of the new key's recovery words. */
   readonly entropy: string;
-  /** Set if an admin's link brings the new key in. Otherwise the old key names it. */
+  /** Set if the new key joins through an admin's link. Otherwise the old key appoints it as its successor. */
   readonly byLink?: boolean | undefined;
   /** The groups that the old key is leaving, and whether the new key is an admin there or has to wait for one. */
   readonly groups: { readonly [chat: ChatId]: 'admin' | 'waiting' };
@@ -130,15 +141,15 @@ export interface NodeState {
   readonly cursor?: string | undefined;
   /** The peer id of the node that served the last stream. Behind a load balancer that can be a sibling of `peer`. */
   readonly servedBy: string;
-  /** Changes when events were missed: what was compared with the node before must be compared again. */
+  /** The sync epoch. It changes when events were missed, which invalidates all earlier comparisons with the node. */
   readonly epoch: string;
   /** Whether the list of conversations was read in this epoch. From then on, events keep it up to date. */
   readonly listed?: boolean | undefined;
-  /** For how many days the node keeps messages; absent or 0 for ever. */
+  /** The node's message retention in days; absent or 0 if unlimited. */
   readonly messageDays?: number | undefined;
-  /** The node was asked whether it has this device's records that are older than this. Absent: about none. */
+  /** The high-water mark up to which the node was checked for lost records; absent if it never was. */
   readonly checkedUpTo?: Time | undefined;
-  /** The chats of which the node lacks records, and has not taken them back yet. */
+  /** The chats with records that the node has lost, and that are not re-uploaded yet. */
   readonly unreturned?: readonly ChatId[] | undefined;
 }
 
@@ -147,33 +158,33 @@ export interface KnownNode extends NodeAddress {
   readonly ts?: Time | undefined;
 }
 
-/** The nodes at which the page may go on when its own node fails. */
+/** The failover candidates for the home node, which serves the web client. */
 export interface NodeList {
-  /** Absent in an open network. */
+  /** The network id; absent in an open network. */
   readonly network?: ChatId | undefined;
-  /** The peer id of the page's own node. */
+  /** The peer id of the home node. */
   readonly home: string;
   readonly homeRemoved?: boolean | undefined;
-  /** The base URL that the page's own node has now, if the page is at a former one. */
+  /** The home node's current base URL, if the web client was loaded from a former one. */
   readonly newUrl?: string | undefined;
   readonly nodes: readonly KnownNode[];
-  /** The hash of what a node said about the nodes when they were verified. The same words need no second look. */
+  /** The hash of the node list that was last verified, so that an unchanged list is not verified again. */
   readonly claim?: string | undefined;
-  /** The node that is used in place of the page's own. */
+  /** The node in use after a failover. */
   readonly away?: NodeAddress | undefined;
-  /** When the page last went from one node to another. */
+  /** When the client last switched nodes. */
   readonly switched?: Time | undefined;
 }
 
 export interface StoredNetwork {
   readonly access?: Access | undefined;
-  /** Of a private network, as the node described it last. */
+  /** The node's latest description of the private network. */
   readonly roster?: ListedRoster | undefined;
   /** The name that the network's first admin has typed, until it is set. */
   readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
-  /** The name of the network that the user has asked to join, until she has arrived in it. */
+  /** The name of the network that the user has requested to join, until the user is admitted. */
   readonly asked?: string | undefined;
-  /** How many ops of links and nodes the user's ops have named since a time within the last day. */
+  /** How many limited ops the user's ops have referenced since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
   /** The addresses of the personal links that were made on this device, until they are used or have ended. */
   readonly friendLinks?: readonly Address[] | undefined;
@@ -189,15 +200,15 @@ export interface ListedRoster extends Network {
   readonly waiting?: readonly Address[];
 }
 
-/** What a retry needs if the answer to a join was lost: the link may be used up by then. */
+/** The state for retrying a join whose response was lost, since the link may be used up by then. */
 export interface JoinAttempt {
-  /** Of the key of a newcomer, who gets an account only when the join has succeeded. */
+  /** The entropy of a newcomer's key. The account is created only after the join has succeeded. */
   readonly entropy?: string | undefined;
   /** The passkey that has given this entropy. */
   readonly passkey?: { readonly id: string; readonly isBackedUp: boolean } | undefined;
   /** The newcomer's picture, in base64. */
   readonly picture?: string | undefined;
-  /** The address of the link's key, and the node's answer about it. */
+  /** The address of the link's key, and the node's description of the link. */
   readonly link?: Address | undefined;
   readonly offer?: Offer | undefined;
 }
@@ -221,17 +232,17 @@ export interface Chat
 }
 
 export interface PendingKeyRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
-  /** This device has answered it, or has seen that enough others have. */
+  /** Whether this device has answered the key request, or has seen that enough others have. */
   readonly isAnswered?: boolean | undefined;
 }
 
 export interface SentRequest extends KeyRequest, Pick<Message, 'id' | 'ts' | 'hlc'> {
-  /** When this device last asked. A withdrawal does not count. */
+  /** When this device last requested keys, not counting withdrawals. */
   readonly asked: Time;
   readonly isAnswered?: true | undefined;
 }
 
-/** A search of a chat's grants that has not found some keys. */
+/** A negative cache entry: a search of a chat's key grants that did not find these keys. */
 export interface FailedSearch {
   readonly keyIds: readonly string[];
   /** A hash of the secret with which the grants were opened. */
@@ -246,9 +257,9 @@ export interface FailedSearch {
 
 /** The key requests in a chat. */
 export interface KeyRequests {
-  /** The newest one of each user. */
+  /** Each user's newest key request. */
   readonly standing: readonly PendingKeyRequest[];
-  /** The last one of this device. */
+  /** This device's latest key request. */
   readonly sent?: SentRequest | undefined;
   readonly failedSearch?: FailedSearch | undefined;
 }
@@ -260,7 +271,7 @@ export interface Coverage {
   readonly told?: Time | undefined;
 }
 
-/** How requests name a chat. */
+/** The fields that identify a chat in API requests. */
 export type ChatAddress = Pick<Chat, 'id' | 'kind' | 'peer'>;
 
 export interface Message {
@@ -274,25 +285,27 @@ export interface Message {
   readonly control: string;
   readonly encrypted: boolean;
   readonly closed?: Closed | undefined;
-  /** Whether its key is one that later members may get. */
+  /** Whether the message was encrypted with a shared key, which later members may receive. */
   readonly shared?: boolean | undefined;
-  /** The time at which its author has asked nodes and devices to erase it. */
+  /** The signed expiry time, at which nodes and devices erase the message. */
   readonly until?: Time | undefined;
-  /** Set until it is decrypted, if it came in a renewal. It must then be one of these pins, or an edit of one. */
+  /**
+   * Set on a renewed message until it is decrypted. It must then turn out to be one of these pins, or an edit of one.
+   */
   readonly renewedPins?: readonly MessageId[] | undefined;
   /** See `Posted.isErasure`. */
   readonly isErasure?: boolean | undefined;
-  /** When it arrived, if this device had shown its part of the chat as complete before. */
+  /** The arrival time of a late message: one in a range that this device had already shown as complete. */
   readonly late?: Time | undefined;
   /** The ids of the other attempts to send this text. A change of any of them applies to it. */
   readonly attempts?: readonly MessageId[] | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
-  /** Its reactions, responses, edits and deletes, without those that later ones have replaced. */
+  /** The message's reactions, responses, edits and deletes, without superseded ones. */
   readonly changes?: readonly Change[] | undefined;
-  /** Of the user's own text: the ids of the edits that later ones have replaced. A delete erases them on the nodes. */
+  /** The ids of the superseded edits of the user's own text, which a delete must erase on the nodes too. */
   readonly replacedEdits?: readonly MessageId[] | undefined;
-  /** Set once its text, its items and its changes are gone. */
+  /** Set once the message is a tombstone, without text, items and changes. */
   readonly erased?: Erased | undefined;
 }
 
@@ -308,7 +321,7 @@ export interface Person {
   readonly blob: string;
   /** The signed time of the identity; an older identity never replaces it. */
   readonly ts: Time;
-  /** When the node was asked last. */
+  /** When the identity was last requested from the node. */
   readonly asked: Time;
   /** When this device saw that the person has replaced their public key. */
   readonly keyChanged?: Time | undefined;
@@ -321,18 +334,18 @@ export interface Person {
   readonly out?: boolean | undefined;
   /** The user had this key before locking out a device. */
   readonly formerSelf?: boolean | undefined;
-  /** What the roster's ops say about who has taken the place of this key. */
+  /** This key's successor, according to the roster's ops. */
   readonly succession?: Succession | undefined;
-  /** The new key that the user has accepted as this person's. It counts only while it is `succession.next`. */
+  /** The successor key that the user has accepted. It applies only while it equals `succession.next`. */
   readonly continuedAs?: Address | undefined;
 }
 
 export interface StoredEntry extends Entry {
-  /** The signed time of the newest message that had it; 0 if it has yet to be sent. */
+  /** The signed time of the newest message that carried the entry; 0 if it is unsent. */
   readonly sent: Time;
-  /** The value that the documents of this device had when they were last compared with it. */
+  /** The local document's value at the last reconciliation, for detecting local changes. */
   readonly local: string;
-  /** It has come from elsewhere, and has yet to be applied to the documents. */
+  /** Whether this is a remote entry that is not yet applied to the documents. */
   readonly pending?: boolean | undefined;
 }
 
@@ -346,24 +359,24 @@ export interface ThisDevice {
   readonly read?: { readonly epoch: string; readonly key: string } | undefined;
 }
 
-/** The history on its way from this device to a new one, or to this one. */
+/** A history transfer to or from another device of the user. */
 export interface Transfer {
   readonly role: 'old' | 'new';
-  /** Only the two devices have it. It is deleted when nothing is left to do. */
+  /** The transfer's encryption secret, known only to the two devices, and deleted on completion. */
   readonly secret?: string | undefined;
   readonly began: Time;
-  /** When it last made progress. */
+  /** When the transfer last made progress. */
   readonly active: Time;
   /** How many parts this device has sent or stored, and which share of the whole they are. */
   readonly count: number;
   readonly share: number;
   readonly outcome?: TransferOutcome | undefined;
-  /** The page no longer shows it. */
+  /** Whether the transfer is hidden from the UI. */
   readonly dismissed?: boolean | undefined;
 
-  /** Only the old device has the rest. These are the parts that the new one has not confirmed yet. */
+  /** The parts that the new device has not acknowledged. This and the following fields exist only on the old device. */
   readonly parts?: readonly Part[] | undefined;
-  /** In a move, the base URL of the new page. */
+  /** The new base URL, if the account is moving to another origin. */
   readonly movesTo?: string | undefined;
   readonly storedShare?: number | undefined;
   /** The ids of the files of an unfinished part. */
@@ -377,7 +390,7 @@ export type PartFile = Pick<FileItem, 'id' | 'key' | 'size'>;
 
 export interface Part {
   readonly files: readonly PartFile[];
-  /** How much of the history has been sent with it. It is 1 only for the last part. */
+  /** The fraction of the history sent up to and including this part. It is 1 only for the last part. */
   readonly share: number;
 }
 
@@ -389,17 +402,17 @@ export interface TransferCursor {
 }
 
 export interface Group {
-  /** In the order of their arrival. Those from an archive have no signature until a node lists them. */
+  /** The group's ops in arrival order. Those from an archive have no signature until a node delivers them. */
   readonly ops: readonly (Op | WireOp)[];
   /** The cursor for fetching newer ops; empty to fetch all. */
   readonly cursor: string;
-  /** Whether events have brought ops that are after the cursor. A node would refuse a message that names it. */
+  /** Whether events have delivered ops beyond the cursor. A node would reject it as a message's precondition. */
   readonly isCursorOld?: true | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
   /** The heads that the node reported last, as one text. */
   readonly heads?: string | undefined;
-  /** Absent until the ops can be resolved. */
+  /** The local log of membership changes; absent until the ops can be resolved. */
   readonly log?: GroupLog | undefined;
 }
 
@@ -411,7 +424,7 @@ export interface GroupLog {
   readonly members: readonly Address[];
   /** In the roster, the keys that were out of the network then. */
   readonly out: readonly Address[];
-  /** By op id, in the order of their lines. */
+  /** When each op took effect locally, by op id, in timeline order. */
   readonly receipts: Readonly<Record<string, OpReceipt>>;
   readonly access: readonly AccessChange[];
   /** The members who are back despite a removal, until the user decides about them. */
@@ -419,19 +432,19 @@ export interface GroupLog {
 }
 
 interface LogEntry {
-  /** By the clock of this device. */
+  /** The arrival time, by this device's clock. */
   readonly received: Time;
-  /** The position of its line among the messages. */
+  /** The time at which the entry's notice is placed in the timeline. */
   readonly shown: Time;
 }
 
-/** An op has taken effect on this device for the first time. */
+/** Records when an op first took effect on this device. */
 export interface OpReceipt extends LogEntry {
   /** Whether the op's target was a member before. */
   readonly wasMember: boolean;
 }
 
-/** Somebody has become a reader, or is none any more, without a line of an op that says so. */
+/** Records that a user has gained or lost read access, where no op's notice explains it. */
 export interface AccessChange extends LogEntry {
   readonly user: Address;
   readonly hasAccess: boolean;
@@ -441,7 +454,7 @@ export interface AccessChange extends LogEntry {
 export interface RawContent {
   readonly type: typeof MOVED;
   readonly text: string;
-  /** In base64. */
+  /** The message's `control` bytes, in base64. */
   readonly control: string;
 }
 
@@ -449,24 +462,24 @@ export interface RawContent {
 export interface Outgoing {
   readonly id: string;
   readonly chat: ChatId;
-  /** A reply or a change can name a message that is still in the outbox. */
+  /** The content. A reply or a change can reference a message that is still in the outbox. */
   readonly content: Content | RawContent;
-  /** Set before the records of its files are sent. */
+  /** Set before the message's file records are sent. */
   readonly announced?: boolean | undefined;
-  /** When the node had all of its files. */
+  /** When the upload of the message's files completed. */
   readonly uploaded?: Time | undefined;
-  /** Of a delete: the ids of the user's files that go with its targets. */
+  /** For a delete: the ids of the user's files that are withdrawn with its targets. */
   readonly withdraws?: readonly string[] | undefined;
   readonly time: Time;
-  /** Signed once, and sent again as it is until the node has answered. */
+  /** The signed request. Retries resend it unchanged, which is idempotent. */
   readonly signed?: Signed | undefined;
-  /** Of a text: its first attempt, and the ids of all attempts. A node may have stored any of them. */
+  /** A text's first send attempt, and the ids of all attempts. A node may have stored any of them. */
   readonly first?: Attempt | undefined;
   readonly attempts?: readonly MessageId[] | undefined;
   readonly problem?: Problem | undefined;
 }
 
-/** What a node must agree with before it takes a message. They are the `if` of the request. */
+/** The preconditions that a node checks before it accepts a message: the `if` of the request. */
 export interface Conditions {
   /** The cursors after the ops that the author knows, of the group and of the roster. */
   readonly ops?: string | undefined;
@@ -483,22 +496,22 @@ export interface SignedMessage {
 
 /** A message of the outbox, ready to send. */
 export interface Signed extends SignedMessage {
-  /** These are absent from an erasure, which needs no key. */
+  /** The key id, timer and conditions are absent from an erasure, which is not encrypted. */
   readonly keyId?: string | undefined;
   readonly timer?: number | undefined;
   readonly conditions?: Conditions | undefined;
 }
 
-/** Another node than the page's own. */
+/** A node other than the home node. */
 export interface NodeAddress {
-  /** Its base URL, which ends with a slash. */
+  /** The node's base URL, which ends with a slash. */
   readonly url: string;
-  /** The peer id for which requests to it are signed, whatever it says. */
+  /** The pinned peer id for which requests are signed, whatever id the node reports. */
   readonly peer: string;
 }
 
 export interface SignedCopy {
   readonly wire: WireMessage;
-  /** Of a delete: the ids of the files that were withdrawn with it. */
+  /** For a delete: the ids of the files that were withdrawn with it. */
   readonly withdraws?: readonly string[] | undefined;
 }

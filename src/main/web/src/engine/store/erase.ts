@@ -5,7 +5,7 @@ import type { Chat } from './documents';
 import { eraseSigned, signedSince } from './signed';
 import type { Store } from './store';
 
-/** Each step can be repeated after a crash. */
+/** Erases a chat's deleted messages. Each step is idempotent, so it can resume after a crash. */
 export async function erase(store: Store, chat: Chat): Promise<void> {
   const { db, tables } = store;
   const number = tables.chat.numberOf(chat.id)!;
@@ -27,7 +27,7 @@ export async function erase(store: Store, chat: Chat): Promise<void> {
     }
   });
   for await (const page of signedSince(db, 0)) {
-    // Deletes and grants have no words.
+    // The signed copies of deletes and key grants contain no text, so they can stay.
     const copies = page.map(({ wire }) => wire).filter(wire => wire.chat_id === chat.id && !wire.erases && !wire.to);
     const ids = copies.filter(wire => isDeleted(chat, wire)).map(({ msg_id }) => msg_id);
     if (ids.length > 0) await db.write(write => eraseSigned(write, ids));

@@ -1,7 +1,7 @@
 /** Deletes the pieces of files, in the transaction that deletes their message. */
 import type { WriteTransaction } from './schema';
 
-/** The index under which a file's list is stored among its pieces. */
+/** The reserved piece index under which a file's list of piece hashes is stored. */
 export const LIST = -1;
 
 export async function deleteStoredFiles(tx: WriteTransaction, number: number): Promise<void> {
@@ -20,7 +20,7 @@ export async function deleteUnsent(tx: WriteTransaction, outgoing: string): Prom
     await deleteStoredFiles(tx, number);
 }
 
-/** From now on the budget may delete the files of this message. */
+/** Marks a message's files as sent, which makes them eligible for eviction. */
 export async function markSent(tx: WriteTransaction, outgoing: string): Promise<void> {
   const held = tx.objectStore('held');
   for (const { unsent: _, ...file } of await held.index('unsent').getAll(outgoing)) await held.put(file);

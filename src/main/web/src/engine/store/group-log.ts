@@ -1,6 +1,6 @@
 /**
- * When this device learned of each change of a group or of the roster. An author chooses the timestamp of an op, so
- * event lines and undo rely on this log instead. The ops of the first download have no entries.
+ * A local log of when this device learned of each change of a group or the roster. An op's author can choose its
+ * timestamp, so timeline notices and undo rely on this log instead. Ops of the initial download have no entries.
  */
 import type { Address, ChatId, Time } from '../../model';
 import { append } from '../base/lists';
@@ -58,7 +58,7 @@ export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: T
     op => hasEffect(after, op) && !hadEffect(op) && !log.receipts[op.op_id] && !banned.has(op.op_id),
   );
 
-  // A line keeps its timestamp only if that is after everything that the user may have seen.
+  // A notice is shown at its op's timestamp only if that is after everything that the user may have seen.
   const latest = now + TOLERANCE_MS;
   const earliest = [
     ...old.ops.filter(hadEffect).map(op => log.receipts[op.op_id]?.shown ?? timeOf(op.hlc)),
@@ -78,7 +78,7 @@ export function withLoggedOps(id: ChatId, old: Group, ops: readonly Op[], now: T
 
   const next = { ...log, ...snapshotOf(id, ops), receipts };
   const isRoster = after.create.kind === 'network';
-  // What the lines of the ops do not explain gets a line of its own. The roster's ops have no lines.
+  // Log the access changes that no op's notice explains. Roster ops have no notices.
   const gained = isRoster
     ? [...new Set([...without(next.members, log.members), ...without(log.out, next.out)])]
     : without(next.members, byLines);

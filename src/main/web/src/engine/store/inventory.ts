@@ -7,34 +7,34 @@ import type { Database } from './database';
 import type { Message } from './documents';
 import type { Write } from './schema';
 
-/** What a node has sent of a chat. */
+/** A batch of a chat's messages from the node, classified for the inventory. */
 export interface Listing {
   readonly valid: readonly Pick<Message, 'id' | 'hlc' | 'author'>[];
   /** The sort positions of the messages that have failed the verification. */
   readonly invalid: readonly string[];
-  /** Those of the messages that are in the inventory already. */
+  /** The sort positions that are already in the inventory. */
   readonly known: ReadonlySet<string>;
-  /** Of a page: the node lists nothing else between these sort positions. */
+  /** For a page of history: the range of sort positions in which the node has no other messages. */
   readonly range?: { readonly from: string; readonly before: string } | undefined;
 }
 
 const between = (chat: number, from: string, before: string): IDBKeyRange =>
   IDBKeyRange.bound([chat, from], [chat, before], false, true);
 
-/** The positions from one on that are before another. */
+/** Returns the inventory's sort positions in the range `[from, before)`. */
 export function inventoryOf(db: Database, chat: number, from: string, before: string): Promise<string[]> {
   return db.read(async raw =>
     (await raw.getAllKeys('inventory', between(chat, from, before))).map(([, order]) => order),
   );
 }
 
-/** Those of some positions that are in the inventory. */
+/** Returns the given sort positions that are in the inventory. */
 export function knownAmong(db: Database, chat: number, orders: readonly string[]): Promise<Set<string>> {
   return db.read(async raw => {
     const { store } = raw.transaction('inventory');
     const sorted = [...new Set(orders)].sort();
     const ends = [sorted[0]!, sorted.at(-1)!];
-    // Of a page that is new, the device has at most the preview. One request shows that for all between its ends.
+    // Fast path for a new page: one range query shows that nothing between its first and last message is known.
     const isNew =
       sorted.length > 2 && !(await store.getKey(IDBKeyRange.bound([chat, ends[0]], [chat, ends[1]], true, true)));
     const keys = await Promise.all((isNew ? ends : sorted).map(order => store.getKey([chat, order])));
@@ -52,7 +52,7 @@ export async function updateInventory({ tx }: Write, chat: number, { valid, inva
   ]);
 }
 
-/** Another node may have the genuine versions of what has failed the verification. */
+/** Forgets the messages that failed verification, since another node may have authentic versions. */
 export function forgetInvalid(db: Database): Promise<void> {
   return db.write(async ({ tx }) => {
     const store = tx.objectStore('inventory');

@@ -2,14 +2,14 @@
 import { DAY } from '../base/time';
 import type { Store } from './store';
 
-/** Unless a private network says otherwise. */
+/** The retention that is assumed unless a private network sets another. */
 const DEFAULT_DAYS = 30;
 export const UNLIMITED_DAYS = 36_500;
 
 const messageDays = ({ tables }: Store): number =>
   (tables.network.at('current').peek()?.roster?.settings.messageDays ?? DEFAULT_DAYS) || Infinity;
 
-/** For how many days a node may still deliver a message. No node can make this device assume less than is usual. */
+/** For how many days a node may still deliver a message. It is never below the default, whatever a node claims. */
 export const retentionDays = (store: Store): number =>
   Math.min(UNLIMITED_DAYS, Math.max(DEFAULT_DAYS, messageDays(store)));
 

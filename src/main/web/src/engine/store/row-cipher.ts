@@ -1,9 +1,9 @@
 /**
- * Encrypts the rows that hold texts, so that they can really be erased.
+ * Crypto-shredding for the rows that hold texts.
  *
  * A browser leaves deleted rows in its files for a long time. So each of these rows is encrypted with one of a fixed
- * number of keys, its slot. After an erasure the slot gets a new key, its remaining rows are encrypted again, and the
- * old key is destroyed. What the browser has left behind is then unreadable.
+ * number of keys, its slot. After an erasure the slot's key is rotated: its remaining rows are re-encrypted, and the
+ * old key is destroyed. Whatever the browser has left behind is then unreadable.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { fromUtf8, utf8 } from '../base/bytes';
@@ -11,20 +11,20 @@ import type { Random } from '../base/environment';
 import type { DocumentType } from './documents';
 import { decrypt, encrypt, type Vault } from './vault';
 
-/** More slots make an erasure cheaper, and the stored keys larger. */
+/** The number of row keys. More make an erasure cheaper, and the key file larger. */
 const SLOTS = 1024;
 const KEY_BYTES = 32;
 
-/** All of the outbox has this slot, and nothing else has. */
+/** The key slot that is reserved for the outbox. */
 export const OUTBOX_SLOT = 0;
 
-/** A row without a slot is protected by the vault alone. */
+/** An encrypted row. One without a key slot is protected only by the vault. */
 export interface Sealed {
   readonly slot?: number;
   readonly data: unknown;
 }
 
-/** A row does not open with these keys. Another tab may have renewed them. */
+/** Thrown if a row cannot be decrypted. Another tab may have rotated the row keys. */
 export class WrongRowKey extends Error {}
 
 export class RowCipher {
@@ -50,7 +50,7 @@ export class RowCipher {
     return this.vault.tag(`${type} ${id}`);
   }
 
-  /** The slot of a chat or a message. The hash has a key, so that a sender cannot crowd one slot. */
+  /** The key slot of a chat or a message. The hash is keyed, so that a sender cannot flood one slot. */
   slotOf(id: string): number {
     const hash = blake3(utf8(id), { key: this.key(SLOTS) });
     return 1 + (((hash[0]! << 8) | hash[1]!) % (SLOTS - 1));

@@ -11,10 +11,10 @@ import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write,
 import { blockRow } from './search/blocks';
 import { filterOf, haveSameFilter } from './search/filter';
 
-/** How far back to look for a message to show in the list. */
+/** How many messages to scan for the chat list's preview. */
 const LOOK_BACK = 1_000;
 
-/** What is stored about a message that has not arrived. */
+/** The buffered changes of a message that has not arrived. */
 export interface Waiting {
   readonly target: MessageId;
   readonly changes: readonly Change[];
@@ -44,7 +44,7 @@ function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time
 export const waitingTag = (cipher: RowCipher, chat: number, target: MessageId): string =>
   cipher.tag('changes', `${chat} ${target}`);
 
-/** Changes have the slot of their target, so that they are erased with it. */
+/** Changes share their target's key slot, so that they are shredded with it. */
 const waitingRow = (cipher: RowCipher, chat: number, waiting: Waiting, due: Time | undefined): StoredChanges => ({
   chat,
   ...(due !== undefined && { due }),
@@ -52,7 +52,7 @@ const waitingRow = (cipher: RowCipher, chat: number, waiting: Waiting, due: Time
   ...cipher.seal(cipher.slotOf(waiting.target), waiting),
 });
 
-/** A signed copy has the slot of its message, since the keys on this device open it. */
+/** A signed copy shares its message's key slot, since the local chat keys could decrypt it. */
 export const signedRow = (cipher: RowCipher, copy: SignedCopy): StoredSigned => ({
   tag: cipher.tag('message', copy.wire.msg_id),
   ts: copy.wire.ts,
@@ -66,7 +66,7 @@ export function documentRow(cipher: RowCipher, type: DocumentType, id: string, v
   return { type, tag: cipher.tag(type, id), ...sealed };
 }
 
-/** Writes every row again with another cipher, and returns that. */
+/** Re-encrypts every row with another cipher, and returns that cipher. */
 export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: RowCipher): Promise<RowCipher> {
   for await (const cursor of tx.objectStore('documents')) {
     const { number, type } = cursor.value;
@@ -127,7 +127,7 @@ export class Rows {
       .put({ number: this.number, ...documentRow(this.cipher, 'chat', chat.id, chat) });
   }
 
-  /** A message of this chat. That of another chat is not found, since a change can name any id. */
+  /** Reads a message. Scoped to this chat, since a change can reference any id. */
   async get(id: MessageId): Promise<Message | undefined> {
     const stored = await this.messages.index('tag').get(this.cipher.tag('message', id));
     if (stored?.chat !== this.number) return undefined;
@@ -139,7 +139,7 @@ export class Rows {
     return (await this.messages.index('closed').getKey(this.number)) !== undefined;
   }
 
-  /** The newest message that fits. */
+  /** Returns the newest message that matches a predicate. */
   async newest(fits: (message: Message) => boolean): Promise<Message | undefined> {
     let cursor = await this.messages.openCursor(IDBKeyRange.bound([this.number, ''], [this.number, LAST]), 'prev');
     for (let read = 0; cursor && read < LOOK_BACK; read++, cursor = await cursor.continue()) {

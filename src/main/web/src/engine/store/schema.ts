@@ -1,4 +1,4 @@
-/** The layout of the database. Only keys and indexes are readable without the vault; `data` is sealed. */
+/** The IndexedDB schema. Only keys and indexes are readable without the vault; `data` is encrypted. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import type { Time } from '../../model';
 import type { DocumentType } from './documents';
@@ -17,15 +17,15 @@ export interface StoredMessage extends Sealed {
   readonly order: string;
   /** The chat's number again, set only while the message is undecrypted (for the index). */
   readonly closed?: number;
-  /** When it may have to be erased. */
+  /** When the message may have to be erased. */
   readonly due?: Time;
   readonly tag: string;
 }
 
-/** The changes of a message that this device does not have. */
+/** The buffered changes whose target message has not arrived. */
 export interface StoredChanges extends Sealed {
   readonly chat: number;
-  /** When the first of them expires. */
+  /** When the first of the changes expires. */
   readonly due?: Time;
   readonly tag: string;
 }
@@ -49,29 +49,29 @@ export interface StoredSigned extends Sealed {
   readonly ts: Time;
 }
 
-/** A file of which the device has pieces. Nothing of it is secret, so it is not sealed. */
+/** The metadata of a locally stored file. It contains no secrets, so it is not encrypted. */
 export interface StoredFile {
   readonly number?: number;
   /** See `storedFileName`. Absent while the file is being encrypted. */
   readonly name?: string;
   /** The number of the chat's document. */
   readonly chat: number;
-  /** The id of its message, while that is in the outbox. */
+  /** The id of the file's message, while that is in the outbox. */
   readonly unsent?: string;
-  /** The length of all its pieces, and of those that are here. */
+  /** `size` is the total length of the file's pieces, and `bytes` that of the stored ones. */
   readonly size: number;
   readonly bytes: number;
-  /** When it was sent, or put into the outbox. */
+  /** When the file was sent, or put into the outbox. */
   readonly time: Time;
-  /** When the user last opened it, or else when it was sent. */
+  /** The LRU time: when the user last opened the file, or else when it was sent. */
   readonly used: Time;
   readonly wasOpened?: boolean;
 }
 
 interface KeyState {
-  /** Changes with the keys, so that a tab notices when it must read them again. */
+  /** Changes with each rotation of the row keys, so that other tabs reload them. */
   readonly version: string;
-  /** The slots that need a new key, because something in them was erased. */
+  /** The key slots that need rotating, because a row in them was erased. */
   readonly stale: readonly number[];
 }
 
@@ -87,7 +87,7 @@ export interface Schema extends DBSchema {
   inventory: { key: [number, string]; value: InventoryEntry; indexes: { invalid: 1 } };
   signed: { key: string; value: StoredSigned; indexes: { ts: Time; slot: number } };
   held: { key: number; value: StoredFile; indexes: { name: string; unsent: string } };
-  /** Encrypted as on the nodes, by the number of their file and their index. */
+  /** File pieces, encrypted as on the nodes, by file number and piece index. */
   pieces: { key: [number, number]; value: Uint8Array };
   /** The keys of the rows. A browser keeps a Blob in a file of its own, and deletes that file with the Blob. */
   keyFile: { key: typeof CURRENT; value: Blob | Uint8Array };
@@ -104,9 +104,9 @@ export type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite
 export interface Write {
   readonly tx: WriteTransaction;
   readonly cipher: RowCipher;
-  /** The transaction adds the slots in which it erases something. */
+  /** Collects the key slots in which the transaction erases something. */
   readonly stale: Set<number>;
-  /** What it has to write to the search index, by chat and sort position. An empty filter removes the entry. */
+  /** The pending writes to the search index, by chat and sort position. An empty filter removes the entry. */
   readonly filters: Map<number, Map<string, string>>;
 }
 
@@ -117,7 +117,7 @@ type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction) => void;
 /** The oldest version that is upgraded. */
 const OLDEST = 8;
 
-/** The first step creates the oldest version, and each other leads to the next. To change the layout, add one. */
+/** The schema migrations. The first creates the oldest supported version. To change the schema, append one. */
 const STEPS: readonly Step[] = [
   db => {
     const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });

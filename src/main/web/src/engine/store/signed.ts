@@ -1,4 +1,4 @@
-/** The user's recent messages as they were signed, so that the device can hand them back to a node that has lost them. */
+/** Signed copies of the user's recent messages, for re-uploading them to a node that has lost them. */
 import type { MessageId, Time } from '../../model';
 import { chunks } from '../base/lists';
 import { DAY } from '../base/time';
@@ -7,12 +7,12 @@ import type { SignedCopy } from './documents';
 import { signedRow } from './rows';
 import type { Write } from './schema';
 
-/** A node takes a message back for so long after it was signed. */
+/** How long after its signed time a node accepts the re-upload of a message. */
 export const REUPLOAD_MS = 30 * DAY;
 
 const PAGE = 100;
 
-/** A copy that is stored already gets the new stamp. */
+/** Stores a signed copy, or updates the HLC timestamp of an existing one. */
 export async function putSigned({ tx, cipher }: Write, copy: SignedCopy): Promise<void> {
   const store = tx.objectStore('signed');
   const old = await store.get(cipher.tag('message', copy.wire.msg_id));

@@ -1,14 +1,14 @@
-/** What the leader tab tells all tabs about its connection. */
+/** The connection status that the leader tab broadcasts to all tabs. */
 import type { Problem, Time } from '../../model';
 
 export interface Status {
   readonly state: 'connecting' | 'live' | 'offline';
   readonly catchingUp: boolean;
-  /** The numbers of the node's version. */
+  /** The numeric part of the node's version. */
   readonly version?: string;
   readonly messageDays?: number;
   readonly fileDays?: number;
-  /** In bytes; 0 for no limit. */
+  /** The node's file size limit in bytes; 0 for none. */
   readonly largestFile?: number;
   /** For each other node, the time up to which it is known to have the same messages. */
   readonly equal: readonly Time[];

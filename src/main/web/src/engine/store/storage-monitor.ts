@@ -1,13 +1,13 @@
-/** Knows whether the browser's storage is full, and finds out when it has room again. */
+/** Tracks whether the browser's storage is full, and probes until space is available again. */
 import { signal } from '@preact/signals';
 import type { Cancel } from '../base/environment';
 import { tolerate } from '../base/errors';
 import type { Store } from './store';
 
 const PROBE_EVERY_MS = 5_000;
-/** More than a page of ordinary messages takes. */
+/** The size of the probe write, which exceeds a page of ordinary messages. */
 const PROBE_BYTES = 512 * 1024;
-/** No file has this number. */
+/** The key of the probe write in the piece store. No real file has this number. */
 const PROBE: [number, number] = [-1, 0];
 
 export class StorageMonitor {
@@ -22,7 +22,7 @@ export class StorageMonitor {
     store.tabs.subscribe(({ full }) => full && this.watch());
   }
 
-  /** Tells all tabs that a write has failed for lack of room. */
+  /** Notifies all tabs that a write has failed because the storage is full. */
   ranOut(): void {
     if (this.end.aborted) return;
     this.store.tabs.broadcast({ full: true });

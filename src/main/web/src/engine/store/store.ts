@@ -25,16 +25,16 @@ const LOADED: readonly DocumentType[] = [
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
 
-/** What a transaction has done to the messages of a chat. */
+/** The result of a transaction on a chat's messages. */
 export interface Written {
   readonly chat: ChatId;
-  /** New on this device, or decrypted now. */
+  /** The messages that are new on this device, or newly decrypted. */
   readonly added: readonly Message[];
   /** The new versions of messages that were here before. */
   readonly changed: readonly Message[];
-  /** The messages whose text was edited or has gone, by the ids that the page knows. */
+  /** The messages that were edited or removed, by the ids that the UI uses. */
   readonly outdated: readonly MessageId[];
-  /** When the first of them may have to be erased. */
+  /** The earliest time at which a written message may have to be erased. */
   readonly due?: Time | undefined;
 }
 
@@ -128,7 +128,7 @@ export class Table<T extends DocumentType> {
     return changed;
   }
 
-  /** Tells all tabs about documents that were stored. */
+  /** Broadcasts committed documents to all tabs. */
   publish(changed: Changed<T>): void {
     this.putAll(changed);
     this.tabs.broadcast({ documents: { type: this.type, changed } });
@@ -153,7 +153,7 @@ type Tables = { readonly [T in DocumentType]: Table<T> };
 
 export class Store {
   readonly tables: Tables;
-  /** Of the node's document, which changes with every event. */
+  /** Derived signals, so that dependents need not subscribe to the node document, which changes with every event. */
   readonly epoch = computed(() => this.tables.node.get('current')?.epoch);
   readonly messageDays = computed(() => this.tables.node.get('current')?.messageDays);
   private readonly listeners = new Set<(written: Written) => void>();
@@ -192,7 +192,7 @@ export class Store {
     });
   }
 
-  /** The transaction that takes a message out of the outbox also notes which files to withdraw. */
+  /** Reloads the file withdrawals, which the transaction that removes a message from the outbox may have added. */
   private async readWithdrawals(outbox: Changed<'outgoing'>): Promise<void> {
     if (![...outbox.values()].includes(undefined)) return;
     const all = await this.db.all('withdrawal');
@@ -206,7 +206,7 @@ export class Store {
     await this.tables.account.load();
   }
 
-  /** Tells all tabs about messages that were stored. */
+  /** Broadcasts committed messages to all tabs. */
   publish(written: Written): void {
     this.listeners.forEach(listener => listener(written));
     this.tabs.broadcast({ messages: written });

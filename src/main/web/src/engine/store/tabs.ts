@@ -40,7 +40,9 @@ export class Tabs<T extends TabMessage> {
     });
   }
 
-  /** Runs `work` while no other tab runs work of this name. A tab that closes gives way. Without locks it runs at once. */
+  /**
+   * Runs `work` under a cross-tab lock, which is released if the tab closes. Without the Web Locks API it runs at once.
+   */
   async exclusively<R>(name: string, work: () => Promise<R>): Promise<R> {
     const locks = globalThis.navigator?.locks;
     return locks ? locks.request(`${this.name}-${name}`, work) : work();

@@ -1,4 +1,4 @@
-/** Runs transactions with the current keys of the rows, and renews the keys of what was erased. */
+/** Runs transactions with the current row keys, and rotates those keys after erasures. */
 import type { IDBPDatabase } from 'idb';
 import { Activity } from '../base/activity';
 import { hex } from '../base/bytes';
@@ -13,13 +13,13 @@ import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
 /** Another tab has changed or removed the encryption of the database. */
 class VaultChanged extends ExpectedError {}
 
-/** Another tab has renewed the keys. Nothing was written. */
+/** Thrown if another tab has rotated the row keys. Nothing was written. */
 class KeysChanged extends Error {}
 
 export const LOCK = 'lock';
-/** Erasures within this time share one renewal. */
+/** Erasures within this window are batched into one key rotation. */
 const RENEW_AFTER_MS = 1_000;
-/** A renewal takes no further slot after this many rows, so that other writes can run in between. */
+/** A key rotation starts no further slot after this many rows, so that other writes can interleave. */
 const RENEWED_ROWS = 500;
 /** How often the file with the keys must be missing before it counts as lost. */
 const KEY_READS = 3;
@@ -56,7 +56,7 @@ export class Transactions {
     this.cancelRenewal?.();
   }
 
-  /** Runs `work` again if another tab has renewed the keys. */
+  /** Runs a read, and retries it if another tab has rotated the row keys. */
   read<T>(work: (cipher: RowCipher) => Promise<T>): Promise<T> {
     return this.track(this.readWithCurrentKeys(work));
   }
@@ -98,7 +98,7 @@ export class Transactions {
     });
   }
 
-  /** Gives new keys to all slots in which something was erased. */
+  /** Rotates the keys of all slots in which a row was erased. */
   async renewKeys(): Promise<void> {
     const hasStale = async () => (await this.db.get('keyState', CURRENT))?.stale.length;
     while (await this.read(hasStale)) await this.track(this.enqueue(keys => this.replaceKeys(keys, renewSomeSlots)));
@@ -216,7 +216,8 @@ export class Transactions {
       try {
         tx.abort();
       } catch {
-        // It has ended already. If the browser has aborted it, that is a failure, and its requests do not say why.
+        // The transaction has already ended. An abort by the browser is a failure, whose cause only the transaction
+        // carries.
         if (isAbort(e)) throw tx.error && !isAbort(tx.error) ? tx.error : new DOMException('aborted', 'UnknownError');
       }
       throw e;
@@ -224,7 +225,7 @@ export class Transactions {
   }
 }
 
-/** Undefined if the browser does not find the Blob's file. */
+/** Reads the key file; undefined if the browser has lost the Blob's backing file. */
 async function bytesOf(file: Blob | Uint8Array): Promise<Uint8Array | undefined> {
   if (file instanceof Uint8Array) return file;
   try {
@@ -235,7 +236,7 @@ async function bytesOf(file: Blob | Uint8Array): Promise<Uint8Array | undefined>
   }
 }
 
-/** Renews the slots that have been stale the longest. Returns the new keys, and the slots that are still stale. */
+/** Rotates the key slots that have been stale longest. Returns the new keys, and the slots that are still stale. */
 async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCipher; stale: readonly number[] }> {
   const stale = [...(await tx.objectStore('keyState').get(CURRENT))!.stale];
   let renewed = cipher;
@@ -252,7 +253,9 @@ async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCiphe
   return { cipher: renewed, stale };
 }
 
-/** The keys are lost. The account does not depend on them, and fetches again what the nodes still have. */
+/**
+ * Drops the encrypted rows after the row keys were lost. The account survives, and refetches what the nodes still have.
+ */
 async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
   for (const name of ['messages', 'changes', 'search', 'inventory', 'signed', 'held', 'pieces'] as const)
     await tx.objectStore(name).clear();

@@ -1,4 +1,7 @@
-/** Compares and fetches all chats in the background: the open one first, then the newest. Only the leader tab does it. */
+/**
+ * Syncs the history of all chats in the background: the open chat first, then the most recent. Runs only in the leader
+ * tab.
+ */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Time } from '../../model';
 import { reportOrRethrow } from '../base/errors';
@@ -17,7 +20,7 @@ import { hasCode } from './node/api';
 import { isTemporary } from './node/problems';
 import type { Session } from './session';
 
-/** Each page is one transaction, for which the user's own writes may have to wait. A chat's first page is short. */
+/** The page sizes. Each page is one transaction, which can delay the user's own writes. */
 const PAGE = 250;
 const FIRST_PAGE = 20;
 
@@ -25,7 +28,7 @@ const FIRST_PAGE = 20;
 const PAGES_AT_ONCE = 4;
 const FIRST_PAGES_AT_ONCE = 16;
 
-/** How often a page that stays open notes that it has everything. */
+/** How often a tab that stays open records that its history is complete. */
 const NOTE_EVERY_MS = 10 * MINUTE;
 
 interface Due extends Wanted {
@@ -35,26 +38,26 @@ interface Due extends Wanted {
 }
 
 export class Backfill {
-  /** From when on a chat is still to be compared; undefined if nothing is left to do. */
+  /** The time from which a chat still has to be synced; undefined if it is complete. */
   private readonly wantedFrom = computedFor((id): Time | undefined => {
     const chat = this.session.store.tables.chat.get(id)!;
     if ((!chat.peer && !chat.role) || chat.joinLost) return undefined;
     const floor = floorOf(this.session, chat);
-    // Of a request, the device keeps up to date what it has. The rest waits until the user opens it.
+    // For a chat request, only the stored range is kept in sync. The rest waits until the user opens it.
     const isWhole = chat.peer === this.session.self || this.isAccepted(id) || this.openChat() === id;
     const since = isWhole || !chat.oldest ? floor : Math.max(floor, timeOf(chat.oldest));
     const isDone = isWhole || chat.oldest ? isComplete(this.session, chat, since) : syncedFrom(this.session, chat);
     return isDone ? undefined : since;
   });
 
-  /** The chats that may lack messages. Every tab knows them. */
+  /** The chats whose backfill is incomplete. Available in every tab. */
   readonly unfinished = computedList(() =>
     this.session.store.tables.chat.ids.value.filter(id => this.wantedFrom(id).value !== undefined),
   );
 
   /**
-   * @param isAccepted reads signals
-   * @param openChat the chat that this tab shows; reads a signal
+   * @param isAccepted must be reactive
+   * @param openChat returns the chat that this tab shows; must be reactive
    */
   constructor(
     private readonly session: Session,
@@ -64,8 +67,8 @@ export class Backfill {
   ) {}
 
   /**
-   * Returns how to stop.
-   * @param mustWait whether the storage is full, or the list is being read
+   * Starts the backfill, and returns a stop function.
+   * @param mustWait whether the storage is full, or the chat list is being fetched
    */
   start(status: ReadonlySignal<Status>, mustWait: ReadonlySignal<boolean>): () => void {
     const canFetch = computed(() => status.value.state === 'live' && !mustWait.value);
@@ -84,7 +87,7 @@ export class Backfill {
     return () => stops.forEach(stop => stop());
   }
 
-  /** Goes on until only chats are left that have failed. Returns whether none has. */
+  /** Fetches until each chat is complete or has failed. Returns whether all have succeeded. */
   private async fetchAll(signal: AbortSignal): Promise<boolean> {
     const failed = new Set<ChatId>();
     let mustPause = false;
@@ -122,7 +125,7 @@ export class Backfill {
     require(!page?.next || page.messages.length > 0, 'an empty page');
   }
 
-  /** Strangers come last, so that they cannot delay the others. */
+  /** Sorts the chats by priority. Those of strangers come last, so that they cannot starve the others. */
   private inOrder(): Due[] {
     const all = this.unfinished.peek().map(id => {
       const chat = this.session.store.tables.chat.at(id).peek()!;
@@ -139,7 +142,7 @@ export class Backfill {
     return all.sort((a, b) => a.rank - b.rank || Number(a.isBegun) - Number(b.isBegun) || b.time - a.time);
   }
 
-  /** While the device has all that the node keeps, it notes the period of that. */
+  /** Records the covered period for as long as the device has all messages that the node stores. */
   private noteCoverage(hasEverything: ReadonlySignal<boolean>): () => void {
     const { api, env, store, background } = this.session;
     const note = (): void => {

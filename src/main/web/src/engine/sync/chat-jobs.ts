@@ -1,4 +1,4 @@
-/** Runs a job for single chats. Runs for one chat never overlap, and a failure in one chat holds up no other. */
+/** Schedules a job per chat. Runs for one chat never overlap, and a failure in one chat does not block the others. */
 import type { ChatId } from '../../model';
 import type { Cancel } from '../base/environment';
 import { isTemporary } from './node/problems';
@@ -31,7 +31,8 @@ export class ChatJobs {
     this.timers.get(chat)?.();
     let pause: number | undefined;
     try {
-      // An effect may have asked for this run, and must not depend on what the job reads.
+      // Start asynchronously, so that an effect that scheduled this run does not subscribe to the signals that the job
+      // reads.
       pause = await Promise.resolve(chat).then(this.job);
     } catch (e) {
       if (isTemporary(e)) pause = RETRY_MS;

@@ -1,4 +1,4 @@
-/** Reads the node's list of conversations after events were missed. It finds new chats, and brings the previews. */
+/** Fetches the node's chat list after events were missed, to discover new chats and their previews. */
 import { computed, signal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 import { within, withJitter } from '../base/environment';
@@ -27,10 +27,10 @@ import type { StatusBoard } from './status';
 const INITIAL_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 2 * MINUTE;
 
-/** How many chats are taken at a time. Most need a request for their ops or their keys. */
+/** How many chats are processed concurrently. Most need a request for their ops or keys. */
 const AT_ONCE = 32;
 
-/** For how long the previews go before all other messages. A slow chat must not hold up the others for longer. */
+/** How long previews have priority over the backfill. The limit keeps a slow chat from blocking the others. */
 const HEAD_START_MS = 3_000;
 
 export class ChatList {
@@ -52,7 +52,7 @@ export class ChatList {
     return this.session.store.tables;
   }
 
-  /** Reads the list whenever that is due. Returns how to stop. */
+  /** Fetches the chat list whenever it is stale. Returns a stop function. */
   start(board: StatusBoard): () => void {
     const { env } = this.session;
     const isDue = computed(() => board.isListening.value && !this.tables.node.get('current')?.listed);
@@ -72,7 +72,7 @@ export class ChatList {
     });
   }
 
-  /** A failure in one chat stops no other. The read fails at the end if something may succeed on a retry. */
+  /** Fetches the chat list. A failure in one chat does not stop the others; a retryable one is thrown at the end. */
   private async read(): Promise<void> {
     const unlisted = new Set(this.tables.chat.ids.peek());
     const known = this.tables.person.ids.peek().filter(one => one !== this.session.self);
@@ -144,7 +144,7 @@ export class ChatList {
     const { chat_id: id, kind, peer, last } = listed;
     const stored = () => this.tables.chat.at(id).peek();
     if (!peer && (!stored()?.role || stored()!.joinLost)) {
-      // The preview will need a key, most likely the newest, so that is asked for at the same time.
+      // Fetch the newest key grant in parallel, since the preview most likely needs its key.
       const keys = last && this.grants.readPage({ id, kind }, { limit: 1 }).catch(tolerate(this.session.env));
       await Promise.all([this.groups.refresh(id), keys]);
     }
@@ -155,7 +155,7 @@ export class ChatList {
     await this.ingest.take(id, isKnown ? [] : [last], { edit: old => this.withListed(old, listed) });
   }
 
-  /** Adopts the positions of the node's list. A read position that is older there is sent again. */
+  /** Merges the read positions from the node's list. If the node's is older, the local one is sent again. */
   private withListed(chat: Chat, listed: WireConversation): Chat {
     const { read_position: position, last_hlc: upTo = '0', unread: count, unread_capped: isCapped } = listed;
     const isAhead = compareHlc(chat.position, position) > 0;
@@ -172,7 +172,7 @@ export class ChatList {
     return chat.peer && listed.peer_read ? withReadings(counted, new Map([[chat.peer, listed.peer_read]])) : counted;
   }
 
-  /** A node that lacks a whole chat lacks its read position too. */
+  /** Resends the read marks of chats that the node does not list, since it has lost those too. */
   private async resendReadMarks(ids: ReadonlySet<ChatId>): Promise<void> {
     const isLost = (chat: Chat): boolean =>
       chat.position !== '0' && timeOf(chat.position) >= floorOf(this.session, chat);

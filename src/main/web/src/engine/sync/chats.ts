@@ -28,9 +28,9 @@ import { ApiError } from './node/api';
 import { isRetryable } from './node/problems';
 import { isFormerDialog, type Session } from './session';
 
-/** The maximum number of read positions kept for a group: the highest ones. Also those that one request asks for. */
+/** The maximum number of read positions stored per group (the highest ones), and their page size. */
 const MAX_READINGS = 256;
-/** The least time between two read receipts for a chat. */
+/** The minimum interval between two read receipts for a chat. */
 export const RECEIPT_INTERVAL_MS = 3_000;
 
 interface MembersPage {
@@ -83,10 +83,10 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
   const { addedBy, byLink } = entryOf(state, self);
   const removed = String(removedAt(state, self));
   const earliest = laterHlc(joined, removed);
-  // The membership of a former key goes on.
+  // The membership of the user's former key carries over.
   if (chat.handover && removed === '0' && (chat.role || chat.handover === 'waiting'))
     return { ...chat, role, handover: 'done', joined: chat.joined ?? joined, addedBy, byLink: byLink || undefined };
-  // An undo can take an earlier membership out of the ops, so it also counts if this device has seen it end.
+  // An undo can erase an earlier membership from the ops, so a departure that this device has seen counts too.
   const isAgain =
     (chat.joined !== undefined && !chat.role) || (removed !== '0' && compareHlc(earliest, chat.rejoined ?? '0') > 0);
   const isNew = isAgain || !chat.role || (chat.joined !== undefined && chat.joined !== joined);
@@ -97,7 +97,7 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
     addedBy,
     byLink: byLink || undefined,
     accepted: (chat.accepted && !isAgain) || addedBy === self,
-    // The old read position can be in the future, if a sender's stamp was.
+    // The old read position can be in the future, if a sender's HLC timestamp was.
     ...(isAgain && {
       rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)),
       untold: false,
@@ -106,7 +106,7 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
   };
 }
 
-/** The node says that the user is not in a group. */
+/** Clears the user's role, after the node has reported that the user is not a member. */
 export const withoutRole = (chat: Chat): Chat => ({ ...chat, role: undefined, joinLost: undefined });
 
 /**
@@ -123,9 +123,9 @@ function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts,
   });
 }
 
-/** What the ops of a group say about its document. */
+/** Derives a chat document's group fields from the group's ops. */
 function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Address, now: Time): Chat {
-  // A timestamp in the future does not say when the user joined. The margin covers other errors of clocks.
+  // Ignore join timestamps in the future. The margin covers other clock skew.
   const joins = membershipsOf(state, self)
     .map(({ from }) => timeOf(String(from)))
     .map(time => (time > now + IN_TRANSIT_MS ? 0 : time - DAY));
@@ -150,7 +150,7 @@ function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Addres
 
 export class Chats {
   private readonly sendingReceipts = new Queue();
-  /** The chats that have had a read receipt a moment ago. */
+  /** The chats whose read receipts are currently throttled. */
   private readonly paused = new Set<ChatId>();
 
   constructor(
@@ -183,23 +183,23 @@ export class Chats {
     if (!state) return this.tooLarge(id, ops);
     const { kind } = state.create;
     const { access = 'private' } = store.tables.network.at('current').peek() ?? {};
-    // A listed group is never a request. Outside a private network, a stranger could make use of that.
+    // A listed group is never a chat request. Ignore it outside a private network, where a stranger could abuse that.
     if (kind === 'network' || (state.listed && access !== 'private')) return undefined;
     const derive = (old: Chat): Chat => withOps(old, state, ops, self, env.now());
     const known = this.table.at(id).peek();
     if (!known) await this.table.change(id, old => derive(old ?? newChat(id, { kind }, env.now())));
-    // Another run may have derived it from more ops meanwhile.
+    // A concurrent run may have derived the chat from more ops meanwhile.
     else if (JSON.stringify(derive(known)) !== JSON.stringify(known))
       await this.messages.rederive(id, old => (store.tables.group.at(id).peek()?.ops === ops ? derive(old) : old));
-    // The caller relies on the result, and that other run may not have ended.
+    // Start over if the ops have changed: the caller needs a current result, and the concurrent run may be unfinished.
     if ((store.tables.group.at(id).peek()?.ops ?? ops) !== ops) return this.group(id);
     await this.storeMembers(this.table.at(id).peek()!, state);
     return this.table.at(id).peek();
   }
 
   /**
-   * Takes the node's word that the user is no member of a group, unless ops have come since it was asked.
-   * @param isRemoved false if the node has never heard of the membership
+   * Applies the node's claim that the user is not a member, unless ops have arrived since the request.
+   * @param isRemoved false if the node has no record of the membership
    */
   async refused({ id, derivedFrom }: Chat, isRemoved: boolean): Promise<void> {
     const isOut = isRemoved && (await this.groups.confirmRemoval(id));
@@ -241,7 +241,7 @@ export class Chats {
 
   /**
    * Marks a chat as accepted on this device.
-   * @param hlc of the user's op or read position that accepts it; absent if the user accepts it here and now
+   * @param hlc the timestamp of the op or read mark that implies acceptance; absent if the user accepts it just now
    */
   async accept(id: ChatId, hlc?: string): Promise<void> {
     if (this.table.at(id).peek()?.accepted === false)
@@ -253,13 +253,13 @@ export class Chats {
   }
 
   /**
-   * Asks how far the members of a group have read, page by page. Events tell only of those who have read up to a
-   * message of the user, and no further.
+   * Fetches the read marks of a group's members. Events cover only those whose position is at one of the user's
+   * messages.
    */
   async fetchReadMarks(id: ChatId, isEnough = (): boolean => false): Promise<ReadonlyMap<Address, WireReading>> {
     const { api, self, store } = this.session;
     const readings = new Map<Address, WireReading>();
-    // A node cannot make this go on for ever: each member has an op.
+    // Bound the pagination by the number of ops, since each member has at least one.
     const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MAX_READINGS);
     for (let page = 0, after = ''; page < pages && !isEnough(); page++) {
       const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MAX_READINGS}${after}`);
@@ -283,7 +283,6 @@ export class Chats {
     );
   }
 
-  /** Whether the user sends read receipts. */
   get sendsReadReceipts(): boolean {
     return this.session.store.tables.settings.at('settings').peek()?.tellReads ?? true;
   }

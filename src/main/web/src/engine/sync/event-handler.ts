@@ -1,4 +1,7 @@
-/** Stores the records of the node's events. */
+/**
+ * Dispatches batches of events from `Inbox` by record type: identities, ops, read marks and messages. Messages go to
+ * `Ingest`, and new ones are then announced to the user. Runs only in the leader tab.
+ */
 import { Cache } from '../base/cache';
 import type { Roster } from './roster';
 import type { ChatId, MessageId, Time } from '../../model';
@@ -26,7 +29,7 @@ import { isTemporary } from './node/problems';
 import type { People } from './people';
 import type { Session } from './session';
 
-/** The queue of the identities. Each chat has another, and so has the roster. */
+/** The name of the event queue for identities. Each chat and the roster have their own queues. */
 export const PEOPLE = 'people';
 
 const recordsOf = <T>(events: readonly Incoming[], wanted: string): T[] =>
@@ -36,7 +39,7 @@ export class EventHandler {
   private readonly announced = new Cache<MessageId, true>(10_000);
   private readonly startedAt: Time;
 
-  /** @param arrived gets the messages of others that are news */
+  /** @param arrived receives other users' new messages, for notifications */
   constructor(
     private readonly session: Session,
     private readonly people: People,
@@ -55,7 +58,7 @@ export class EventHandler {
     return this.session.store.tables;
   }
 
-  /** Events that need the node and don't get its answer are not repeated: the list and a comparison bring the same. */
+  /** Handles a batch of events. If a follow-up request fails, they are not replayed: a resync fetches the same data. */
   readonly take: HandleEvents = async (queue, events, cursor) => {
     try {
       if (queue === PEOPLE) return await this.handleIdentities(recordsOf(events, 'identity'));
@@ -82,7 +85,7 @@ export class EventHandler {
 
   private async handleOps(id: ChatId, ops: readonly WireMember[]): Promise<void> {
     for (const { op_id } of ops) this.session.api.siblings.saw(op_id);
-    // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
+    // Anybody can sign an op with the roster's kind, so the kind alone is not trusted for a known group.
     const isRoster = id === this.roster.id || (ops[0]!.kind === 'network' && !this.tables.chat.at(id).peek());
     await (isRoster ? this.roster.take(ops) : this.handleGroupOps(id, ops));
     this.reupload.retry();
@@ -94,18 +97,19 @@ export class EventHandler {
     const { ops } = await this.groups.arrived(id, events);
     const last = events.at(-1)!;
     if (last.standing === null) {
-      // The node may have voided the user's join, which no op on this device need show. A known op was handed back.
+      // The node may have invalidated the user's join, which the local ops need not show. A known op is only a
+      // re-upload.
       if (!known.has(last.op_id)) await this.tables.chat.change(id, old => old && withoutRole(old));
       return;
     }
     if (!events.every(({ op_id }) => resolved(ops)?.authorized.has(op_id))) await this.groups.refresh(id);
-    // While the node lacked an add of the user, it sent no events of the group.
+    // While the node was missing the user's add, it sent no events for the group.
     if (events.some(({ op_id, op, target }) => op === 'add' && target === self && known.has(op_id)))
       await this.tables.chat.change(id, old => old && withRecheck(old));
     const genuine = new Set(ops.map(({ op_id }) => op_id));
     const own = events.findLast(op => op.author === self && op.standing !== null && genuine.has(op.op_id));
     if (own) await this.chats.accept(id, own.hlc);
-    // The list says who has added the user.
+    // Fetch the name of whoever has added the user, which the chat list shows.
     const { addedBy } = this.tables.chat.at(id).peek() ?? {};
     if (addedBy && events.some(({ target }) => target === self)) background(this.people.askAll([addedBy]));
   }
@@ -125,11 +129,11 @@ export class EventHandler {
     const named = this.people.meet(authors).catch(tolerate(this.session.env));
     const added = await this.ingest.take(id, wires, { cursor });
     const incoming = await this.unannouncedAmong(id, wires, added);
-    // Only the announcement waits for the names, and for the roster that says who is no stranger.
+    // Only the notification waits for the authors' names, and for the roster, which identifies strangers.
     background(Promise.all([named, this.roster.settled()]).then(() => this.arrived(id, incoming)));
   }
 
-  /** A page may have brought a message just before its event. It is news all the same. */
+  /** Returns the messages to announce, including those that a history page delivered just before their event. */
   private async unannouncedAmong(
     id: ChatId,
     wires: readonly WireMessage[],

@@ -1,4 +1,4 @@
-/** Changes groups whose ops this device has. */
+/** Signs and sends the user's ops, for groups whose ops this device has. */
 import { type ChatId, Refusal } from '../../model';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { type TermValues, writeTerms } from '../protocol/terms';
@@ -58,13 +58,13 @@ export class GroupWriter {
   }
 
   /**
-   * Leaves a group. The op names the user's own adds, since a join by a link is in the past of no head. If the group is
-   * too large to resolve, the node says what to name.
+   * Leaves a group. The op references the user's own adds, since a join by link need not be an ancestor of any head. If
+   * the group is too large to resolve, the node supplies the ids.
    */
   async leave(chat: ChatId): Promise<void> {
     const { self, api, store } = this.session;
     const leave = (kind: Change['kind']): Change[] => [{ op: 'remove', target: self, role: 'member', kind }];
-    // Only an admin can name more, with a chain of ops.
+    // Only an admin can reference more than `MAX_HEADS` ops, by signing a chain of ops.
     const names = (heads: readonly string[], adds: readonly string[], isAdmin: boolean): string[] =>
       isAdmin ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
     try {
@@ -97,10 +97,10 @@ export class GroupWriter {
     return [...all].sort();
   }
 
-  /** Sends a chain of ops that is after all of `seen`, and updates the group's ops on this device. */
+  /** Sends a chain of ops that descends from all of `seen`, and updates the local ops. */
   async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
     const known = await storedOps(this.session, chat);
-    // The device keeps them at once, so it can hand them back even if their events never come.
+    // Store the ops at once, so that they can be re-uploaded even if their events never arrive.
     await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { known, undo }));
     await this.groups.refresh(chat).catch(e => {
       // A user who has just left may not read the ops any more.

@@ -20,7 +20,7 @@ interface OpsPage {
 
 const NOTHING: Group = { ops: [], cursor: '', withheld: false };
 const MAX_PAGES = 50;
-/** A cursor in the ops has a position for so many nodes. */
+/** The maximum number of nodes for which an op cursor holds a position. */
 const MAX_LISTING_NODES = 15;
 
 const hasSameListing = (one: Group, other: Group): boolean =>
@@ -50,7 +50,7 @@ export class Groups {
     return resolved(((await this.session.store.tables.group.read(chat)) ?? (await this.fetch(chat))).ops);
   }
 
-  /** Asks the node for the present state. Fails if the node does not answer, or withholds ops that it names. */
+  /** Fetches a group's current state. Fails if the node is unreachable, or withholds ops that it references. */
   async current(chat: ChatId): Promise<GroupState> {
     const { ops, withheld } = await this.refresh(chat);
     const state = this.require(chat, ops);
@@ -70,7 +70,7 @@ export class Groups {
     return !resolved(ops) && ops.some(({ op }) => op === 'create');
   }
 
-  /** Asks the node for ops that this device lacks. */
+  /** Fetches the ops that this device is missing. Concurrent calls share one request. */
   fetch(chat: ChatId): Promise<Group> {
     let under = this.fetching.get(chat);
     if (!under) {
@@ -87,8 +87,8 @@ export class Groups {
   }
 
   /**
-   * Whether a node is right that has just said that the user was removed. After a restore it may know an earlier removal,
-   * and lack the add that followed. Of a purged group it lacks all ops.
+   * Checks a node's claim that the user was removed. A restored node may have an earlier removal but not the later add.
+   * For a purged group it has no ops at all.
    */
   async confirmRemoval(chat: ChatId): Promise<boolean> {
     const { api, self, store } = this.session;
@@ -99,7 +99,7 @@ export class Groups {
     const { ops: missing } = await api.post<{ ops: string[] }>('/records/missing', { ops: asked });
     require(Array.isArray(missing), 'a list of ids');
     if (missing.length > 0) return missing.includes(state.create.op_id);
-    // The add may have come back since the refusal.
+    // The add may have been re-uploaded since the rejection.
     return api.get(`/groups/${chat}/ops?limit=1`).then(
       () => false,
       e => (hasCode(e, 'not_member') ? isRemoval(e) : Promise.reject(e)),
@@ -108,18 +108,18 @@ export class Groups {
 
   private async fetchNew(chat: ChatId): Promise<Group> {
     const { group, network } = this.session.store.tables;
-    // The roster is no conversation, and may have far too many ops.
+    // Skip the roster, which is not a chat and may have far too many ops.
     if (chat === network.at('current').peek()?.roster?.id) return NOTHING;
     const known = (await group.read(chat)) ?? NOTHING;
     const fetched = await this.fetchAfter(chat, known);
     const { heads = fetched.heads } = known;
     if (heads === fetched.heads || !this.isTooLarge(known.ops)) return fetched;
-    // An admin has acted, and may have made a flood of joins void. Then the node no longer lists them.
+    // An admin's new op may have invalidated a flood of joins, which the node then no longer lists.
     const rest = await group.change(chat, old => old && { ...old, ops: withoutFlood(old.ops), cursor: '' });
     return this.fetchAfter(chat, rest!);
   }
 
-  /** The roster's ops, which only say who has a new key and who is out. */
+  /** Fetches the roster's ops, which determine who has a successor key and who has left the network. */
   async fetchRoster(id: ChatId): Promise<Group> {
     return this.fetchAfter(id, (await this.session.store.tables.group.read(id)) ?? NOTHING);
   }
@@ -142,13 +142,13 @@ export class Groups {
     return this.add(chat, [...ops.values()], old => {
       const state = resolved(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
-      // If ops were withheld, the cursor would skip them for ever.
+      // Reset the cursor if ops were withheld, or it would skip them forever.
       const listing = { cursor: withheld ? '' : cursor, withheld, heads: heads.slice(0, MAX_HEADS).join() };
       return { ...old, ...listing, isCursorOld: undefined };
     });
   }
 
-  /** Stores ops that come from no listing: those of events, and the user's own. */
+  /** Stores ops from events, and the user's own, without advancing the cursor. */
   async arrived(chat: ChatId, ops: readonly WireOp[]): Promise<Group> {
     const before = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
     return this.add(chat, ops, group =>
@@ -156,20 +156,20 @@ export class Groups {
     );
   }
 
-  /** Stores the ops with valid signatures, and drops the others. A known op gets the node's stamp. */
+  /** Stores the ops with valid signatures, and drops the others. A known op adopts the node's HLC timestamp. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
     const { group: table, chat: chats } = this.session.store.tables;
     let group = await table.read(chat);
     const known = new Map(group?.ops.map(op => [op.op_id, op]));
     const isNew = ({ op_id: id, hlc }: WireOp): boolean => {
       const old = known.get(id);
-      // More ops cannot be resolved anyway.
+      // Ignore new ops beyond `MAX_OPS`, which could not be resolved anyway.
       return old ? !isSigned(old) || old.hlc !== hlc : known.size <= MAX_OPS;
     };
     const proven = (await keepValid(this.session.env, ops.filter(isNew), op => checkOp(op, chat))).map(signedOpOf);
     if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
       group = await table.change(chat, (old = NOTHING) => {
-        // The list in memory is resolved already.
+        // Reuse the list in memory if it is unchanged, since its resolved state is memoized.
         const cached = table.at(chat).peek()?.ops;
         const before = cached && hasSameOps(cached, old.ops) ? { ...old, ops: cached } : old;
         const read = readUntil(chats.at(chat).peek());

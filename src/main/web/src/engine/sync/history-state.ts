@@ -1,8 +1,8 @@
 /**
- * How much of a chat this device has. All functions are reactive.
+ * Tracks how much of a chat's history is in sync. All functions are reactive.
  *
- * Events bring everything that reaches the node while the event cursor is valid. What the node had before is compared
- * and fetched, from the newest message to the oldest. One such pass is a round.
+ * Events deliver everything that reaches the node while the event cursor is valid. Older messages are compared and
+ * fetched, from the newest to the oldest. One such pass is a sync round.
  */
 import type { Time } from '../../model';
 import { DAY } from '../base/time';
@@ -11,17 +11,19 @@ import { hlcAt, laterHlc, timeOf } from '../protocol/records';
 import type { Chat } from '../store/documents';
 import { isFormerDialog, type Session } from './session';
 
-/** A new round begins with each epoch, and whenever something else may have changed what the node lists. */
+/**
+ * Identifies a chat's sync round. A new one starts with each epoch, and whenever the node's listing may have changed.
+ */
 export const roundOf = ({ store }: Session, chat: Pick<Chat, 'rechecks'>): string =>
   `${store.epoch.value} ${chat.rechecks ?? 0}`;
 
-/** The cursor down to which this round has come; undefined before its first step. */
+/** The cursor back to which the current sync round has come; undefined before its first step. */
 export function syncedFrom(session: Session, chat: Chat): string | undefined {
   if (isFormerDialog(chat, session)) return '0';
   return chat.synced?.round === roundOf(session, chat) ? chat.synced.from : undefined;
 }
 
-/** The time before which the node has deleted all messages. */
+/** The retention cutoff: the time before which the node has deleted all messages. */
 export function cutoffOf({ api, env, store }: Session): Time {
   const days = store.messageDays.value;
   // Nodes delete by whole days.
@@ -30,7 +32,7 @@ export function cutoffOf({ api, env, store }: Session): Time {
 
 /** The time before which nothing is compared or fetched. */
 export function floorOf(session: Session, { peer, deleted, readableFrom = 0 }: Chat): Time {
-  // The user's own dialog has the shared settings, which outlive a deletion of the notes.
+  // The user's own dialog carries the shared settings, which must be synced even after the notes were deleted.
   return Math.max(cutoffOf(session), readableFrom, deleted && peer !== session.self ? timeOf(deleted.upTo) : 0);
 }
 
@@ -40,7 +42,9 @@ export function isComplete(session: Session, chat: Chat, since: Time = 0): boole
   return from !== undefined && !isBefore(hlcAt(Math.max(since, floorOf(session, chat))), from);
 }
 
-/** Notes that the user has seen a chat up to an hlc. What is still being fetched there cannot be late. */
+/**
+ * Records that a chat was shown up to an HLC timestamp. Messages that are still being backfilled do not count as late.
+ */
 export function withShown(session: Session, chat: Chat, hlc: string): Chat {
   const synced = syncedFrom(session, chat);
   const { shown } = chat;

@@ -1,6 +1,7 @@
 /**
- * Gets the messages of a chat that have come in no event. It goes from the newest to the oldest, skips the parts that
- * are equal at the node and on this device, and fetches the others.
+ * Anti-entropy sync between this device and its node, for messages that no event has delivered. From newest to oldest,
+ * it compares the digests of ranges, skips the equal ones, and passes the others' messages to `Ingest`. One step runs
+ * per chat at a time.
  */
 import { type ChatId, Refusal, type Time } from '../../model';
 import { TEXT } from '../protocol/content';
@@ -21,17 +22,17 @@ import type { Session } from './session';
 
 const PAGE = 50;
 
-/** How many messages a writer looks at for a key that somebody else has made. */
+/** How many of the newest messages a sender fetches to find a chat key that another member has created. */
 const NEWEST = 20;
 
-/** The most messages that a node sends at once, and the most chats that it compares. */
+/** A node's limits on messages per page, and on chats per comparison. */
 const LARGEST_PAGE = 500;
 export const MAX_COMPARED = 256;
 
 /** How many steps `fetchEarlier` may take to get past reactions, edits and deletes. */
 const STEPS = 6;
 
-/** More than a node has for one request. */
+/** A sanity limit on the ranges in a comparison, above what an honest node returns. */
 const MAX_PARTS = 2_000;
 
 interface MessagesPage {
@@ -46,16 +47,16 @@ interface WireComparison {
   readonly reason?: string;
 }
 
-/** The messages from one cursor on that are before another, as the node has summed them up. */
+/** The node's digest of the messages in the cursor range `[from, before)`. */
 interface Part extends Digest {
   readonly from: string;
   readonly before: string | undefined;
 }
 
-/** What the node has said about a chat in a round. */
+/** The node's range digests for a chat, valid for one sync round. */
 interface Comparison {
   readonly round: string;
-  /** The newest first. */
+  /** The ranges, newest first. */
   readonly parts: readonly Part[];
   hasNewOps: boolean;
 }
@@ -85,15 +86,15 @@ export class History {
     return this.table.at(id).peek()!;
   }
 
-  /** Goes back by about `wanted` texts, or to the beginning. */
+  /** Fetches about `wanted` older texts, or all that remain. */
   async fetchEarlier(id: ChatId, wanted = PAGE): Promise<void> {
     let [fetched, texts] = [0, 0];
     for (let steps = 0; steps < STEPS && texts < wanted && !isComplete(this.session, this.chat(id)); steps++) {
-      // The rest is expected to have the same share of texts.
+      // Size the next page by the ratio of texts to all messages so far.
       const limit = Math.min(LARGEST_PAGE, Math.ceil(((wanted - texts) * (fetched + 1)) / (texts + 1)));
       const from = syncedFrom(this.session, this.chat(id));
       const page = await this.step({ id, since: floorOf(this.session, this.chat(id)) }, limit);
-      // It has skipped messages that are here already.
+      // The step has skipped a range that is already stored.
       if (!page && from !== syncedFrom(this.session, this.chat(id))) return;
       fetched += page?.messages.length ?? 0;
       texts += page?.messages.filter(({ msg_type }) => msg_type === TEXT).length ?? 0;
@@ -114,7 +115,7 @@ export class History {
     return from === undefined || (chat.oldest !== undefined && compareHlc(chat.oldest, hlcOf(from)) < 0);
   }
 
-  /** Takes the next step in a chat, or waits for the one that is running. Returns the page, if it has fetched one. */
+  /** Runs a chat's next sync step, or joins the running one. Returns the page, if one was fetched. */
   step(wanted: Wanted, limit: number, pause?: () => Promise<void>): Promise<MessagesPage | undefined> {
     const { id } = wanted;
     if (!this.steps.has(id)) {
@@ -146,7 +147,7 @@ export class History {
     return page;
   }
 
-  /** Ends the round in a chat that cannot be read. Other errors may pass, and are thrown again. */
+  /** Ends the sync round of a chat that cannot be read. Other errors may be transient, and are rethrown. */
   private async giveUpAfter(e: unknown, id: ChatId): Promise<void> {
     const chat = this.chat(id);
     if (hasCode(e, 'not_member')) await this.chats.refused(chat, isRemoval(e));
@@ -156,7 +157,7 @@ export class History {
     await this.table.change(id, old => old && { ...old, synced });
   }
 
-  /** Compares chats with the node in one request. It may leave out the last ones. */
+  /** Fetches the range digests of several chats in one request. The response may omit the last chats. */
   async compare(wanted: readonly Wanted[]): Promise<void> {
     const { api } = this.session;
     const asked = await Promise.all(wanted.map(one => this.question(one)));
@@ -176,7 +177,7 @@ export class History {
   private async question({ id, since }: Wanted) {
     const chat = this.chat(id);
     const [round, after] = [roundOf(this.session, chat), syncedFrom(this.session, chat)];
-    // The first step of a round also finds the ops that have come in no event.
+    // The first step of a sync round also detects ops that no event has delivered.
     const ops = chat.peer || after ? undefined : ((await this.session.store.tables.group.read(id))?.cursor ?? '');
     return {
       chat,
@@ -185,7 +186,7 @@ export class History {
     };
   }
 
-  /** The compared parts of a chat that this round has not passed yet. */
+  /** The compared ranges that the current sync round has not processed yet. */
   private partsLeft(chat: Chat): Part[] {
     const { round, parts = [] } = this.comparisons.get(chat.id) ?? {};
     const from = syncedFrom(this.session, chat);
@@ -225,7 +226,7 @@ export class History {
     return page;
   }
 
-  /** Notes that this device has a range, if that continues what it has in the present round. */
+  /** Marks a range as synced, if it is contiguous with the synced range of the current round. */
   private withSynced(chat: Chat, round: string, { from, before }: Pick<Part, 'from' | 'before'>): Chat {
     const known = syncedFrom(this.session, chat);
     if (round !== roundOf(this.session, chat) || isBefore(before, known) || !isBefore(from, known)) return chat;

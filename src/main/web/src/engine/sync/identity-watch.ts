@@ -1,4 +1,4 @@
-/** Makes sure that the node has the user's identity, and says if another device has replaced its key. */
+/** Ensures that the node has the user's identity, and reports if another device has replaced the encryption key. */
 import type { Cancel } from '../base/environment';
 import { ApiError, hasCode, Unreachable } from './node/api';
 import { isRetryable, problemOf } from './node/problems';
@@ -34,7 +34,7 @@ export class IdentityWatch {
     this.session.background(this.identity.introduce());
   }
 
-  /** Tries again after any failure: while the key is not published, nobody can write to the user. */
+  /** Checks the identity, and retries after any failure: nobody can message the user until the key is published. */
   async checked(): Promise<void> {
     this.cancelTimer?.();
     try {
@@ -42,7 +42,7 @@ export class IdentityWatch {
       if (this.identity.isPostponed) this.checkIn(CHECK_AGAIN_MS);
     } catch (e) {
       this.checkIn(e instanceof ApiError && isRetryable(e) ? e.retryAfterMs : CHECK_AGAIN_MS);
-      // The stream says whether the node lets the user in.
+      // Connection and access errors are reported by the event stream instead.
       if (!(e instanceof Unreachable) && !hasCode(e, 'not_invited'))
         this.board.report('keys', problemOf(this.session.env, e));
     }

@@ -1,15 +1,16 @@
 /**
- * The events of one stream that are not stored yet. Each chat has a queue of its own, so that none waits for another.
- * The stored cursor is the last one before which all events are stored.
+ * Buffers the events of one stream between `Sync`, which reads them, and `EventHandler`, which stores them in batches.
+ * Each chat has its own queue, which avoids head-of-line blocking. The stored cursor advances only past committed
+ * events, so delivery is at-least-once.
  */
 import { append } from '../base/lists';
 import { nextTask } from '../base/pace';
 import type { Session } from './session';
 
-/** The most events of one transaction. */
+/** The maximum number of events per transaction. */
 const BATCH = 250;
 
-/** Above this many characters of waiting events, the stream is not read any further. */
+/** The backpressure threshold: above this many buffered characters, reading the stream pauses. */
 const MAX_WAITING_CHARS = 16 << 20;
 
 export interface Incoming {
@@ -18,8 +19,8 @@ export interface Incoming {
 }
 
 /**
- * Stores events of one queue. It fails only if they must come again.
- * @param cursor returns the cursor that holds once they are stored, for a transaction that can store both
+ * Stores a batch of events from one queue. Rejects only if they must be redelivered.
+ * @param cursor returns the stream cursor to commit in the same transaction
  */
 export type HandleEvents = (
   queue: string,
@@ -34,12 +35,12 @@ interface Entry extends Incoming {
 }
 
 export class Inbox {
-  /** In the order of the stream, from the first one that is not stored. */
+  /** The buffered events in stream order, starting at the first uncommitted one. */
   private readonly entries: Entry[] = [];
   private readonly queues = new Map<string, Entry[]>();
   private readonly running = new Set<Promise<void>>();
   private chars = 0;
-  /** The cursor before the first of the entries. */
+  /** The cursor up to which all events are committed. */
   private reached: string | undefined;
   private isSaving = false;
   private isClosed = false;
@@ -51,18 +52,18 @@ export class Inbox {
     private readonly failed: () => void,
   ) {}
 
-  /** Another stream has taken over. What has arrived is still stored, but its cursors are not. */
+  /** Called when another stream takes over. Buffered events are still stored, but the cursor no longer advances. */
   close(): void {
     this.isClosed = true;
   }
 
-  /** Takes an event that only moves the cursor. */
+  /** Enqueues an event that only advances the cursor. */
   pass(cursor: string): void {
     this.entries.push({ type: '', record: undefined, cursor, chars: 0, isStored: true });
     this.advance();
   }
 
-  /** Resolves when there is room for the next event. */
+  /** Enqueues an event. For backpressure, it resolves only when the buffer has room for the next. */
   async add(queue: string, event: Incoming, cursor: string, chars: number): Promise<void> {
     const entry = { ...event, cursor, chars, isStored: false };
     const isRunning = this.queues.has(queue);
@@ -84,7 +85,7 @@ export class Inbox {
     const waiting = this.queues.get(queue)!;
     let batch: Entry[] = [];
     try {
-      // The events that have arrived together share a batch.
+      // Yield first, so that events that arrive together form one batch.
       await nextTask();
       while ((batch = waiting.splice(0, BATCH)).length > 0) {
         const taken = new Set(batch);
@@ -116,7 +117,7 @@ export class Inbox {
     const { node } = this.session.store.tables;
     if (this.isSaving || this.isClosed || !this.reached || this.reached === node.at('current').peek()?.cursor) return;
     this.isSaving = true;
-    // The cursors that come until the transaction begins share it.
+    // Cursor updates are coalesced until the transaction starts.
     const saved = node.change('current', old => {
       this.isSaving = false;
       return old && !this.isClosed ? { ...old, cursor: this.reached } : old;

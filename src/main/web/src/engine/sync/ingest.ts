@@ -1,6 +1,7 @@
 /**
- * The one way in for messages. Whether they come from the event stream, from a page of a list or from the outbox, they
- * are verified, decrypted and stored here. Taking a message twice changes nothing.
+ * The single entry point for messages, whether from the event stream, a history page or the outbox. It deduplicates
+ * them, verifies their signatures, decrypts them and commits them. Ingestion is idempotent. It runs on the main thread,
+ * and yields to the event loop during large batches.
  */
 import type { ChatId, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
@@ -34,7 +35,10 @@ export interface IngestOptions
 
 const positionOf = ({ hlc, msg_id: id }: WireMessage): string => orderOf({ hlc, id });
 
-/** No node has admitted the record in a renewal, so a removed key could have signed it, for example as a delete. */
+/**
+ * Limits a renewed record to a pinned text or its edit. No node has authorized it, so a removed key could have signed
+ * it, for example as a delete.
+ */
 function restrictRenewed(message: Message): Message {
   if (!message.renewedPins || message.closed === 'waiting') return message;
   const { renewedPins, ...opened } = message;
@@ -65,7 +69,7 @@ export class Ingest {
     return this.session.store.tables;
   }
 
-  /** Takes records of a chat that has a document. Returns the messages that are new and have a row of their own. */
+  /** Ingests records of a stored chat. Returns the new messages that have their own row. */
   async take(
     id: ChatId,
     wires: readonly WireMessage[],
@@ -76,7 +80,7 @@ export class Ingest {
     if (grants.length > 0) await this.grants.take(chat, grants);
     const listed = wires
       .filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id))
-      // The stream also brings what others hand back from the time before the user joined.
+      // The stream also delivers others' re-uploads from before the user joined.
       .filter(({ author, hlc }) => author === this.session.self || timeOf(hlc) >= (chat.readableFrom ?? 0));
     const known = await knownAmong(this.session.store.db, this.tables.chat.numberOf(id)!, listed.map(positionOf));
     const incoming = listed.filter(wire => !known.has(positionOf(wire)));
@@ -119,7 +123,9 @@ export class Ingest {
     return added;
   }
 
-  /** A group's messages are stored only beside its ops. An author whom these don't allow is a reason to ask for more. */
+  /**
+   * Ensures that a group's ops are stored before its messages. If an author appears unauthorized, it fetches newer ops.
+   */
   private async requireOps(id: ChatId, wires: readonly WireMessage[]): Promise<void> {
     const state = await this.groups.state(id);
     if (!state) this.groups.require(id, (await this.groups.refresh(id)).ops);
@@ -150,7 +156,7 @@ export class Ingest {
     return all.find(({ signed, attempts }) => signed?.id === id || attempts?.includes(id));
   }
 
-  /** A message from the outbox keeps the id by which the page knows it. */
+  /** Gives a sent message its outbox id, by which the UI knows it. */
   private withOutbox(message: Message): Message {
     const outgoing = this.outgoingOf(message.id);
     return outgoing

@@ -1,4 +1,4 @@
-/** What this device knows about its node's network. It is the node's word: `roster.ts` has the signed ops. */
+/** The network's state as the node reports it, unverified. `roster.ts` has the signed ops. */
 import { signal } from '@preact/signals';
 import { type Address, type ChatId, Refusal, type Role } from '../../model';
 import type { Network } from '../../network';
@@ -9,7 +9,7 @@ import type { ListedRoster } from '../store/documents';
 import type { NodeInfo } from './node/api';
 import type { Session } from './session';
 
-/** A node lets 20 people wait. Joins at several nodes at once can make it more. */
+/** The cap on listed join requests. A node allows 20, but concurrent joins at several nodes can exceed that. */
 const MAX_WAITING = 100;
 
 export interface WireNode {
@@ -46,17 +46,20 @@ export interface WireColleague {
   readonly rank?: number;
   readonly since_ts: number;
   readonly added_by: Address;
-  /** The maker of the link, if `added_by` is a link. */
+  /** The creator of the invite link, if `added_by` is one. */
   readonly inviter?: Address | null;
 }
 
-/** The notice that messages are kept for a shorter time than the user knows. */
+/** Creates the notice that the message retention was shortened. */
 function shortened(old: ListedRoster | undefined, to: number): Pick<Network, 'shortened'> {
   const from = old?.shortened?.from ?? old?.settings.messageDays ?? to;
   return (to || Infinity) < (from || Infinity) ? { shortened: { from, to } } : {};
 }
 
-/** A device stays with its first private network. With another roster, or none, it would forget who is out. */
+/**
+ * Trust on first use: a device stays with its first private network. Another roster, or none, would make it forget
+ * removals.
+ */
 export function requirePinned(pinned: ListedRoster | undefined, id: ChatId): void {
   if (pinned && pinned.id !== id) throw new Refusal({ code: 'other_network' });
 }
@@ -97,7 +100,7 @@ export class NetworkState {
     return this.table.at('current').peek()?.roster;
   }
 
-  /** Stores who may use the node, until a private network is pinned. */
+  /** Stores the node's access mode, unless a private network is already pinned. */
   async noteAccess({ access }: NodeInfo): Promise<void> {
     if (this.table.at('current').peek()?.access !== access && !this.roster && !this.session.api.isAway)
       await this.table.change('current', old => (old?.roster ? old : { ...old, access }));
@@ -107,7 +110,7 @@ export class NetworkState {
     if (this.table.at('current').peek()?.access === 'private') await this.refresh();
   }
 
-  /** Asks the node who may use it, and for its network. */
+  /** Fetches the node's access mode and network. */
   async update(): Promise<void> {
     await this.noteAccess(await this.session.api.node(true));
     await this.refreshIfPrivate();
@@ -135,7 +138,7 @@ export class NetworkState {
 const MEMBERS_PAGE = 500;
 const MAX_MEMBERS_PAGES = 100;
 
-/** The people of a network by the node's word, in pages. */
+/** Pages through a network's members as the node reports them, unverified. */
 export async function* listedPeople({ api }: Session, roster: ChatId): AsyncGenerator<WireColleague[]> {
   for (let pages = 0, after = ''; pages < MAX_MEMBERS_PAGES; pages++) {
     const { members, next } = await api.get<{ members: WireColleague[]; next: unknown }>(
@@ -151,7 +154,7 @@ export async function* listedPeople({ api }: Session, roster: ChatId): AsyncGene
 export const addressBefore = (address: Address): Address =>
   `0x${(BigInt(address) - 1n).toString(16).padStart(40, '0')}`;
 
-/** One person of a network, by the node's word. */
+/** Fetches one member of a network as the node reports it, unverified. */
 export async function listedPerson(
   { api }: Session,
   roster: ChatId,

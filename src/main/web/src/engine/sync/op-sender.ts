@@ -1,4 +1,4 @@
-/** Signs ops of a group or of the roster, and sends them until the node has answered. */
+/** Signs ops of a group or the roster, and sends them with retries. */
 import type { ChatId } from '../../model';
 import { sleep } from '../base/environment';
 import { MAX_HEADS, type Op } from '../protocol/group';
@@ -14,9 +14,9 @@ const ATTEMPTS = 4;
 const BACKOFF_MS = 1_000;
 /** The maximum number of ops in one request. */
 const BATCH = 100;
-/** The most ops of links and nodes that one change names. */
+/** The maximum number of limited ops that one change references. */
 const MAX_NAMED = 20_000;
-/** How often the node may answer one change with more ops to name. */
+/** How often the node may reject one change with further ops to reference. */
 const MAX_ROUNDS = 100;
 
 /** A requested change; `prev` is added when it is signed. */
@@ -24,11 +24,11 @@ export type Change = Omit<OpFields, 'prev'>;
 export type SignedOp = OpFields & Signature & { readonly ts: number };
 
 export interface SendOptions {
-  /** The chat's ops on this device. Any other op is downloaded and verified before it is named. */
+  /** The chat's local ops. Any other op is downloaded and verified before it is referenced. */
   readonly known?: readonly Op[];
-  /** The ops are meant to make void what they don't name. */
+  /** Whether the new ops deliberately invalidate ops that they do not reference. */
   readonly undo?: boolean;
-  /** Called before `count` more ops of links and nodes are named. It rejects to prevent that. */
+  /** Called before `count` more limited ops are referenced. It can veto that by rejecting. */
   readonly beforeReferencing?: (count: number) => Promise<void>;
 }
 
@@ -68,10 +68,10 @@ export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<Sign
 }
 
 /**
- * Sends a chain of ops that is after all of `seen`: each op names the one before. If the node answers that an op lacks
- * ops of links or nodes, that op names them too and is sent again.
- * @param seen the heads first, since only the first op of a chain can name them
- * @returns the ops that the node has taken, as it would list them, after their ancestors that were not `known`
+ * Sends a chain of ops that descends from all of `seen`. If the node reports limited ops that an op has not seen, the
+ * op is sent again with references to them.
+ * @param seen the heads first, since only the first op of a chain can reference them
+ * @returns the accepted ops in the node's form, preceded by their ancestors that were not `known`
  */
 export async function sendOps(
   api: Api,
@@ -119,17 +119,17 @@ export async function sendOps(
     await verifier.verify(unseen);
     unseen.forEach(id => named.add(id));
     names = [...new Set([...names, ...unseen])];
-    // The next changes may be refused too, and would be signed again each time.
+    // Stop batching: the next changes may be rejected too, and would be signed again each time.
     batch = 1;
   }
   return [...verifier.downloaded, ...sent];
 }
 
-/** Signs the ops of one request. If one op cannot name all of `names`, configures without terms come first. */
+/** Signs the ops of one request. If one op cannot reference all of `names`, empty `configure` ops are prepended. */
 async function signChain(api: Api, chat: ChatId, changes: readonly Change[], names: readonly string[]) {
   const configure: Change = { op: 'configure', target: api.signer.address, role: 'member', kind: changes[0]!.kind };
   const ops: Signing[] = [];
-  /** After each op: how many changes are done, and which ids no op has named yet. */
+  /** The progress after each op: the number of completed changes, and the ids not yet referenced. */
   const rests: { done: number; unnamed: readonly string[] }[] = [];
   for (let done = 0, unnamed = names; done < changes.length && ops.length < BATCH;) {
     const all = [...ops.slice(-1).map(({ id }) => id), ...unnamed];

@@ -9,11 +9,11 @@ import { checkOp, isHash, require, type WireOp } from '../protocol/wire';
 import type { Api } from './node/api';
 
 const PAGE = 500;
-/** Keeps the request line short. */
+/** The number of op ids per request, which keeps the URL short. */
 const IDS_PER_REQUEST = 50;
-/** Behind a load balancer, the node that answers may not have an op yet. */
+/** The number of attempts to fetch an op, which a sibling behind a load balancer may not have yet. */
 const ATTEMPTS = 3;
-/** A hostile node could send ancestors for ever. */
+/** Bounds the download, since a hostile node could send ancestors forever. */
 const MAX_DOWNLOADED = 100_000;
 
 export class OpVerifier {
@@ -30,7 +30,9 @@ export class OpVerifier {
     this.ops = new Map(known.map(op => [op.op_id, op]));
   }
 
-  /** Fails unless the ids and all their ancestors are signed ops of the chat. The verifier is unusable after that. */
+  /**
+   * Fails unless the ids and all their ancestors are signed ops of the chat. The verifier is unusable after a failure.
+   */
   async verify(ids: readonly string[]): Promise<void> {
     require(ids.every(isHash), 'op ids');
     let [limit, attempts] = [1, ATTEMPTS];

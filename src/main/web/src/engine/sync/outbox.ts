@@ -1,4 +1,8 @@
-/** The outbox: sends the user's messages, even much later, and never twice. */
+/**
+ * The send path. It takes messages from the persistent outbox, encrypts them with a key from `Sealer`, signs and posts
+ * them, and passes the result to `Ingest`. The signed request is stored first, so that retries are idempotent. Runs
+ * only in the leader tab: sequentially within a chat, and concurrently across chats.
+ */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { type ChatId, type MessageId, type Problem, Refusal, type Time } from '../../model';
 import { hex, unbase64, utf8 } from '../base/bytes';
@@ -56,17 +60,19 @@ const CLOCK_CHECK_MS = 30_000;
 /** After this time the node is asked again whether it has a message's files. */
 const UPLOAD_VALID_MS = HOUR;
 
-/** The pause without an answer, or after a chat's members have changed faster than a message could follow. */
+/**
+ * The backoff after a network failure, or after repeated precondition failures because the membership keeps changing.
+ */
 const BACKOFF_MS = 2_000;
 
-/** The type and the two lengths in an encrypted content. */
+/** The size of the header inside encrypted content: the type and two lengths. */
 const FRAME_BYTES = 9;
 
 export class Outbox {
-  /** The ids of the latest messages, by those that they had in the outbox. Another tab may still name these. */
+  /** Maps recent outbox ids to final message ids, since another tab may still reference the former. */
   private readonly sentAs = new Cache<string, MessageId>(1_000);
 
-  /** Until when the node accepts nothing. */
+  /** The end of a backoff that applies to all chats, on the monotonic clock. */
   private pausedUntil = 0;
 
   constructor(
@@ -87,7 +93,7 @@ export class Outbox {
   private get ready(): string[] {
     const { chat } = this.session.store.tables;
     if (!announcedSecret(this.session)) return [];
-    // A message waits for its files, and its replies and changes wait for it. All others pass it.
+    // A message waits for its uploads, and its replies and changes wait for it. Other messages overtake it.
     const waiting = new Set<string>();
     return this.table.ids.value.filter(id => {
       const one = this.table.get(id)!;
@@ -109,7 +115,7 @@ export class Outbox {
     end.addEventListener('abort', stop);
   }
 
-  /** Makes the key for a text that the user is typing. */
+  /** Prepares the chat key while the user is typing. */
   async prepare(chat: Chat): Promise<void> {
     // Grants reveal that the user types, and the first one in a dialog would create that dialog for the other user.
     if (!chat.accepted || !this.chats.sendsReadReceipts || !(chat.peer ? chat.last : chat.role)) return;
@@ -138,7 +144,7 @@ export class Outbox {
     return undefined;
   }
 
-  /** For how long a chat pauses after an error; undefined if its next message can be sent. */
+  /** Handles a send error, and returns the chat's backoff; undefined if its next message can be sent at once. */
   private async backoffAfter(e: unknown, outgoing: Outgoing): Promise<number | undefined> {
     const { env, store } = this.session;
     if (e instanceof Unreachable || (hasCode(e, 'not_invited') && !isRemoval(e))) {
@@ -160,14 +166,14 @@ export class Outbox {
     return pause;
   }
 
-  /** Sends a message. If the node knows more about its readers, it learns that and tries again. */
+  /** Sends a message. After a precondition failure, it refreshes the audience and retries. */
   private async sendWhileRefused({ id, chat }: Outgoing): Promise<void> {
     const current = () => this.table.at(id).peek();
     for (let refusals = 1; current(); refusals++) {
       try {
         return await this.sendOne(current()!);
       } catch (e) {
-        // It would be gone from the chat by now.
+        // Discard a message that is already erased or expired.
         if (hasCode(e, 'erased', 'expired')) return void (await discard(this.session, id, () => true));
         if (!isPreconditionFailure(e) || refusals >= MAX_REFUSALS) throw e;
         await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
@@ -175,7 +181,7 @@ export class Outbox {
     }
   }
 
-  /** Gives a refused message new conditions if its key is still good. Else it will be sealed again. */
+  /** Updates a rejected message's preconditions if its key is still current. Otherwise it will be encrypted again. */
   private async revise(chat: Chat, id: string, refusal: ApiError): Promise<void> {
     const outgoing = this.table.at(id).peek();
     const signed = outgoing?.signed;
@@ -189,8 +195,8 @@ export class Outbox {
   }
 
   /**
-   * A failed edit or delete of the user's own message stays, and shows at that message. Other changes have no place to
-   * show a failure, so they are taken back, and the chat says so.
+   * Marks an entry as failed. An edit or delete of the user's own message shows the failure at that message. Other
+   * changes are rolled back, and the chat shows a notice.
    */
   private async fail(outgoing: Outgoing, problem: Problem): Promise<void> {
     const { id, chat } = outgoing;
@@ -205,20 +211,20 @@ export class Outbox {
   private async sendOne(outgoing: Outgoing): Promise<void> {
     const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
     if (!chat) throw new Refusal({ code: 'not_member' });
-    // Its target comes first in the outbox, so it has failed if it is still there.
+    // A change's target precedes it in the outbox, so a target that is still there has failed.
     const [target] = changedBy(outgoing);
     const unsent = target ? this.table.at(target).peek() : undefined;
     if (unsent && outgoing.content.type === DELETE)
       return discard(this.session, unsent.id, () => true).then(() => undefined);
     if (unsent?.problem) throw new Refusal(unsent.problem);
-    // Another node may lack the files.
+    // After a failover, the new node may not have the uploaded files.
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     if (await this.isStored(outgoing)) return this.finish(outgoing);
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
-    // A second copy of a change would undo what another device has changed since.
+    // Check before signing a change again, since a duplicate would override newer changes from another device.
     if (signed && !mayResend && outgoing.content.type !== TEXT && (await this.isAtNode(signed)))
       return this.finish(outgoing);
     let wire = mayResend && (await this.sendAgain(chat, signed));
@@ -241,7 +247,7 @@ export class Outbox {
     await this.finish(outgoing, wire.msg_id);
   }
 
-  /** Whether an event has brought one of the attempts of a text. */
+  /** Whether the event stream has already delivered one of a text's send attempts. */
   private async isStored({ chat, attempts = [] }: Outgoing): Promise<boolean> {
     const { db, tables } = this.session.store;
     return attempts.length > 0 && (await db.message(tables.chat.numberOf(chat)!, attempts[0]!)) !== undefined;
@@ -249,7 +255,7 @@ export class Outbox {
 
   /** A dishonest node ignores conditions, so the device itself checks that the message's key is still current. */
   private async mayResend(chat: Chat, outgoing: Outgoing, { keyId }: Signed): Promise<boolean> {
-    // A former member cannot encrypt again, but may learn that the message has arrived.
+    // A former member cannot encrypt again, but a resend reveals whether the message has arrived.
     if (!keyId || !(chat.peer || chat.role)) return true;
     const isShared = this.sharingOf(chat, outgoing, await this.targetsOf(outgoing));
     return Boolean(await this.sealer.confirm(chat, keyId, isShared));
@@ -283,7 +289,7 @@ export class Outbox {
     if (type === DELETE && targets.every(({ author }) => author === self))
       return this.signErasure(chat, outgoing, targets);
 
-    // The node takes any message of a channel's reader, but the others would show only a response.
+    // Nodes accept any message from a channel's non-admins, but clients would show only responses.
     if (chat.kind === 'channel' && chat.role === 'member' && !messageKind(type).isResponse)
       throw new Refusal({ code: 'not_admin' });
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
@@ -300,14 +306,14 @@ export class Outbox {
     return { ...signed, keyId: key.id, timer, conditions };
   }
 
-  /** The user's delete of their own messages. The nodes see what it names, so it is not encrypted. */
+  /** Signs a delete of the user's own messages. It is unencrypted, since nodes must read its targets. */
   private signErasure(chat: Chat, outgoing: Outgoing, stored: readonly Message[]): Promise<Signed> {
     const all = new Set([...changedBy(outgoing), ...stored.flatMap(({ attempts = [] }) => attempts)]);
     const erases = [...all].slice(0, MAX_NAMED).sort();
     return signMessage(this.session, chat, { msg_type: DELETE, text: '', control: new Uint8Array(), erases });
   }
 
-  /** Those of the messages that a change targets which are stored. */
+  /** Returns the stored targets of a change. */
   private async targetsOf(outgoing: Outgoing): Promise<Message[]> {
     const { db, tables } = this.session.store;
     const { chat } = outgoing;
@@ -321,7 +327,10 @@ export class Outbox {
     return content.type === TEXT ? content.timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
   }
 
-  /** Later members may read what is written while the history is on: the texts that stay, and their changes. */
+  /**
+   * Decides whether to use a shared key. While history is on, later members may read texts without a timer, and their
+   * changes.
+   */
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
     // Whoever may read a text must learn of its delete, even if the history is off now.
@@ -329,7 +338,7 @@ export class Outbox {
       (history || outgoing.content.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
-  /** When the last of some texts disappears; undefined if one stays. */
+  /** When the last of these texts disappears; undefined if any is permanent. */
   private endOf({ id }: Chat, texts: readonly Message[]): Time | undefined {
     const [facts, now] = [this.messages.facts(id), this.session.env.now()];
     const end = Math.max(...texts.map(text => viewOf(text, facts, now).disappearsAt ?? Infinity));
@@ -340,14 +349,14 @@ export class Outbox {
     return mapReferences(outgoing, id => this.sentAs.get(id) ?? id);
   }
 
-  /** The signed time of what a change or a timer replaces; 0 if nothing. */
+  /** The signed time of the message that a change or timer setting supersedes; 0 if there is none. */
   private replacedBy(chat: Chat, type: number, target: Message | undefined): Time {
     if (type === TIMER) return latestTimer(chat.timers ?? [], this.session.env.now())?.ts ?? 0;
     const own = target?.changes?.filter(one => one.author === this.session.self && one.type === type) ?? [];
     return Math.max(0, ...own.map(({ ts }) => ts));
   }
 
-  /** The ids of the user's files that a delete takes with it. They must be read before it erases their messages. */
+  /** Returns the user's files that a delete withdraws. They must be read before the delete erases their messages. */
   private async filesDeletedBy({ chat, content, withdraws }: Outgoing): Promise<readonly string[] | undefined> {
     if (content.type !== DELETE || withdraws) return withdraws;
     const { store, self } = this.session;
@@ -356,7 +365,7 @@ export class Outbox {
     return encryptedFiles(files).map(({ id }) => id);
   }
 
-  /** Takes a sent message out of the outbox. What follows it there names it by the id of its row from now on. */
+  /** Removes a sent message from the outbox, and rewrites later entries to reference its final id. */
   private async finish(outgoing: Outgoing, sent = outgoing.attempts![0]!): Promise<void> {
     const { id: local, chat } = outgoing;
     const { db, tables } = this.session.store;
@@ -371,7 +380,7 @@ export class Outbox {
   }
 }
 
-/** Notes a new signature. Of a text it keeps what the next attempt must name. */
+/** Records a new send attempt. For a text it keeps the first attempt, which repeats must reference. */
 function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
   if (outgoing.content.type !== TEXT) return { ...outgoing, signed };
   const {
@@ -381,7 +390,7 @@ function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
   return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
 }
 
-/** A text has room for only one of `previous` and `repeats` if it is as long as it may be. */
+/** Encodes an entry's content. A text of maximum length has room for only one of the items `previous` and `repeats`. */
 function encode({ content, first: repeats }: Outgoing, timer: number, previous: Previous | undefined): Fields {
   if (content.type === MOVED) return { ...content, control: unbase64(content.control) };
   if (content.type !== TEXT) return encodeContent(content);

@@ -12,7 +12,10 @@ import type { Session } from './session';
 import type { Account } from '../store/documents';
 
 const ME = 'me';
-/** No node accepts an identity that is further ahead. It is from a wrong clock, and any other replaces it. */
+/**
+ * No node accepts an identity dated further ahead. Such an identity comes from a wrong clock, and any other supersedes
+ * it.
+ */
 const MAX_AHEAD_MS = 50_000;
 
 export class OwnIdentity {
@@ -54,9 +57,9 @@ export class OwnIdentity {
   }
 
   /**
-   * Compares the identity at the node with the secret of this device, and publishes the first key or a new name if one
-   * is due, or the present ones again if the node has an older identity, or a private node has none. Never replaces a key that
-   * was made elsewhere: that is the user's decision.
+   * Reconciles the node's copy of the identity with this device. It publishes the first key or a new name, and
+   * republishes if the node has an older identity or a private node has none. It never replaces a key that was created
+   * elsewhere, which is the user's decision.
    * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {
@@ -81,14 +84,14 @@ export class OwnIdentity {
     return undefined;
   }
 
-  /** Publishes the first identity of a user who waits for approval. Until then, the node lets her read none. */
+  /** Publishes the first identity of a user who awaits approval, and who cannot read any identity until then. */
   async introduce(): Promise<void> {
     if (this.isNew) await this.publish(NO_IDENTITY).catch(e => isWaiting(e) || Promise.reject(e));
   }
 
   /** Publishes the first key, unless another one may exist that the node hides. */
   private async begin(identity: Identity | undefined, wasPostponed: boolean): Promise<Problem | undefined> {
-    // Each connection begins with fresh info.
+    // The node info is fetched on each connection, so only a postponed attempt must refresh it.
     const { network } = await this.session.api.node(wasPostponed);
     this.isPostponed = network.catching_up;
     if (this.isPostponed) return undefined;
@@ -99,7 +102,7 @@ export class OwnIdentity {
     return undefined;
   }
 
-  /** A new secret replaces the present one only when it is announced. So a failed attempt loses nothing. */
+  /** Switches to a new secret only once its key is published, so that a failed attempt loses nothing. */
   private async adoptNextSecret(): Promise<void> {
     const { next } = this.account;
     if (next && isSecretOf(next.secret, keyOf(identityOf(this.known))))
@@ -126,7 +129,7 @@ export class OwnIdentity {
       this.replacedTs,
     );
     await this.session.api.write(write);
-    // Remembers it, in case the node goes on serving an older one.
+    // Store the new identity locally, in case the node keeps serving an older one.
     const { ts, node: origin, sig, sig_version } = write;
     await this.people.learn({
       address: this.session.self,
@@ -155,7 +158,7 @@ export class OwnIdentity {
   async setPicture(picture: Uint8Array | undefined): Promise<void> {
     requireValidPicture(picture);
     await this.change(old => ({ ...old, picture: picture ? base64(picture) : '' }));
-    // Without a connection it is published with the next one.
+    // When offline, the change is published on the next connection.
     await this.check().catch(e => e instanceof Unreachable || Promise.reject(e));
   }
 }

@@ -16,7 +16,7 @@ import type { Person as Known } from '../store/documents';
 import { hasCode } from './node/api';
 import type { Session } from './session';
 
-/** No event brings the new name of a stranger, so it is fetched again after this time. */
+/** The cache lifetime of a stranger's identity, which no event updates. */
 export const FRESH_MS = 60_000;
 const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
@@ -31,7 +31,7 @@ const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
-/** A person after the node has answered with a verified identity, or with none. */
+/** Updates a person with a fetched and verified identity, or with its absence. */
 export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
   const asked = now;
   if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
@@ -51,7 +51,7 @@ export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | '
 }
 
 export class People {
-  /** A person as the page shows it. The object stays the same until something in it changes. */
+  /** The view model of a person. It keeps its object identity while it is unchanged. */
   readonly at: (address: Address) => ReadonlySignal<Person> = computedFor((address, old) => {
     const person = this.show(address);
     return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
@@ -85,12 +85,13 @@ export class People {
     }
     const lookalikes = [...bySkeleton.values()].filter(alike => alike.length > 1);
     const tags = new Map(lookalikes.flatMap(distinctTags));
-    // The only one who is still in the network needs none. Those who are out keep theirs, for their old messages.
+    // If only one lookalike is still in the network, that one needs no tag. Former members keep theirs, for their old
+    // messages.
     for (const alike of lookalikes) {
       const inside = alike.filter(address => !this.isOutside(address).value);
       if (inside.length === 1) tags.delete(inside[0]!);
     }
-    // An owner whom an admin has confirmed keeps the plain name, if only the keys of the thief look like it.
+    // A successor whom an admin has confirmed needs no tag, if the only lookalikes are the thief's keys.
     for (const address of tags.size > 0 ? person.ids.value : []) {
       const { next, confirmedBy, rivals = [] } = this.succession(address).value ?? {};
       const alike = next && confirmedBy ? bySkeleton.get(this.skeleton(next).value) : undefined;
@@ -100,7 +101,7 @@ export class People {
   });
 
   private readonly succession = computedFor(address => this.session.store.tables.person.get(address)?.succession);
-  /** The new key of a person, if it has kept the name. The two are no lookalikes of each other. */
+  /** A person's successor key, if it has kept the name. The two do not count as lookalikes. */
   private readonly namesake = computedFor((address): Address | undefined => {
     const next = this.succession(address).value?.next;
     return next && this.skeleton(next).value === this.skeleton(address).value ? next : undefined;
@@ -109,8 +110,8 @@ export class People {
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
   private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
   /**
-   * Strangers and blocked people have none: a picture can offend, and no decoder should run for them. An admin
-   * sees those of the people who ask to join.
+   * The profile picture to show. Those of strangers and blocked people are hidden, since they can offend or attack a
+   * decoder. Admins see those of people who request to join.
    */
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
@@ -128,20 +129,20 @@ export class People {
     return members ? new Set(members) : undefined;
   });
 
-  /** Undefined outside a private network, and until this device knows who is in it. */
+  /** Whether a user is in the roster; undefined outside a private network, and until the members are known. */
   private readonly isInRoster = computedFor(address => this.roster.value?.has(address));
 
   private readonly isOutside = computedFor(
     address => this.isInRoster(address).value === false || this.session.store.tables.person.get(address)?.out === true,
   );
 
-  /** @param isContact reads signals */
+  /** @param isContact must be reactive */
   constructor(
     private readonly session: Session,
     private readonly isContact: (address: Address) => boolean,
   ) {}
 
-  /** A blocked person has no name, except in the list in which the user looks for them. */
+  /** Builds a person's view model. A blocked person's name is hidden, except in the list of blocked people. */
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
@@ -154,7 +155,7 @@ export class People {
       ...(picture && { picture }),
       ...(tag && { tag }),
       ...(isBot(this.identity(address).value) && { bot: true }),
-      // Somebody else may have a key that was replaced.
+      // A replaced key loses its verified mark, since it may be compromised.
       ...(known?.checked && !known.succession && { verified: known.checked }),
       ...(known?.succession && { replaced: true }),
       ...(known?.blocked && { blocked: true }),
@@ -193,7 +194,7 @@ export class People {
       one => isBase64(one.blob) && isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN),
     );
     const valid = await keepValid(this.session.env, incoming, one => checkIdentity(one, this.session.env.now()));
-    // Of several versions, the last one is stored.
+    // Sort by time, so that the newest version of an identity is stored last.
     valid.sort((a, b) => a.ts - b.ts);
     const edit = (one: WireIdentity) => (old: Known | undefined) => ({
       ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one, this.session.env.now()),
@@ -230,7 +231,7 @@ export class People {
     await download.finally(() => this.downloads.delete(download));
   }
 
-  /** Waiting for these saves downloading and verifying the same identities twice. */
+  /** Returns the in-flight downloads for these people. Awaiting them avoids duplicate downloads and verification. */
   private downloadsOf(addresses: readonly Address[]): Promise<void>[] {
     return [...this.downloads].flatMap(([download, wanted]) =>
       addresses.some(one => wanted.has(one)) ? download : [],
@@ -273,7 +274,7 @@ export class People {
     return all;
   }
 
-  /** Returns whether all identities were valid. */
+  /** Fetches and stores a batch of identities. Returns whether all were valid. */
   private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
     const { person } = this.session.store.tables;
     const served = new Map((await this.fetchNewer(addresses)).map(identity => [identity.address, identity]));

@@ -1,4 +1,4 @@
-/** Signs the record of a message, and posts it. */
+/** The last steps of the send path: signs a message's record with the user's key, and posts it to the node. */
 import type { Time } from '../../model';
 import { base64, unbase64 } from '../base/bytes';
 import { messageContent, type MessageFields, messageId, pathOf } from '../protocol/records';
@@ -12,7 +12,7 @@ export type Fields = Omit<MessageFields, 'chat_id' | 'kind' | 'peer'>;
 export const contentOfRecord = ({ id, kind, peer }: ChatAddress, fields: Fields): Uint8Array =>
   messageContent({ ...fields, chat_id: id, kind, peer });
 
-/** @param replacedTs it is signed later than this */
+/** @param replacedTs the signed time of a superseded message, which the new one must postdate */
 export async function signMessage(
   { api, self }: Session,
   chat: ChatAddress,
@@ -31,7 +31,7 @@ export function fieldsOf({ write }: SignedMessage): Fields {
   return { ...body, control: unbase64(body.control ?? '') };
 }
 
-/** Returns the record. The conditions are not signed, so the same message can be sent with newer ones. */
+/** Posts a signed message, and returns its record. The preconditions are unsigned, so a retry can use newer ones. */
 export async function postMessage(
   { api, self }: Session,
   { id: chat_id, kind, peer }: ChatAddress,

@@ -1,4 +1,7 @@
-/** Verifies and decrypts message records. Whether their authors may write in the chat is decided when they are shown. */
+/**
+ * Authenticates incoming messages by their signatures, and decrypts them, before `Ingest` stores them. Authorization is
+ * checked at display time instead, since later ops can change it. Long batches yield to the event loop.
+ */
 import { base64 } from '../base/bytes';
 import { tolerate } from '../base/errors';
 import { keepValid, pacer } from '../base/pace';
@@ -11,7 +14,7 @@ import type { GrantReader } from './e2ee/grant-reader';
 import type { Opener } from './e2ee/opener';
 import type { Session } from './session';
 
-/** A verified record as a message. An encrypted one is `waiting`. */
+/** Converts a verified record to a message. An encrypted one starts as `waiting`. */
 export function messageOf(wire: WireMessage): Message {
   const { msg_id: id, author, ts, hlc, msg_type: type, text, control = '', erases, until } = wire;
   const message = { id, author, ts, hlc, type, text, control, encrypted: false, ...(until && { until }) };
@@ -31,7 +34,7 @@ export class Reader {
 
   /** Keeps the messages that their authors have signed for this chat. */
   verify(chat: ChatAddress, wires: readonly WireMessage[], pause = pacer(this.session.env)): Promise<WireMessage[]> {
-    // Anybody can sign a message to a "group" with the id of a dialog or a channel.
+    // Check the kind too: anybody can sign a message to a "group" with the id of a dialog or a channel.
     const here = wires.filter(wire => wire.chat_id === chat.id && wire.kind === chat.kind && !wire.to);
     return keepValid(this.session.env, here, wire => checkMessage(wire, this.session.self), pause);
   }

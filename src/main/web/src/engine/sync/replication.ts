@@ -1,4 +1,4 @@
-/** Asks whether a second node has a message of the user. */
+/** Checks whether a message of the user is replicated to a second node. */
 import type { Copies, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
 import { pathOf, timeOf } from '../protocol/records';
@@ -16,7 +16,7 @@ export async function copiesOf({ api }: Session, chat: Chat, id: MessageId, hlc:
   const period = `from_ts=${timeOf(hlc)}&to_ts=${timeOf(hlc) + 1}`;
   const { messages } = await api.get<{ messages: WireMessage[] }>(`${path}?${period}`);
   const found = messages.find(({ msg_id }) => msg_id === id);
-  // The node may have it with another stamp.
+  // The node may store the message under another HLC timestamp.
   if (!found)
     return api.get(`/records/${id}`).then(
       () => 'unknown',

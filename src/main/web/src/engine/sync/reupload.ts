@@ -1,6 +1,6 @@
 /**
- * Hands the records back that a node lacks, for example after a restore from a backup: the ops that this device has, and
- * the user's own recent messages. Only the leader tab does it.
+ * Re-uploads the records that a node has lost, for example in a restore from a backup: the local ops, and the user's
+ * own recent messages. Runs only in the leader tab.
  */
 import type { ChatId, MessageId, Time } from '../../model';
 import { utf8 } from '../base/bytes';
@@ -24,25 +24,28 @@ import type { ErrorCode } from './node/api';
 import type { Session } from './session';
 import type { StatusBoard } from './status';
 
-/** The limits of the node's two endpoints. */
+/** The node's batch limits for querying missing records and for re-uploading them. */
 const MAX_ASKED = 2_000;
 const MAX_ASKED_FILES = 256;
 const MAX_RECORDS = 100;
 const MAX_BYTES = 400_000;
 
 /**
- * A record that is newer than the stored event cursor can be lost without a resync. So each connection asks about the
- * records since the last one, and a little more.
+ * A node can lose records newer than the stored event cursor without causing a resync. So each connection checks the
+ * records since the previous one, with this overlap.
  */
 const OVERLAP_MS = 2 * MINUTE;
 
-/** Behind a load balancer, the node that has confirmed a message can fail while the stream goes on. */
+/**
+ * The delay before a write is checked again. Behind a load balancer, the acknowledging node can fail while the stream
+ * stays up.
+ */
 const CHECK_AFTER_WRITE_MS = MINUTE;
 
 const INITIAL_BACKOFF_MS = 2_000;
 const MAX_BACKOFF_MS = 10 * MINUTE;
 
-/** After these answers, a record is not offered again. */
+/** The error codes after which a re-upload is not retried. */
 const FINAL: readonly string[] = ['purged', 'erased', 'expired', 'malformed'] satisfies ErrorCode[];
 
 /** How many messages of a chat are marked as not delivered. */
@@ -56,10 +59,10 @@ export interface OwnFile {
   readonly item: EncryptedFile;
 }
 
-/** Begins to upload those of some files that the device has. Returns the chats for which it does, and calls `done` later. */
+/** Starts to re-upload the files that are stored locally. Returns their chats, and calls `done` on completion. */
 export type UploadAgain = (files: readonly OwnFile[], done: () => void) => Promise<ChatId[]>;
 
-/** What one run asks about: all of some chats, and of the others the records from a time on. */
+/** The records that one run checks: all of those in `chats`, and elsewhere those after `since`. */
 interface Scope {
   readonly since: Time;
   readonly chats: ReadonlySet<ChatId>;
@@ -94,7 +97,7 @@ export class Reupload {
     return this.session.store.tables;
   }
 
-  /** Begins a run. Resolves when it is done with the ops, or has failed. */
+  /** Starts a run, and resolves once the ops are re-uploaded or the run has failed. */
   opsReuploaded(): Promise<void> {
     this.pauseMs = INITIAL_BACKOFF_MS;
     return new Promise(resolve => {
@@ -103,14 +106,14 @@ export class Reupload {
     });
   }
 
-  /** Called after new ops, which may make the node take what it has refused. */
+  /** Retries rejected re-uploads, which new ops may have authorized. */
   retry(): void {
     if (this.tables.node.at('current').peek()?.unreturned?.length) this.runSoon();
   }
 
-  /** Called when a node has confirmed a message of the user. */
+  /** Called when a node has acknowledged a message of the user. */
   wrote(outgoing: Outgoing): void {
-    // A run asks only about the files of sent texts, but a node can also lose those of a text that still waits.
+    // A run checks only the files of sent texts, but a node can also lose files while their text is in the outbox.
     if (filesToSend(outgoing) && outgoing.time <= this.lastRun) this.runSoon();
     if (!this.session.api.siblings.isBalanced) return;
     this.cancelCheck ??= this.session.env.after(CHECK_AFTER_WRITE_MS, () => {
@@ -119,20 +122,20 @@ export class Reupload {
     });
   }
 
-  /** One job covers all chats, since they share its requests. */
+  /** Schedules a run. One job covers all chats, so that their requests are batched. */
   private runSoon(): void {
     this.jobs.run('all');
   }
 
-  /** Returns after how many milliseconds it must run again. */
+  /** Checks for lost records, and re-uploads them. Returns the delay in milliseconds until a retry. */
   private async run(): Promise<number | undefined> {
     const { env, store } = this.session;
     const waiting = this.waiting.splice(0);
     const node = this.tables.node.at('current').peek();
-    // The next connection runs it anyway.
+    // Skip the run when offline, since the next connection starts one anyway.
     if (!node || (waiting.length === 0 && !this.board.isLive.peek())) return undefined;
     this.lastRun = env.now();
-    // By the node's clock, since this device's may be far ahead.
+    // Cap the start time by the node's clock, since this device's may be far ahead.
     const began = Math.min(env.now(), env.now() + this.session.api.clockErrorMs);
     const rejoined = this.rejoined.peek();
     const scope = { since: node.checkedUpTo ?? 0, chats: new Set([...(node.unreturned ?? []), ...rejoined]) };
@@ -153,7 +156,7 @@ export class Reupload {
     return withJitter(this.pauseMs, env.random);
   }
 
-  /** Returns the chats of which the node has refused some for now. */
+  /** Re-uploads missing ops. Returns the chats with temporarily rejected ones. */
   private async reuploadOps({ since, chats }: Scope): Promise<ChatId[]> {
     const roster = this.tables.network.at('current').peek()?.roster;
     const isDue = (id: ChatId): boolean => {
@@ -161,7 +164,7 @@ export class Reupload {
       return !peer && (lastOp >= since || chats.has(id));
     };
     const groups = new Map<ChatId, Group['ops']>();
-    // The roster comes first, since it says who may do what in the network.
+    // The roster comes first, since it authorizes everything else in the network.
     for (const id of [...(roster ? [roster.id] : []), ...this.tables.chat.ids.peek().filter(isDue)])
       groups.set(id, (await this.tables.group.read(id))?.ops ?? []);
     const asked = [...groups].flatMap(([id, ops]) =>
@@ -186,7 +189,7 @@ export class Reupload {
     return refused;
   }
 
-  /** Returns the chats of which the node still lacks messages or files. */
+  /** Re-uploads missing messages and files. Returns the chats in which some are still missing. */
   private async reuploadMessages({ since, chats }: Scope): Promise<ChatId[]> {
     const { db } = this.session.store;
     const own: Pick<WireMessage, 'msg_id' | 'chat_id'>[] = [];
@@ -233,10 +236,10 @@ export class Reupload {
     return encryptedFiles(message ? filesOf(message) : []).map(item => ({ chat, item }));
   }
 
-  /** Returns those that the node has refused for now. */
+  /** Re-uploads signed copies of messages. Returns the ids of temporarily rejected ones. */
   private async reuploadCopies(ids: readonly MessageId[]): Promise<MessageId[]> {
     const { db } = this.session.store;
-    // They are read only now, since the user may have deleted a text meanwhile.
+    // Read the copies as late as possible, since the user may have deleted a text meanwhile.
     const copies = (await Promise.all(ids.map(id => signedCopyOf(db, id)))).flatMap(copy => copy ?? []);
     for (const { wire, withdraws = [] } of copies) {
       const { id, kind, peer } = this.tables.chat.at(wire.chat_id).peek()!;
@@ -278,8 +281,8 @@ export class Reupload {
   }
 
   /**
-   * Returns the code with which the node has refused each record; undefined for one that it has now.
-   * @param units the records of each are sent in the same request
+   * Posts records, and returns each one's error code; undefined on success.
+   * @param units groups of records that must be sent in the same request
    */
   private async post(kind: Kind, units: readonly (readonly object[])[]): Promise<Map<string, string | undefined>> {
     const answers = new Map<string, string | undefined>();

@@ -1,4 +1,4 @@
-/** Follows the signed ops of a private network's roster: who is in it, who is out, and who has a new key. */
+/** Verifies and tracks a private network's roster: its members, removed keys and successor keys. */
 import { signal } from '@preact/signals';
 import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
@@ -20,7 +20,7 @@ const MAX_PAGES = 100;
 export class Roster {
   /** Counts the events that may have changed the network's settings. */
   readonly configures = signal(0);
-  /** The admins' addresses as one string, which changes only with them. Empty until the ops are resolved. */
+  /** The admins' addresses, joined so that the signal fires only on a real change. Empty until the ops are resolved. */
   readonly admins = signal('');
   private readonly queue = new Queue();
   private queued: Promise<KeyChanges> | undefined;
@@ -46,7 +46,7 @@ export class Roster {
     return this.queue.settled();
   }
 
-  /** Fetches what is new, with a request that starts after this call. Fails if the roster cannot be resolved. */
+  /** Fetches new roster ops, with a request that starts after this call. Fails if the roster cannot be resolved. */
   verify(): Promise<KeyChanges> {
     return (this.queued ??= this.queue.run(() => {
       this.queued = undefined;
@@ -54,18 +54,18 @@ export class Roster {
     }));
   }
 
-  /** Like `verify`. A roster that cannot be resolved is no failure: then the node's word says who is in it. */
+  /** Like `verify`, but falls back to the node's member list if the roster cannot be resolved. */
   async refresh(): Promise<void> {
     if (this.id) await this.verify().catch(e => (e instanceof Refusal ? undefined : Promise.reject(e)));
   }
 
-  /** Takes ops from the event stream. */
+  /** Applies roster ops from the event stream. */
   async take(events: readonly WireOp[]): Promise<void> {
     const { id } = this;
     const isWhole =
       id &&
       (await this.queue.run(async () => {
-        // Only a request brings the further leaves of a key that has named a successor.
+        // A succession needs a full refresh, since only a request returns a key's competing leaves.
         if (events.some(successorIn) || !(await this.tables.group.read(id))) return false;
         const { ops } = await this.groups.arrived(id, events);
         const state = resolved(ops);
@@ -75,7 +75,7 @@ export class Roster {
     if (!events.every(({ role }) => role === 'invitation')) await this.network.refreshIfPrivate();
     if (events.some(({ op, terms }) => op === 'configure' && terms)) this.configures.value++;
     if (!isWhole) await this.refresh();
-    // An identity that has reached the node before its user's join comes in no event.
+    // No event delivers an identity that reached the node before its user's join.
     const added = events.filter(({ op, target }) => op === 'add' && this.tables.person.at(target).peek());
     await this.people.askAll(
       added.map(({ target }) => target),
@@ -83,12 +83,12 @@ export class Roster {
     );
   }
 
-  /** The identity of a node has its URL. */
+  /** Refreshes the network if a node's identity has changed, since that contains its URL. */
   async identitiesChanged(addresses: readonly Address[]): Promise<void> {
     if (this.network.nodes.peek()?.some(({ address }) => addresses.includes(address))) await this.network.refresh();
   }
 
-  /** Looks at the people whom this device meets from now on. Returns how to stop. */
+  /** Checks each newly stored person against the roster. Returns a stop function. */
   watchPeople(): () => void {
     let isQueued = false;
     return this.tables.person.ids.subscribe(() => {
@@ -103,8 +103,8 @@ export class Roster {
   }
 
   /**
-   * What the roster's ops on this device say, and the cursor after them. They are fetched if the device has none. There
-   * is no cursor without a roster, or if the device cannot follow it: then `departedAmong` must make up for that.
+   * Returns the state of the local roster ops and their cursor, fetching them if there are none. The cursor is absent
+   * without a usable roster; callers must then use `departedAmong`.
    */
   async stored(): Promise<{ readonly changes?: KeyChanges; readonly cursor?: string }> {
     const { id } = this;
@@ -115,7 +115,7 @@ export class Roster {
     return changes ? { changes, cursor: cursor || undefined } : {};
   }
 
-  /** Those of these people whom the node calls gone, or whom earlier ops have shown to be out. */
+  /** Returns those of these people who have left the network, according to the node or to earlier ops. */
   departedAmong(people: readonly Address[]): Address[] {
     return this.id ? people.filter(one => this.people.at(one).peek().outside) : [];
   }
@@ -155,7 +155,7 @@ export class Roster {
       await this.tables.members.change(id, () => members);
   }
 
-  /** Stores what follows from the ops on this device. */
+  /** Stores the state derived from the local roster ops. */
   private async derive(id: ChatId): Promise<void> {
     const { ops = [] } = (await this.tables.group.read(id)) ?? {};
     const changes = keyChangesOf(id, ops);
@@ -168,7 +168,7 @@ export class Roster {
     await this.updatePeople(changes);
   }
 
-  /** Notes who is out and who has a new key, among the people whom the user knows. */
+  /** Records which known people have left the network or have a successor key. */
   private async updatePeople(changes: KeyChanges): Promise<void> {
     const { session, people, chats } = this;
     const { person } = session.store.tables;
@@ -177,7 +177,7 @@ export class Roster {
       return succession ? { old, ...succession } : [];
     });
     const isKnown = (one: Address | undefined): boolean => one !== undefined && person.at(one).peek() !== undefined;
-    // Each round goes one step further along the keys of a person.
+    // Each iteration follows the chains of successors one step further.
     for (let left = claims, near; (near = left.filter(({ old, next }) => isKnown(old) || isKnown(next))).length > 0;) {
       const named = near.flatMap(({ old, next, confirmedBy }) => [old, next ?? old, confirmedBy ?? old]);
       for (const address of new Set(named)) if (!isKnown(address)) await people.change(address, old => old);
@@ -187,7 +187,7 @@ export class Roster {
     }
     const edits = new Map<Address, Edit<'person'>>();
     const blocked = new Set<Address>();
-    // Ops that lack the user's key may be from before a lock-out, when her old key was still in.
+    // Ops without the user's key may predate a lock-out, when the old key was still a member.
     const isBack = (one: Address): boolean => changes.isMember(one) && changes.isMember(session.self);
     for (const address of person.ids.peek()) {
       const known = person.at(address).peek()!;
@@ -197,7 +197,7 @@ export class Roster {
       edits.set(address, (old): Person => ({ ...old!, out, succession }));
       if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
     }
-    // A new key is no way around a block. The loop also visits what it adds.
+    // Extend blocks to successor keys, transitively, so that a new key cannot evade a block.
     for (const address of blocked) {
       const { next } = changes.nextOf(address);
       if (!next || next === session.self) continue;
@@ -209,7 +209,7 @@ export class Roster {
   }
 }
 
-/** The successors that a key has named, by the node's word. */
+/** Fetches the successors that a key has appointed, as the node reports them. */
 export async function namedBy({ api }: Session, old: Address): Promise<Address[]> {
   const { ops } = await api.get<{ ops: WireOp[] }>(`/network/successors?limit=1&after=${addressBefore(old)}`);
   return ops.filter(({ author }) => author === old).flatMap(op => successorIn(op) ?? []);

@@ -6,14 +6,14 @@ import type { Chat, Person } from '../store/documents';
 import type { Store } from '../store/store';
 import type { Api } from './node/api';
 
-/** Whether a key was the user's before a device was locked out. The roster's ops must agree that it is out. */
+/** Whether a key was the user's before a lock-out. The roster's ops must confirm that it has left the network. */
 export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.formerSelf && person.out);
 
 /** Whether an address is the user's, or was. Only `self` has any rights. */
 export const isOwn = ({ self, store }: Session, address: Address): boolean =>
   address === self || wasOwn(store.tables.person.at(address).peek());
 
-/** Whether a dialog was that of a former key of the user. Nodes serve nothing of it to the present key. */
+/** Whether a dialog belongs to a former key of the user. Nodes do not serve it to the current key. */
 export const isFormerDialog = ({ id, peer }: Pick<Chat, 'id' | 'peer'>, { self }: Session): boolean =>
   peer !== undefined && dialogId(self, peer) !== id;
 
@@ -23,10 +23,10 @@ export interface Session {
   readonly env: Environment;
   readonly store: Store;
   readonly api: Api;
-  /** Takes work that nobody waits for. A storage failure is shown to the user, and an unexpected error is reported. */
+  /** Tracks fire-and-forget work. A storage failure is shown to the user, and an unexpected error is reported. */
   readonly background: (work: Promise<unknown>) => void;
   /** Like `background`, for a loop that may wait for ever. Only the steps that it tracks keep the engine busy. */
   readonly loop: (work: Promise<unknown>) => void;
-  /** The work in progress, which includes all that `background` has taken. */
+  /** The work in progress, including everything passed to `background`. */
   readonly activity: Activity;
 }

@@ -1,4 +1,3 @@
-/** Keeps the connection status. */
 import { computed, signal, type Signal } from '@preact/signals';
 import type { Problem, Time } from '../../model';
 import { clampDays } from '../base/time';
@@ -33,7 +32,9 @@ export const statusOf = (wire: WireStatus): Partial<Status> => ({
 export class StatusBoard {
   readonly status: Signal<Status> = signal(CONNECTING);
   readonly isLive = computed(() => this.status.value.state === 'live');
-  /** Whether the stream brings all that is new. The page goes live a little later, when it can send too. */
+  /**
+   * Whether the event stream delivers all new records. The state becomes `live` a little later, when sending works too.
+   */
   readonly isListening = signal(false);
   private readonly problems = new Map<string, Problem>();
 
@@ -50,7 +51,7 @@ export class StatusBoard {
     this.tabs.broadcast({ status: next });
   }
 
-  /** Replaces the problem of a part. Being offline is no problem, but the state. */
+  /** Sets or clears a component's problem. Being offline is reported as the state instead. */
   report(part: 'stream' | 'list' | 'keys' | 'outbox' | 'start', problem: Problem | undefined): void {
     if (problem?.code === 'storage_full') this.room.ranOut();
     if (!problem || problem.code === 'storage_full' || problem.code === 'offline') this.problems.delete(part);

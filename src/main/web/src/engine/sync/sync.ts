@@ -1,4 +1,8 @@
-/** Holds the event stream of the node in use, and decides when events were missed. Only the leader tab does it. */
+/**
+ * The start of the receive path: reads the current node's server-sent events into `Inbox`, and resumes at the stored
+ * cursor after a reconnect. If events were missed, it starts a new epoch, which makes all chats resync. Runs only in
+ * the leader tab.
+ */
 import type { NetworkState } from './network';
 import type { Problem } from '../../model';
 import { fromJson, hex, Malformed } from '../base/bytes';
@@ -18,13 +22,16 @@ import { isTemporary, problemOf } from './node/problems';
 import type { Session } from './session';
 import { type StatusBoard, statusOf, type WireStatus } from './status';
 
-/** By then the nodes behind a load balancer have what any of them had. */
+/** The time after which the siblings behind a load balancer are assumed to have converged. */
 const SIBLINGS_AGREE_MS = MINUTE;
 
-/** The stream brings the oldest events first. With more missed ones than this, the lists have the newest texts sooner. */
+/**
+ * The maximum number of missed events to replay. The stream is oldest-first, so beyond this a resync shows new texts
+ * sooner.
+ */
 const MAX_MISSED = 200;
 
-/** Somebody who waits for approval asks after the first pause, and then a little later each time, up to the last. */
+/** The linear backoff while the user awaits approval: initial delay, increment and maximum. */
 const [FIRST_WAITING_PAUSE_MS, WAITING_STEP_MS, LAST_WAITING_PAUSE_MS] = [2_000, 250, 30_000];
 
 /** Whether the stream has left events out: `skipped` if they were too many, `lost` if the node may lack records too. */
@@ -46,7 +53,7 @@ export interface Parts {
   readonly failover: Failover;
   readonly identity: IdentityWatch;
   readonly reupload: Reupload;
-  /** Takes a signal that somebody is typing. */
+  /** Handles a typing indicator. */
   readonly signalled: (signal: WireSignal) => void;
 }
 
@@ -109,7 +116,7 @@ export class Sync {
     this.connection.retry();
   }
 
-  /** Leaves the connection to the node that was in use. */
+  /** Drops the connection to the previous node after a failover. */
   private switched(): void {
     const { board, session } = this.parts;
     session.api.siblings.forgetAnswers();
@@ -119,7 +126,7 @@ export class Sync {
     this.connection.retry();
   }
 
-  /** Returns the longest pause before the next attempt, if the node has refused the user. */
+  /** Handles a lost connection. Returns the maximum backoff if the node has denied the user access. */
   private lost(e: unknown): number | undefined {
     const { board, failover, identity, network, session } = this.parts;
     failover.failed(e);
@@ -136,7 +143,9 @@ export class Sync {
     return Math.min(LAST_WAITING_PAUSE_MS, (this.approvalBackoffMs += WAITING_STEP_MS));
   }
 
-  /** Opens the stream, and meanwhile asks who the node is. It is not read until that is known. */
+  /**
+   * Opens the event stream, and fetches the node info in parallel. The stream is not read until the node is identified.
+   */
   private async open(signal: AbortSignal): Promise<Opened> {
     const { session, failover, identity, network } = this.parts;
     const { api, env } = session;
@@ -146,7 +155,7 @@ export class Sync {
     const asking = api.node(true);
     const init = { signal, headers: { Accept: 'text/event-stream' } };
     const opening = api.request('GET', path, '', init, api.knownPeer);
-    // Its failure counts below, unless the other request fails first.
+    // Prevents an unhandled rejection. The promise is awaited below, unless the other request fails first.
     opening.catch(() => undefined);
     const info = await asking;
     await failover.answered(info);
@@ -185,7 +194,7 @@ export class Sync {
       } else {
         const queue =
           type === 'identity' ? isAddress(record?.address) && PEOPLE : isHash(record?.chat_id) && record.chat_id;
-        // Until the new epoch is stored, no cursor may say that nothing was missed.
+        // After a gap, no cursor is stored before the new epoch is, or a restart would overlook the gap.
         const reached = gap ? '' : id;
         if (queue) await inbox.add(queue, { type, record }, reached, data.length);
         else if (reached) inbox.pass(reached);
@@ -219,8 +228,8 @@ export class Sync {
   }
 
   /**
-   * Called when the stream has delivered what it can. If events were missed, a new epoch begins only now: the stream
-   * brings all that reaches the node after this, so a comparison that starts later leaves no gap.
+   * Called when the stream has finished its replay. If events were missed, the new epoch starts only now: the stream
+   * delivers all later records, so a resync that starts afterwards leaves no gap.
    */
   private async begin(peer: string, servedBy: string, cursor: string, gap: Gap): Promise<void> {
     const { api, env, store } = this.parts.session;
@@ -239,7 +248,7 @@ export class Sync {
     if (gap) this.resyncIfLoadBalanced();
   }
 
-  /** Behind a load balancer, the node that compares may lack what the stream's node had when the stream began. */
+  /** Schedules another resync behind a load balancer, where the comparing node may lag behind the streaming one. */
   private resyncIfLoadBalanced(): void {
     const { api, env, background } = this.parts.session;
     this.cancelResync?.();
@@ -249,7 +258,10 @@ export class Sync {
     });
   }
 
-  /** Messages are sent only after this: they may need ops that the node has lost, and replies need the user's key. */
+  /**
+   * Enables sending, after re-uploading lost ops and checking the identity: messages may need those ops, and replies
+   * need the user's key.
+   */
   private async goLive(inbox: Inbox, signal: AbortSignal, checking: Opened['checking']): Promise<void> {
     const { board, reupload, identity, network, session } = this.parts;
     const refreshed = network.refreshIfPrivate().then(
@@ -263,7 +275,7 @@ export class Sync {
 
 const isWaitingForApproval = (problem: Problem): boolean => problem.code === 'not_invited' && problem.waiting === true;
 
-/** Undefined unless the data is a JSON object. */
+/** Parses an event's data; undefined unless it is a JSON object. */
 function recordIn(data: string): ReturnType<typeof JSON.parse> {
   try {
     return (data && fromJson(data)) || undefined;

@@ -1,4 +1,4 @@
-/** Small tasks that keep the device in step with its node. Each function returns how to stop it. */
+/** Small background jobs that keep the device in sync with its node. Each function returns a stop function. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
 import { enableOfflineCache } from '../browser/offline';
@@ -9,7 +9,7 @@ import { isTemporary } from './node/problems';
 import type { People } from './people';
 import type { Session } from './session';
 
-/** Each tab leaves a node together with the leader, and must then do without the node that has served it. */
+/** Makes each tab follow the leader's failover. The tab must then work without the node that served its code. */
 export function followNode({ api, store }: Session): () => void {
   const list = store.tables.nodes.at('current');
   let { url } = api;
@@ -23,7 +23,7 @@ export function followNode({ api, store }: Session): () => void {
   return () => stops.forEach(stop => stop());
 }
 
-/** Sends the read positions that the node lacks, on each connection and after its list. */
+/** Sends the pending read positions on each connection, and after the chat list was fetched. */
 export function watchReadPositions(session: Session, isLive: ReadonlySignal<boolean>, chats: Chats): () => void {
   const { chat, node } = session.store.tables;
   const lostJoins = computed(() => chat.ids.value.filter(id => chat.get(id)!.joinLost).length);
@@ -66,7 +66,7 @@ export function watchPeople(
     const others = named().filter(person => !met.has(person));
     others.forEach(person => met.add(person));
     const asking = people.askAll(others);
-    // After a temporary failure they are fetched with the next change of the status.
+    // After a transient failure, these people are fetched again on the next status change.
     asking.catch(e => isTemporary(e) && others.forEach(person => met.delete(person)));
     session.background(asking);
   });

@@ -13,7 +13,7 @@ import type { Conversations } from './conversations';
 /** How long to wait for a visible tab to answer. */
 const ANSWER_MS = 150;
 
-/** An older message is no news, however it comes. */
+/** Older messages cause no notification. */
 const MAX_AGE_MS = DAY;
 
 const isTabVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
@@ -58,14 +58,17 @@ export class Arrivals {
     if (isTabVisible() || !(await seenElsewhere)) await this.show(chat, messages);
   }
 
-  /** Requests are not announced. A muted chat only while it is open, and a muted group also for a mention. */
+  /**
+   * Announces new messages, except in chat requests. A muted chat is announced only while open, or in a group for a
+   * mention.
+   */
   private async show(id: ChatId, messages: readonly Message[]): Promise<void> {
     const { db, tables } = this.session.store;
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
     if (!chat) return;
     const facts = await this.messages.loadFacts(id);
     for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author))) {
-      // It may have been deleted since.
+      // Reread the message, which may have been deleted meanwhile.
       const message = (await db.message(tables.chat.numberOf(id)!, arrived.id)) ?? arrived;
       const view = this.contents.view(id, message);
       const isHeard = !chat.muted || this.isOpen(id) || (view.mentionsUser && !chat.peer);

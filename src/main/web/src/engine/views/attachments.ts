@@ -43,7 +43,7 @@ export async function photosAround(
   return newestFirst.reverse();
 }
 
-/** The first visible messages with such a file, newest first. */
+/** Returns the newest visible messages that have an attachment of the given kind. */
 export async function firstWith(
   listed: Listed,
   pages: AsyncIterable<readonly Message[]>,

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { Time } from '../../model';
 import type { Cancel, Environment } from '../base/environment';
 
-/** Timers stand still while a device sleeps, so a long wait is made of short ones. */
+/** The maximum timer delay. Timers are suspended while a device sleeps, so long waits are split. */
 const LONGEST_WAIT_MS = 60_000;
 
 /** Lets computed signals depend on whether a time has come. */

@@ -18,7 +18,7 @@ export class Contacts {
   /** The groups whose members are contacts. */
   readonly groups = computedList(() => this.tables.chat.ids.value.filter(id => this.isJoined(id).value));
 
-  /** The other members of these groups. */
+  /** The other members of the user's accepted groups. */
   readonly coMembers = computed(() => {
     const all = new Set(this.groups.value.flatMap(id => this.tables.members.get(id) ?? []));
     all.delete(this.session.self);
@@ -30,7 +30,7 @@ export class Contacts {
   );
   private readonly peers = computed(() => new Set(this.peerList.value));
 
-  /** Sorted by name, those without a name last. */
+  /** All contacts, sorted by name, with unnamed ones last. */
   readonly all = computed(() => {
     const { compare } = new Intl.Collator();
     return [...new Set([...this.peers.value, ...this.coMembers.value])]

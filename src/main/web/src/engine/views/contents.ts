@@ -1,4 +1,4 @@
-/** Converts messages to the form that the page shows: after their changes, also those that wait in the outbox. */
+/** Builds the view models of messages with their changes applied, optimistically including those in the outbox. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from '../../model';
 import { hex, unbase64 } from '../base/bytes';
@@ -23,13 +23,13 @@ import type { Clock } from './clock';
 type Fields = Pick<Stored, 'type' | 'closed'> & Partial<Pick<Stored, 'text' | 'control'>>;
 type QuoteOf = (id: MessageId) => Quote;
 
-/** How the user sees the people that a message names. */
+/** Resolves the users that a message references, for display. */
 interface Reader {
   isSelf(user: Address): boolean;
   person(user: Address): Person;
 }
 
-/** Messages that are written at about the same time can overtake each other. That is not worth a mark. */
+/** Messages that are reordered by less than this are not marked as late. */
 const REORDER_TOLERANCE_MS = 10_000;
 
 const NONE: readonly Outgoing[] = [];
@@ -50,7 +50,7 @@ export class Contents {
     person: user => this.people.at(user).value,
   };
 
-  /** Changes whenever a text is edited or goes. */
+  /** A signal that changes whenever a text is edited or removed. */
   readonly revision: ReadonlySignal<string> = computed(
     () => `${this.rewrites.value} ${this.changes.value.map(({ id }) => id)}`,
   );
@@ -128,12 +128,12 @@ export class Contents {
     };
   }
 
-  /** The content of a line in the list. */
+  /** Returns the content of a chat's preview in the chat list. */
   preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
     const { id, author, hlc, type, text, mentioned, files, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
-    // The list says that the group has moved, but does not lead there.
+    // The preview says that the group has moved, but does not link to the new group.
     if (type === MOVED && !closed) return { type: 'moved', to: chat };
     const items = files?.map(({ thumbnail: _, ...one }) => ({ ...one, key: '', id: '' }));
     const content: Text = { type: TEXT, text, files: items };
@@ -169,7 +169,7 @@ interface Readable extends Pick<MessageView, 'content'> {
   readonly quoteOf: QuoteOf | undefined;
 }
 
-/** What the page shows of each kind of message; undefined if the message is malformed. */
+/** The view model builder for each message type. It returns undefined for a malformed message. */
 const SHOW: Record<ShownType, (message: Readable) => Content | undefined> = {
   [TEXT]: ({ content, reader, quoteOf }) =>
     content?.type === TEXT && (content.text || content.files) ? textOf(content, reader, quoteOf) : undefined,

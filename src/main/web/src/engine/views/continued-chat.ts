@@ -6,9 +6,9 @@ import type { Session } from '../sync/session';
 import { ChatView } from './chat';
 import type { Parts } from './chat/scope';
 
-/** So many messages leave room on a screen for those of the earlier dialog. */
+/** With fewer messages than this, the view pages back towards the earlier dialog, to fill the screen. */
 const FEW = 50;
-/** How far the window moves to reach a message of the earlier dialog. */
+/** The maximum number of paging steps to reach a message of the earlier dialog. */
 const MAX_STEPS = 2_000;
 
 export function continuedChat(
@@ -55,7 +55,7 @@ class ContinuedChat extends ChatView {
 
   private readonly own: Pick<Chat, 'messages' | 'earlier' | 'later'>;
 
-  /** Says where the account has changed. */
+  /** Creates the notice that marks the key change between the two dialogs. */
   private line(above: Message | undefined, below: Message | undefined): Message {
     const { successors } = this;
     const { people, session } = this.parts;
@@ -90,7 +90,7 @@ class ContinuedChat extends ChatView {
     await this.reachEarlier();
   }
 
-  /** A window learns that it is at the beginning only from a step that brings nothing. */
+  /** Pages back towards the earlier dialog. A window detects its beginning only by loading an empty page. */
   private async reachEarlier(): Promise<void> {
     if (this.own.earlier.peek() === 'more' && !this.own.later.peek() && this.own.messages.peek().length < FEW)
       await super.showEarlier();

@@ -1,4 +1,4 @@
-/** The conversations of the list, as signals that change one by one. */
+/** The view models of the chat list, with one signal per conversation. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line, NewAccount } from '../../model';
 import { computedFor } from '../base/signals';
@@ -47,7 +47,7 @@ export class Conversations {
 
   /** Conversations that the user takes part in or that come from contacts or colleagues, the latest first. */
   readonly accepted = computed(() => this.sorted('accepted'));
-  /** Those that are not archived, the pinned ones first. */
+  /** The accepted conversations that are not archived, pinned ones first. */
   readonly main = computed(() => {
     const all = this.accepted.value;
     const pinnedAt = ({ id }: Conversation): number => this.chats.get(id)!.pinned!;
@@ -60,7 +60,7 @@ export class Conversations {
   /** Groups to which a blocked person added the user. */
   readonly hidden = computed(() => this.sorted('hidden'));
 
-  /** A text that changes whenever a chat is deleted or restored, or a message is edited or goes. */
+  /** A revision string that changes whenever a chat is deleted or restored, or a message is edited or removed. */
   readonly deletionMark = computed(() =>
     [
       this.contents.revision.value,
@@ -85,7 +85,7 @@ export class Conversations {
       .flatMap(({ chat, content }) => (content.type === TIMER ? { chat, seconds: content.seconds } : []));
   });
 
-  // These keep a row from changing with every change of the outbox or the status.
+  // Per-chat signals, so that a row is not recomputed on every change of the outbox or the status.
   private readonly waitingIn = computedFor(id => this.outbox.value.get(id));
   private readonly timerToSend = computedFor(id => this.timers.value.findLast(({ chat }) => chat === id)?.seconds);
   private readonly changesOfLast = computedFor(id => this.contents.unsent(this.chats.get(id)!.last ?? {}));
@@ -122,7 +122,7 @@ export class Conversations {
     if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
     if (this.successors.continuedIn(id).value) return undefined;
     const hasMessages = last || this.earlierOf(id).some(one => one.last);
-    // The map of the devices is in the same dialog as the user's notes.
+    // The user's own dialog also carries the device map, so it is listed only if it has notes.
     if (peer === this.session.self) return hasMessages || draft || this.waitingIn(id).value ? 'accepted' : undefined;
     if (!accepted && !hasMessages && !role) return undefined;
     const from = peer ?? (accepted ? undefined : addedBy);
@@ -181,7 +181,7 @@ export class Conversations {
     return all.sort((a, b) => b.time - a.time);
   }
 
-  /** The change of a peer's key that the user has not accepted. The dialogs with both keys tell of it. */
+  /** Returns a peer's key change that the user has not accepted yet. The dialogs with both keys show it. */
   private newAccountOf(peer: string): NewAccount | undefined {
     const { successors, people } = this;
     const old = successors.of(peer) ? peer : successors.before(peer).value;
@@ -226,7 +226,7 @@ export class Conversations {
     }
     if (!last || isUndecryptableForNewcomer(chat, last)) return this.joiningOf(chat);
     if (last.disappears !== undefined) {
-      // It may not be erased yet.
+      // The last message may have disappeared without being erased yet.
       this.clock.watch(last.disappears);
       if (last.disappears <= this.session.env.now()) return this.joiningOf(chat);
     }
@@ -247,7 +247,7 @@ export class Conversations {
     };
   }
 
-  /** The line that says how the user came into a group. */
+  /** Returns the preview that says how the user joined a group. */
   private joiningOf({ role, joined, rejoined, addedBy, byLink, handover }: Chat): Line | undefined {
     if (!role || !joined || !addedBy) return undefined;
     const { self } = this.session;

@@ -1,4 +1,4 @@
-/** How far a message of the user has come. */
+/** The delivery state of the user's messages. */
 import { computed, effect } from '@preact/signals';
 import type { Address, Chat as ShownChat, ChatId, Delivery } from '../../model';
 import { type GroupState, membershipsOf, roleOf } from '../protocol/group';
@@ -12,7 +12,7 @@ import type { Chats } from '../sync/chats';
 import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
 
-/** How long the members get to read a new message. */
+/** How long members get to read a new message before their read marks are fetched. */
 const READING_MS = 5_000;
 
 /**
@@ -39,13 +39,13 @@ export function readingOf(
   people: People,
   retentionMs: number,
 ): Extract<Delivery, { state: 'read' }> | undefined {
-  // A read position also passes the messages that its reader cannot decrypt.
+  // A read position also covers messages that its reader cannot decrypt, which must not count as read.
   const canRead = (reader: Address): boolean =>
     !encrypted || !group || shared === true || roleOf(group, reader, BigInt(hlc)) !== undefined;
-  // It also passes those that expired before the reader came.
+  // A read position also covers messages that expired before the reader came, which must not count as read.
   const includes = ({ position, time }: Reading): boolean =>
     position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + retentionMs);
-  // A position at the reader's own join only accepts the group.
+  // A read position at the reader's own join only signals acceptance of the group.
   const hasOnlyJoined = (reader: Address, { position }: Reading): boolean =>
     group !== undefined && membershipsOf(group, reader).some(({ from }) => String(from) === position);
   const reads = Object.entries(chat.reads).filter(
@@ -59,8 +59,8 @@ export function readingOf(
 }
 
 /**
- * Asks who has read in an open group, while the user's last message there is not shown as read: at once, after
- * missed events, and after each answer, whose author gets the receipts from then on. Returns how to stop.
+ * Fetches an open group's read marks while the user's last message is not shown as read: at once, after missed events,
+ * and after each reply, whose author receives the receipts from then on. Returns a stop function.
  */
 export function watchReads({ env, store, background }: Session, chats: Chats, id: ChatId, view: ShownChat): () => void {
   const isUnread = computed(() => {

@@ -1,4 +1,4 @@
-/** Finds the messages that are missing before those on the page. */
+/** Detects missing predecessors of the displayed messages. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { sleep } from '../base/environment';
@@ -13,7 +13,7 @@ import type { Status } from '../store/status';
 import { floorOf, isComplete, syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
 
-/** Messages overtake each other between nodes, so a gap gets this long to close by itself. */
+/** The grace period before a gap is reported, since replication can reorder messages. */
 const GRACE_MS = 1_500;
 interface Parts {
   readonly session: Session;
@@ -22,7 +22,7 @@ interface Parts {
 }
 
 export class Gaps {
-  /** For each missing message, the message that names it. */
+  /** Maps each missing message to the message that references it. */
   private readonly missing = signal<ReadonlyMap<MessageId, MessageId>>(new Map());
   private readonly stops: (() => void)[];
   private readonly closing = new AbortController();
@@ -44,7 +44,7 @@ export class Gaps {
     this.stops = [
       effect(() => {
         if (!isUpToDate.value || synced.value === undefined || shown.value.length === 0) return;
-        // Any event may bring a delete for a missing message, and that changes no stored message.
+        // Subscribe to all events: one may delete a missing message without changing any stored one.
         if (this.missing.value.size > 0) store.tables.node.get('current');
         this.isDue = true;
         if (!this.isChecking) parts.session.background(this.checkWhileDue());
@@ -98,7 +98,7 @@ export class Gaps {
       found.set(gap.id, message.id);
     }
     if (found.size > 0 && !this.hasCompared) {
-      // The node may have what is missing after all. The end of the comparison starts another check.
+      // Resync first, since the node may have the missing message. The end of the resync triggers another check.
       this.hasCompared = true;
       return void (await tables.chat.change(this.chat, old => old && withRecheck(old)));
     }

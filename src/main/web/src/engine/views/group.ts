@@ -29,7 +29,7 @@ import { isOwn, type Session } from '../sync/session';
 const MAX_NAMED = 256;
 const NO_RANK = Number.MAX_SAFE_INTEGER;
 
-/** An op with the position of its line, and whether its target was a member before. */
+/** An op with its position in the timeline, and whether its target was a member before. */
 interface OpEvent {
   readonly op: Op;
   readonly shown: Time;
@@ -45,7 +45,7 @@ export class GroupView {
   });
   private readonly state = computed(() => resolved(this.ops.value));
   private readonly byId = computed(() => new Map(this.ops.value.map(op => [op.op_id, op])));
-  /** The ops that count and have a title, oldest first. */
+  /** The authorized ops that have a title, oldest first. */
   private readonly titles = computed(() =>
     this.ops.value
       .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.authorized.has(op_id))
@@ -68,7 +68,7 @@ export class GroupView {
     return [...membersOf(state)]
       .map(([user, role]): Member => {
         const person = this.people.at(user).value;
-        // The node would undo it.
+        // An admin whom the node has appointed cannot be demoted or removed, since the node would revert that.
         const isProtected = appointed.has(user) && !person.outside;
         const power = own !== NO_RANK && user !== this.session.self && own < rank(user) && !isProtected;
         const added = membershipsOf(state, user)
@@ -125,7 +125,8 @@ export class GroupView {
     const receipts = this.stored.value!.log?.receipts ?? {};
     const logged = Object.entries(receipts).flatMap(([id, receipt]) => {
       const op = this.byId.value.get(id);
-      // Who has come or gone stays on record when the op is voided: it has decided who could read.
+      // A join or removal stays in the timeline even if its op becomes unauthorized, since it has affected who could
+      // read.
       const changedReaders = op && isAboutMember(op) && receipt.wasMember === (op.op === 'remove');
       return op && (changedReaders || hasEffect(state, op)) ? { op, ...receipt } : [];
     });
@@ -175,7 +176,7 @@ export class GroupView {
     );
   }
 
-  /** In a listed group, the node appoints the admins of the network by ops that name only the create. */
+  /** Returns the network admins whom a listed group's node has appointed, by ops whose only parent is the create. */
   private networkAdminsIn({ listed, create, memberships }: GroupState): Set<Address> {
     const byNode = listed
       ? this.ops.value.filter(op => op.author === create.author && op.prev?.join() === create.op_id)
@@ -187,8 +188,8 @@ export class GroupView {
   }
 
   /**
-   * Only timestamps can order the ops of the first download. A newcomer need not read the changes of members and pins from
-   * before her own arrival: the list of members has their result.
+   * Orders the ops of the initial download by timestamp, since they have no arrival times. Changes of members and pins
+   * from before the user joined are omitted.
    */
   private firstDownload(state: GroupState, ops: readonly Op[]): OpEvent[] {
     const keys = [this.session.self, ...this.successors.former.value];
@@ -197,7 +198,7 @@ export class GroupView {
       .sort((a, b) => Number(a - b));
     const isBeforeUser = ({ op, target, hlc }: Op): boolean =>
       ['add', 'remove', 'configure'].includes(op) && BigInt(hlc) < first && !keys.includes(target);
-    // A backdated add that came later must not change these lines.
+    // A backdated add that arrived later must not change these notices.
     const ids = new Set(ops.map(({ op_id }) => op_id));
     const wasMember = ({ target, hlc }: Op): boolean =>
       membershipsOf(state, target).some(
@@ -245,12 +246,15 @@ export class GroupView {
     };
   }
 
-  /** Of a node's ops in its listed group, only the create and the changes of readers get a line. */
+  /**
+   * Whether an op is a node's routine maintenance of its listed group. Only its create and its changes of readers get a
+   * notice.
+   */
   private isHousekeeping({ op: { op, target, author }, wasMember }: OpEvent, state: GroupState): boolean {
     if (op === 'create') return founderOf(state) === undefined;
     if (op === 'add') return wasMember || target === author;
     if (op !== 'remove' || !wasMember || isOwn(this.session, target)) return true;
-    // The join of the new key has the line.
+    // The join of the successor key gets the notice instead.
     return this.successors
       .chain(target)
       .slice(1)
@@ -265,11 +269,11 @@ export class GroupView {
       return [this.line(op.op_id, op.target, shown, { type: 'member', change: 'lost_access' })];
     if (op.op === 'configure') return this.configured(event);
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
-    // A device that has found its join lost joins again, and then the first join comes back too.
+    // Hide a duplicate join: a device rejoins when its join is lost, and the first join may be re-uploaded later.
     if (wasMember && op.role === 'member' && this.linkCreatorOf(op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
-    // A new group says only what is on.
+    // For a new group, only enabled settings get a notice.
     if (op.op === 'create' ? seconds : seconds !== undefined) settings.push({ type: 'timer', seconds: seconds! });
     if (op.op === 'create' ? isOn : isOn !== undefined) settings.push({ type: 'history', isOn: isOn! });
     const line = this.lineOf(event, state);
@@ -277,7 +281,7 @@ export class GroupView {
     return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];
   }
 
-  /** A configure without terms only names other ops, and has no line. */
+  /** Returns the notices of a `configure` op. One without terms only references other ops, and has none. */
   private configured({ op, shown }: OpEvent): Message[] {
     const types = [
       ...(descriptionIn(op) === undefined ? [] : ['description' as const]),
@@ -290,7 +294,7 @@ export class GroupView {
     return this.successors.of(key) !== undefined || this.successors.former.value.includes(key);
   }
 
-  /** Whether an op only takes out a key whose place a new key has taken. The add of that key has the line. */
+  /** Whether an op only removes a key that a successor has replaced. The successor's add gets the notice. */
   private isHandedOver(removal: Op, state: GroupState): boolean {
     const { target, author } = removal;
     const isLast = author === target && lastLeave(state, this.ops.value, target) === removal;
@@ -301,7 +305,7 @@ export class GroupView {
     );
   }
 
-  /** The key in whose place an op has put its target. */
+  /** Returns the old key that an add's target replaces. */
   private replacedBy({ op: { op, target }, shown, wasMember }: OpEvent, state: GroupState): Address | undefined {
     if (op !== 'add' || wasMember) return undefined;
     const { replaced } = this.successors;
@@ -311,13 +315,13 @@ export class GroupView {
     return old && !this.opEvents.value.some(isEarlierAdd) ? old : undefined;
   }
 
-  /** An op that changes a setting repeats the title. */
+  /** Whether a `set_title` op only repeats the title, as it does when another setting changes. */
   private keepsTitle({ op, title, hlc }: Op): boolean {
     if (op !== 'set_title') return false;
     return this.titles.value.findLast(one => compareHlc(one.hlc, hlc) < 0)?.title === title;
   }
 
-  /** The maker of the link that has signed a join, even if the join is void now. */
+  /** Returns the creator of the invite link that has signed a join, even if the join is now unauthorized. */
   private linkCreatorOf({ op, author, prev = [] }: Op): Address | undefined {
     const link = op === 'add' && prev.length === 1 ? this.byId.value.get(prev[0]!) : undefined;
     return link?.role === 'invitation' && link.target === author ? link.author : undefined;
@@ -328,7 +332,7 @@ export class GroupView {
     const old = this.replacedBy(event, state);
     const inviter = isByNode(op, state) && op.op === 'add' ? op.author : this.linkCreatorOf(op);
     const addedBy = state.listed && inviter === state.create.author ? op.target : inviter;
-    // Nobody lets people into a listed group: they come by themselves.
+    // A listed group has no inviter, since people join it by themselves.
     const by = addedBy ?? op.author;
     const whom = by === op.target || op.author === old ? undefined : this.people.at(by).value;
     const content: Content = old

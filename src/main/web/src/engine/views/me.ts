@@ -1,4 +1,4 @@
-/** The user's own account, as the page shows it. */
+/** The view model of the user's own account. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Me } from '../../model';
 import { unbase64 } from '../base/bytes';
@@ -20,7 +20,10 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
     if (storage) persists.value = (await storage.persisted?.().catch(tolerate(session.env))) ?? false;
   }
 
-  /** Saving the words is due once a chat has a reply, or with the first chat if the storage is not persistent. */
+  /**
+   * The user should save the recovery words once a chat has a reply, or from the first chat if storage is not
+   * persistent.
+   */
   function copyDue(): Pick<Me, 'copyDue'> {
     const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
     if (talks.length === 0) return {};

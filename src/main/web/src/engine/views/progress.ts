@@ -1,4 +1,4 @@
-/** How far this device is with fetching its chats. It derives from the stored chats, so every tab knows it. */
+/** The backfill progress. It is derived from the stored chats, so every tab can compute it. */
 import { computed } from '@preact/signals';
 import type { ChatId, Fetching, Period, Time } from '../../model';
 import { computedList } from '../base/signals';
@@ -32,7 +32,7 @@ export class Progress {
     return { done: chats.length - left.length, of: chats.length, reached };
   }
 
-  /** The time of the newest message that a chat may lack. */
+  /** The time up to which a chat's history may be incomplete. */
   private incompleteUpTo(id: ChatId): Time {
     const chat = this.session.store.tables.chat.get(id)!;
     const from = syncedFrom(this.session, chat);

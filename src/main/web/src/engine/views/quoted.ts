@@ -9,7 +9,7 @@ import { problemOf } from '../sync/node/problems';
 import type { Session } from '../sync/session';
 
 const PAGE = 200;
-/** A reply can name any id, so one tap must not download a whole chat. */
+/** Bounds the search for a quote. A reply can reference any id, and one tap must not download a whole chat. */
 const MAX_PAGES = 10;
 
 /** Goes back page by page, so that the edits and deletes of the message are here before it is shown. */

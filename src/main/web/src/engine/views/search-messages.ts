@@ -48,7 +48,7 @@ function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonl
   return conditions;
 }
 
-/** The sort positions of the messages with an edit in the outbox. It is shown already, but is not in the index. */
+/** Returns the sort positions of messages with an unsent edit, which is displayed but not yet indexed. */
 async function beingEdited({ store: { db, tables } }: Session, chat: ChatId): Promise<string[]> {
   const outbox = tables.outgoing.ids.peek().map(id => tables.outgoing.at(id).peek()!);
   const targets = outbox.flatMap(one => (one.chat === chat && one.content.type === EDIT ? one.content.target : []));

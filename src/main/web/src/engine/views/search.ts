@@ -8,7 +8,7 @@ import type { MessageSearchParts } from './search-messages';
 
 const DEBOUNCE_MS = 150;
 
-/** Whether a name has all that was typed, in any order. */
+/** Whether a name contains all words of a query, in any order. */
 const isIn = (name: string, wanted: string): boolean => wanted.split(/\s+/).every(part => fold(name).includes(part));
 
 export interface SearchParts extends MessageSearchParts {
@@ -55,7 +55,7 @@ export class Search {
   private start(parts: SearchParts, text: string, wanted: string, filter: SearchFilter): void {
     const run = ++this.run;
     const onlyMessages = this.only || filter.author || filter.chat || filter.mentions;
-    // Short words such as "ada" occur in many addresses.
+    // Match addresses only for queries that start with `0x`, since short words such as "ada" occur in many.
     const matches = ({ name, address }: Person): boolean =>
       isIn(name, wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
     const conversations = (onlyMessages ? [] : this.among(parts, filter)).filter(({ title, peer }) =>

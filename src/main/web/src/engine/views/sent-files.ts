@@ -31,7 +31,7 @@ export async function largestSentFiles(parts: Parts): Promise<SentFiles[]> {
   return largest;
 }
 
-/** In pages, back to where the files have expired. */
+/** Pages through the user's messages with files in a chat, back to the file retention cutoff. */
 async function* sentIn(parts: Parts, id: ChatId): AsyncGenerator<SentFiles[]> {
   const { self, env, store } = parts.session;
   const chat = store.tables.chat.at(id).peek();

@@ -1,4 +1,4 @@
-/** The part of a chat's history that is on the page. */
+/** The sliding window of a chat's messages that is loaded for display. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { reportIfUnexpected } from '../base/errors';
@@ -13,7 +13,7 @@ export const STEP = 50;
 const MAX = 300;
 /** The maximum number of pages fetched for one step back. */
 const MAX_PAGES = 5;
-/** The texts of such a page, if events were missed while the chat was open. */
+/** The page size when catching up on events that were missed while the chat was open. */
 const MISSED_PAGE = 250;
 
 export class Window {
@@ -23,13 +23,13 @@ export class Window {
   private readonly stop: () => void;
   private isCatchingUp = false;
 
-  /** Oldest first. */
+  /** The messages in the window, oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]> = this.shown;
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'> = this.before;
   /** Whether there are newer messages than those shown. */
   readonly later: ReadonlySignal<boolean> = this.after;
 
-  /** @param appended is told of the messages that have come in at the end, before they are drawn */
+  /** @param appended called with the messages that were appended, before they are rendered */
   constructor(
     private readonly session: Session,
     private readonly history: History,
@@ -56,7 +56,7 @@ export class Window {
     return first ? orderOf(first) : LAST;
   }
 
-  /** Shows what is on this device, then what the node has. */
+  /** Shows the newest local messages first, and then those fetched from the node. */
   async showNewest(): Promise<void> {
     this.shown.value = await this.session.store.db.messagesBefore(this.number, LAST, STEP);
     this.after.value = false;
@@ -102,7 +102,7 @@ export class Window {
     this.before.value = 'more';
   }
 
-  /** A message on this device, by either of its ids. */
+  /** Finds a stored message by its final id or its outbox id. */
   async find(id: MessageId): Promise<Message | undefined> {
     return (await this.session.store.db.message(this.number, id)) ?? (await this.sentAs(id));
   }
@@ -149,7 +149,7 @@ export class Window {
     if (here.length > 0) this.shown.value = merge(this.shown.peek(), here).filter(isKept);
   }
 
-  /** Takes the messages that belong between those shown, or at an end of the chat that is shown. */
+  /** Inserts the messages that fall within the window, or at an end of the chat that the window includes. */
   private add(messages: readonly Message[]): void {
     const known = this.shown.peek();
     const first = known[0] && orderOf(known[0]);
@@ -183,7 +183,7 @@ export class Window {
     return !isOpening && !isComplete(this.session, stored) && (from === undefined || orderBefore(from) > order);
   }
 
-  /** Goes on after the last message without a gap. Else the user would seem to have read what is not there yet. */
+  /** Extends the window after its last message without a gap, which would mark unfetched messages as read. */
   private async catchUp(last: string): Promise<void> {
     if (this.isCatchingUp) return;
     this.isCatchingUp = true;
@@ -202,7 +202,7 @@ export class Window {
   }
 }
 
-/** The window has what a page from the database has. */
+/** The window omits the messages that are never shown, as database pages do. */
 const isKept = (message: Message): boolean => !isNeverShown(message);
 
 /** Merges two lists in order; for duplicates, `others` wins. */

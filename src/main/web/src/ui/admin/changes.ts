@@ -21,7 +21,7 @@ export async function change(action: Promise<unknown>, done: string): Promise<vo
 /** For a change that has no sheet in which to show its error. */
 export const showError = (error: unknown): void => showToast(describeProblem(problemOf(error)));
 
-/** Loads something after each change, and again and again while the page is visible, since others change it too. */
+/** Loads data after each change, and polls while the tab is visible, since other admins make changes too. */
 export function usePolled<T>(load: () => Promise<T>): Loaded<T> {
   const running = useRef(0);
   const loaded = useLoad(() => {
@@ -29,7 +29,7 @@ export function usePolled<T>(load: () => Promise<T>): Loaded<T> {
     return load().finally(() => running.current--);
   }, [changes.value]);
   useEffect(() => {
-    // A new request would drop the answer of a slow one.
+    // Skip a poll while a request is running, since a new one would discard its response.
     const poll = (): void => void (!document.hidden && running.current === 0 && loaded.reload());
     const timer = setInterval(poll, POLL_MS);
     document.addEventListener('visibilitychange', poll);

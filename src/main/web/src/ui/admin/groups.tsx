@@ -18,7 +18,7 @@ import { markChanged, usePolled } from './changes';
 
 const FIRST = 10;
 
-/** The groups that are open to everybody. */
+/** The admin's card of listed groups. */
 export function Groups(): JSX.Element {
   const { listed, network } = useParley();
   const { value, problem } = usePolled(() => listed.list());

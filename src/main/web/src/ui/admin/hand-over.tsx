@@ -17,7 +17,10 @@ import { useLoad } from '../shared/use-load';
 export const askToHandOver = (admin: Admin, person: Person): void =>
   present(close => <HandOver admin={admin} person={person} onClose={close} />);
 
-/** Lists the groups, since the new admin can read them afterwards, and some may be the user's private ones. */
+/**
+ * The sheet for handing over the admin role. It lists the groups, since the new admin can then read them, and some may
+ * be private.
+ */
 function HandOver({ admin, person, onClose }: { admin: Admin; person: Person; onClose: () => void }): JSX.Element {
   const { value: groups, problem } = useLoad(() => admin.soleAdminGroups(), []);
   const [excluded, setExcluded] = useState<readonly ChatId[]>([]);

@@ -12,7 +12,7 @@ import { useLoad } from '../shared/use-load';
 import { changes } from './changes';
 import { askToRemovePerson } from './remove';
 
-/** People with the same name. Often they are one person, who has joined again in place of signing in. */
+/** Lists people with the same name. Often they are one person who has joined again instead of signing in. */
 export function Namesakes({ admin, network }: { admin: Admin; network: Network }): JSX.Element | null {
   const { colleagues, me } = useParley();
   const { value: namesakes } = useLoad(() => colleagues.namesakes(), [network.people, changes.value]);

@@ -1,4 +1,4 @@
-/** How the nodes of a private network are named and judged. */
+/** The display names and status labels of a private network's nodes. */
 import type { JSX } from 'preact';
 import type { NetworkNode } from '../../network';
 import type { NodeState, Peer } from '../../operator';

@@ -19,7 +19,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** A node of the roster: what it has brought, and the way to remove it. */
+/** The sheet for a roster node: how much data it has delivered, and a button to remove it. */
 export function NodeSheet({ admin, controls, node, onClose }: Props): JSX.Element {
   const [showsMore, setShowsMore] = useState(false);
   const { state } = controls.view.value;

@@ -21,7 +21,7 @@ interface Props {
   nodes: readonly NetworkNode[];
 }
 
-/** The nodes of the roster. Those that bring data of strangers come first. */
+/** Lists the roster's nodes. Those that deliver data of strangers come first. */
 export function NetworkNodes({ admin, controls, nodes }: Props): JSX.Element {
   const [chosen, setChosen] = useState<Address>();
   const { state } = controls.view.value;

@@ -27,7 +27,7 @@ import { askToHandOver } from './hand-over';
 import { askToRemovePerson } from './remove';
 import { askToReplace } from './replace-account';
 
-/** So many people are shown at first, and so many more after each press. */
+/** The initial number of rows, and the number that each "Show more" adds. */
 const FIRST = 5;
 const STEP = 100;
 
@@ -120,7 +120,7 @@ interface RowProps {
   admin: Admin;
   colleague: Colleague;
   quota: number;
-  /** The bytes of a full bar. */
+  /** The bytes that fill the storage bar completely. */
   scale: number;
 }
 

@@ -51,9 +51,9 @@ interface Props {
   kind: 'person' | 'node';
   address: Address;
   name: string;
-  /** The flag, since anybody can take another's name. */
+  /** The identicon of whoever is removed, since names can be imitated. */
   picture: JSX.Element;
-  /** Purging is selected from the start. */
+  /** Whether the purge option is preselected. */
   purge?: boolean;
   onClose: () => void;
 }

@@ -26,7 +26,9 @@ export const askToReplace = (admin: Admin, person: Person): void =>
 
 const when = (time: number) => ({ date: date(time), time: clock(time) });
 
-/** Locks out a lost account and whatever a thief has made of it, and makes the link by which its owner comes back. */
+/**
+ * The sheet that locks out a lost account and a thief's successors of it, and creates a replacement link for its owner.
+ */
 function ReplaceAccount({
   admin,
   person,
@@ -38,7 +40,8 @@ function ReplaceAccount({
 }): JSX.Element {
   const { value: own } = useLoad(() => admin.lostAccount(person.address), []);
   const earlier = own?.earlier ?? [];
-  // Only the admin can find out whether an earlier change was the owner's, so nothing is chosen for them.
+  // If there are earlier accounts, none is preselected: only the admin can find out whether a key change was the
+  // owner's.
   const [chosen, setChosen] = useState<Person>();
   const lost = chosen ?? (own && earlier.length === 0 ? person : undefined);
   const { value, problem } = useLoad(() => admin.lostAccount((chosen ?? person).address), [chosen]);

@@ -10,7 +10,7 @@ import { bytes } from '../operator/figures';
 import { chatText, t } from '../operator/texts';
 import { change, showError } from './changes';
 
-/** 0 is for ever, or no limit. For the days of files it is as long as messages. */
+/** The selectable limits. 0 means unlimited; for the file retention, the same as for messages. */
 const DAYS = [7, 30, 90, 365, 0];
 const QUOTAS = [100e6, 500e6, 1e9, 5e9, 20e9, 0];
 const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
@@ -25,7 +25,7 @@ const describeSize = (size: number): string => (size ? bytes(size) : t('settings
 
 /** The settings that all nodes of the network obey. */
 export function NetworkSettingsCard({ admin, settings }: { admin: Admin; settings: NetworkSettings }): JSX.Element {
-  /** What the controls show until a change is done, or was cancelled. */
+  /** The optimistic values that the controls show until a change completes or is cancelled. */
   const [wanted, setWanted] = useState<Partial<NetworkSettings>>({});
   const shown = { ...settings, ...wanted };
   const configure = (changed: Partial<NetworkSettings>): Promise<void> =>
@@ -99,7 +99,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
 
 interface SelectProps {
   setting: 'keep' | 'keepFiles' | 'largestFile' | 'quota';
-  /** It may be none of the options, if it was set in a terminal. */
+  /** The current value, which may not be among the options if it was set on the command line. */
   value: number;
   options: readonly number[];
   describe: (value: number) => string;

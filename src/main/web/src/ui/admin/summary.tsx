@@ -60,7 +60,7 @@ function verdictOf({ overview, problem, view: { state, silentSince } }: Props): 
   if (suspect) {
     const title = t('flood.title', { name: nameOfNode(suspect) });
     const text = t('flood.text', { size: bytes(suspect.broughtOfStrangers) });
-    // With two nodes, there is no third whose data it could pass on.
+    // With only two nodes, the suspect cannot be relaying a third node's data.
     return ['alarm', title, overview.nodes.length > 2 ? `${text} ${t('flood.check')}` : text];
   }
   if (overview.nodes.some(bringsStrangers)) {

@@ -11,7 +11,7 @@ import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { usePrint } from '../shared/use-print';
 
-/** The network's lasting link with approval. An admin makes it by opening this; all others can only pass it on. */
+/** Shows the network's poster: a permanent invite link that needs approval. Opening it as an admin creates the link. */
 export function PosterSheet({ network, onClose }: { network: Network; onClose: () => void }): JSX.Element {
   const { links } = useParley();
   const isAdmin = network.role === 'admin';

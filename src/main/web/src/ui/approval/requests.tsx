@@ -1,4 +1,4 @@
-/** How an admin answers those who ask to join. */
+/** The UI for approving or declining join requests. */
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Parley, Person } from '../../model';
@@ -79,12 +79,12 @@ export function RequestRow({ person }: { person: Person }): JSX.Element {
   );
 }
 
-/** It closes when nobody waits any more. */
+/** The sheet of pending join requests. It closes when none is left. */
 export function RequestsSheet({ onClose }: { onClose: () => void }): JSX.Element {
   const waiting = useParley().colleagues.waiting.value;
   useEffect(() => {
     if (waiting.length === 0) onClose();
-    // The row that had the focus has gone.
+    // Restore the focus if the focused row was removed.
     else if (document.activeElement === document.body) document.querySelector<HTMLElement>('dialog[open]')?.focus();
   }, [waiting.length]);
   return (

@@ -10,7 +10,7 @@ import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { Step, WelcomeFrame } from '../welcome/frame';
 
-/** All that a newcomer sees until an admin has let her in. Then it opens her first group. */
+/** The screen that a newcomer sees while awaiting approval. Afterwards it opens their first group. */
 export function Waiting({ request: { network, state } }: { request: JoinRequest }): JSX.Element {
   const parley = useParley();
   const me = parley.me.value!;

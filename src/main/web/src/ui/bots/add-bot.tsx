@@ -19,14 +19,14 @@ interface Props {
   conversation: Conversation;
 }
 
-/** Whoever opens it first becomes a member, and a command stays in the history of a shell. */
+/** A bot's invite link is single-use and short-lived, since the command stays in the shell history. */
 const LINK_TERMS = { days: 1, uses: 1 };
 
 /** A listed group is named by its id: anybody can give another group the same title. */
 const commandFor = ({ id, listed }: Conversation, url: string): string =>
   `parley bot --key bot.json --join ${quoted(url)}${listed ? ` --group ${id}` : ''} --name Bot`;
 
-/** For admins, and for each member of a listed group in which a bot could write. */
+/** The row for adding a bot. Shown to admins, and to all members of a listed group in which a bot could post. */
 export function AddBotRow({ conversation }: Props): JSX.Element | null {
   const { kind, listed, role } = conversation;
   if (role !== 'admin' && !(role && listed && kind === 'group')) return null;
@@ -56,7 +56,7 @@ function WithOwnLink({ conversation }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   const [link, setLink] = useState<Link>();
   const terms = useRef<HTMLElement>(null);
-  // The button that had the focus has gone.
+  // Restore the focus, since the focused button was removed.
   useLayoutEffect(() => terms.current?.closest('dialog')!.focus(), [link]);
   const create = async (): Promise<void> =>
     setLink(await (conversation.listed ? links.forNetwork(LINK_TERMS) : links.forGroup(conversation.id, LINK_TERMS)));
@@ -80,7 +80,9 @@ function WithOwnLink({ conversation }: Props): JSX.Element {
   );
 }
 
-/** Only the admins of a network make links into it. A member can pass on the poster's, if there is one. */
+/**
+ * The variant for members who cannot create invite links to the network. It uses the poster's link, if there is one.
+ */
 function WithApproval({
   conversation,
   network,

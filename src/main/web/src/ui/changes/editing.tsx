@@ -36,13 +36,13 @@ export function editLastMessage(chat: Chat): boolean {
 const writtenIn = ({ content }: Message): Written => (content.type === 'text' ? writtenOf(content) : NOTHING);
 
 interface Editing {
-  /** Undefined while the user writes a new message. */
+  /** The message being edited; undefined while the user writes a new one. */
   readonly message: Message | undefined;
   /** The message has a file, so its text may be empty. */
   readonly hasFile: boolean;
   readonly problem: Problem | null;
   save(): void;
-  /** Changes the draft, also while it is put aside. */
+  /** Changes the draft, even while an edit has stashed it. */
   changeDraft(change: (draft: Written) => Written): void;
 }
 

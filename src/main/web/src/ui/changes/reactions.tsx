@@ -27,7 +27,7 @@ function react(chat: Chat, { id }: Message, emoji: string): void {
   chat.react(id, emoji).catch(error => showToast(`${t('notSent.reaction')} ${describeProblem(problemOf(error))}`));
 }
 
-/** @param tapped the sheet offers to join this reaction, or to take it back */
+/** @param tapped the reaction that the sheet offers to add or remove */
 export function showReactors(chat: Chat, message: Message, tapped?: Reaction): void {
   const action = tapped && {
     label: t(tapped.own ? 'reaction.takeBack' : 'reaction.join', { emoji: tapped.emoji }),
@@ -36,7 +36,7 @@ export function showReactors(chat: Chat, message: Message, tapped?: Reaction): v
   present(close => <Reactors chat={chat} message={message} action={action} onClose={close} />);
 }
 
-/** The row of emoji above a message's menu. The user's own reaction is always in it, to take it back. */
+/** The row of emoji above a message's menu. It always includes the user's own reaction, so that it can be removed. */
 export function quickReactions(
   { parley, chat }: Pick<MessageContext, 'parley' | 'chat'>,
   message: Message,
@@ -66,9 +66,9 @@ export function quickReactions(
 interface Props {
   context: MessageContext;
   message: Message;
-  /** Only the reactions of one message are stops for the Tab key. */
+  /** Whether these reactions are tab stops. Only those of one message are (roving tabindex). */
   isTabbable: boolean;
-  /** The time, which shares their line. */
+  /** The message's time, which is rendered on the same line as the reactions. */
   children: ComponentChildren;
 }
 
@@ -77,9 +77,9 @@ export function Reactions({ context, message, isTabbable, children }: Props): JS
   const toggle = ({ currentTarget }: TargetedMouseEvent<HTMLElement>, reaction: Reaction): void => {
     const { emoji, own, count } = reaction;
     if (!canReact(context, message)) return showReactors(chat, message);
-    // A mouse shows the names in a tooltip. A finger has only the tap for that.
+    // Touch screens have no tooltip, so a tap shows who has reacted.
     if (!hasMouse) return showReactors(chat, message, reaction);
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     if (own && count === 1) currentTarget.closest('li')!.focus({ preventScroll: true });
     react(chat, message, own ? '' : emoji);
   };

@@ -5,12 +5,14 @@ import { Icon } from '../components/icon';
 import { describeProblem } from '../shared/descriptions';
 import { t } from '../shared/texts';
 
-/** Says that a change was taken back. It stays until it is closed, since the user may have made the change long ago. */
+/**
+ * Reports that a change was rolled back. It stays until dismissed, since the user may have made the change long ago.
+ */
 export function RefusedChange({ chat }: { chat: Chat }): JSX.Element | null {
   const refused = chat.refused.value;
   if (!refused) return null;
   const dismiss = (): void => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     document.querySelector<HTMLElement>('.log')?.focus();
     chat.dismissRefused();
   };

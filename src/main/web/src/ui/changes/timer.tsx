@@ -15,7 +15,7 @@ import { exactDuration } from '../shared/units';
 
 const HOUR = 3_600;
 const DAY = 24 * HOUR;
-/** In seconds. */
+/** The selectable timers for disappearing messages, in seconds. */
 const TIMERS = [28 * DAY, 7 * DAY, DAY, 8 * HOUR, HOUR, 300, 30];
 
 const describe = (seconds: number): string => (seconds > 0 ? exactDuration(seconds) : t('timer.off'));
@@ -43,7 +43,7 @@ function TimerSheet({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX
   }
   // Another app may have set a time that is not among the usual ones.
   const offered = [...new Set([0, ...TIMERS, timer])];
-  // It does not apply at once: each step of an arrow key would add a line to the chat.
+  // The timer is saved explicitly, since each arrow key press would otherwise add a notice to the chat.
   const save = async (): Promise<void> => {
     if (chosen !== timer) await chat.setTimer(chosen);
     onClose();

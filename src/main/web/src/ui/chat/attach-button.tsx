@@ -13,7 +13,7 @@ interface Props {
   onSend: (draft: Draft) => Promise<void>;
 }
 
-/** The paper clip, with its menu of all that is no text. */
+/** The paper clip button, with its menu of attachment types. */
 export function AttachButton({ disabled, onFiles, onSend }: Props): JSX.Element {
   const picker = useRef<HTMLInputElement>(null);
   const showMenu = (anchor: Element): void =>

@@ -28,7 +28,7 @@ const ReturnedPrompt = lazy(async () => (await import('../lost/prompts')).Return
 const NoAdminStrip = lazy(async () => (await import('./no-admin')).NoAdminStrip);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
-/** The chat that is open. Give it the chat's id as its key. */
+/** The pane of the open chat. Callers must set its `key` to the chat's id. */
 export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const scroller = useRef<HTMLDivElement>(null);
@@ -64,7 +64,9 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** One at a time. Its key gives each its own guard against a click that was meant for the one before. */
+/**
+ * Shows one prompt at a time. Each has its own `key`, which resets the guard against clicks meant for the previous one.
+ */
 function Prompts({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const { newAccount, role, listed } = chat.conversation.value;
@@ -92,7 +94,7 @@ function SearchLayer({ chat }: { chat: Chat }): JSX.Element {
   );
 }
 
-/** On a wider screen, the list beside the chat says this. */
+/** The offline banner in a chat. On wide screens, the chat list shows it instead. */
 function OfflineStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const parley = useParley();

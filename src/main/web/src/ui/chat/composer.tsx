@@ -30,7 +30,9 @@ import { useSendQueue } from './use-send-queue';
 
 const Attachments = lazy(async () => (await import('../files/attachments')).Attachments);
 
-/** The field is as high as an invisible copy of its text. This much fills it at any width. */
+/**
+ * The composer auto-sizes to an invisible copy of its text. This many characters reach its maximum height at any width.
+ */
 const COPIED_LENGTH = 1_500;
 
 interface Props {
@@ -42,7 +44,7 @@ export function Composer({ chat, onSend }: Props): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
   const reason = isReplaced(parley) ? 'replaced' : isOutside(parley) ? 'outside' : whyReadOnly(conversation);
-  // The notice about the new account stands here.
+  // The notice about the peer's new account is shown instead.
   if (reason === 'peerOutside' && conversation.newAccount) return null;
   if (!reason) return <Form chat={chat} onSend={onSend} />;
   if (reason === 'outside' && isJoinLost(parley)) return <p class="read-only centered quiet">{t('problem.lost')}</p>;
@@ -67,7 +69,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
   const writing = useWriting(
     chat,
     ({ text, mentions }) => isEditing(chat) || chat.saveDraft(text, mentions),
-    // An edit brings no new message, which would end the signal.
+    // Editing sends no typing indicator, since no new message would clear it.
     () => isEditing(chat) || chat.typed(),
   );
   const editing = useEditing(chat, writing);
@@ -93,12 +95,12 @@ function Form({ chat, onSend }: Props): JSX.Element {
   }, []);
 
   const { problem, add } = useSendQueue(chat, unsent => {
-    // The user may have typed on in the meantime.
+    // Prepend the unsent texts to the draft, since the user may have kept typing.
     editing.changeDraft(draft => joined([...unsent.texts, draft]));
     files.putBack(unsent.files);
   });
   const failure = editing.problem ?? problem ?? files.problem;
-  /** Later texts do not wait for a video. */
+  /** Sends a message with files, so that later texts need not wait for a video's compression. */
   const sendWithFiles = async (): Promise<void> => {
     const taken = files.take(() => returnCaption(chat.id, written));
     if (taken.isSlow) await taken.files;
@@ -165,7 +167,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
         <div class="growing-field" data-text={text.slice(0, COPIED_LENGTH)}>
           <textarea
             id="composer"
-            // Else the browser saves what is typed in its files, to restore the tab.
+            // Otherwise the browser writes the typed text to disk for session restore.
             autocomplete="off"
             dir={text ? 'auto' : undefined}
             aria-label={t('composer')}

@@ -11,13 +11,13 @@ import { t } from '../shared/texts';
 const AddPeople = lazy(async () => (await import('../details/add-people')).AddPeople);
 const GroupInviteSheet = lazy(async () => (await import('../links/invite-sheets')).GroupInviteSheet);
 
-/** The ways to get people into a group in which its admin is alone. */
+/** Offers ways to invite people to a group whose only member is its admin. */
 export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
   if (conversation.role !== 'admin' || chat.members.value.length !== 1 || isOutside(parley)) return null;
   const network = parley.network.value;
-  // A listed group has no links. People come by a link to the network.
+  // A listed group has no invite links, so people are invited to the network instead.
   const invite = (): void => {
     if (!conversation.listed) present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
     else if (network?.role === 'admin') showNetworkInviteSheet(network);

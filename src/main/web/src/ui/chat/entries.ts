@@ -15,7 +15,7 @@ interface Row {
   readonly last: number;
 }
 
-/** Messages in a row that this device cannot read. */
+/** A run of consecutive undecryptable messages. */
 export interface Stretch extends Row, Pick<Closed, 'reason'> {
   readonly type: 'stretch';
   readonly count: number;
@@ -23,7 +23,7 @@ export interface Stretch extends Row, Pick<Closed, 'reason'> {
 
 export type Entry =
   | Stretch
-  /** `comings`: several joins and leaves of others in a row. */
+  /** `comings`: consecutive joins and leaves of other users, collapsed into one row. */
   | (Row & { readonly type: 'day' | 'unread' | 'event' | 'comings' })
   | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
 
@@ -35,7 +35,7 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
     const { id, content, time } = message;
     const row = { key: id, message, first: index, last: index };
     if (content.type !== 'closed') {
-      // The line of a missing period has its own dates.
+      // The notice of an expired period shows its own dates, and needs no date divider.
       const day = content.type === 'expired' ? lastDay : midnight(time);
       if (day !== lastDay) entries.push({ ...row, type: 'day', key: `day ${id}` });
       lastDay = day;
@@ -70,7 +70,7 @@ function endsWithComing(entries: readonly Entry[]): boolean {
   return last?.type === 'comings' || (last?.type === 'event' && isComing(last.message));
 }
 
-/** A stretch with different reasons gets the most general one. */
+/** Adds an undecryptable message to a run. With different reasons, the run shows the most general one. */
 const extend = (before: Stretch | undefined, row: Row, { reason }: Closed): Stretch => ({
   ...row,
   type: 'stretch',

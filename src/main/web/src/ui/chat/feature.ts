@@ -14,7 +14,7 @@ export interface BodyProps {
   readonly message: Message;
   /** The words of the search that led to this message. */
   readonly searched: string | undefined;
-  /** Only the controls of one message are stops for the Tab key. */
+  /** Whether this message's controls are tab stops. Only those of one message are (roving tabindex). */
   readonly isTabbable: boolean;
 }
 

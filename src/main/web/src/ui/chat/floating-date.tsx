@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import { day, midnight } from '../shared/time';
 import type { Entry } from './entries';
 
-/** The date goes away this long after the scrolling, since it covers a piece of a message. */
+/** How long the floating date stays after scrolling. It is then hidden, since it covers a part of a message. */
 const SHOWN_MS = 1_500;
 
 /** The day to show, or 0. Call `follow` with the topmost row when the log scrolls, or without one to hide the date. */
@@ -12,7 +12,7 @@ export function useFloatingDate(): { date: ReadonlySignal<number>; follow(top: E
   const date = useSignal(0);
   const timer = useRef(0);
   const follow = (top: Entry | undefined): void => {
-    // Unreadable messages of several days are one row, and a date line speaks for itself.
+    // Show no date for a date divider, or for a run of undecryptable messages, which can span days.
     date.value = top?.type === 'bubble' || top?.type === 'event' ? midnight(top.message.time) : 0;
     clearTimeout(timer.current);
     timer.current = window.setTimeout(() => (date.value = 0), SHOWN_MS);

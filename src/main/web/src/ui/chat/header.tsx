@@ -27,7 +27,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
   }, []);
   useEffect(() => {
     if (hasDetails || isSearching || document.activeElement !== document.body) return;
-    // The details or the search have closed, and the focus was in them.
+    // Restore the focus after the details or the search have closed.
     if (hasMouse) focusComposer();
     if (document.activeElement === document.body) heading.current!.focus();
   }, [hasDetails, isSearching]);
@@ -97,7 +97,7 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
   const isBrief = columns.value === 1 || !peer;
   const counts = !isUpdating && members > 0;
   const openTo = listed && network && !isUpdating && leftOut === 0 && network.name;
-  // On a phone, both would take a second line.
+  // On a phone, the member count and the "open to" label do not fit on one line.
   const showsSize = counts && leftOut === 0 && !(openTo && columns.value === 1);
   return (
     <p class="second-line quiet">

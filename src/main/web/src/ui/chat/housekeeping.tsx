@@ -1,4 +1,4 @@
-/** Asks an admin about ways into a group that the page cannot close by itself. */
+/** Prompts an admin about dead links and departed admins that the client cannot revoke automatically. */
 import type { JSX } from 'preact';
 import type { Chat } from '../../model';
 import { Button } from '../components/button';
@@ -31,7 +31,7 @@ export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null 
     const next = await groups.recreate(chat.id, []);
     await groups.trustSenior(chat.id);
     startOver({ at: 'chat', chat: next });
-    // Otherwise members could not tell the two groups apart, and would go on writing in the unsafe one.
+    // Rename the old group, or members would confuse the two and keep writing in the unsafe one.
     await groups.rename(chat.id, splitAtValues(t('housekeeping.oldTitle', { title })).join(''));
   };
   const replace = (): void =>

@@ -1,4 +1,4 @@
-/** What the log shows between the bubbles. */
+/** The rows of the message log that are not message bubbles. */
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import type { Chat, Message, Period } from '../../model';
 import { Button } from '../components/button';
@@ -18,7 +18,7 @@ import { SendFailure } from './send-failure';
 
 const Welcome = lazy(async () => (await import('../details/description')).Welcome);
 
-/** The top of a chat, and all of an empty one, says who can read it. */
+/** The notice at the top of a chat, which says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   const { peer, encryption, listed } = chat.conversation.value;
   const network = useParley().network.value;
@@ -32,14 +32,16 @@ export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   );
 }
 
-/** One press loads at most this often. */
+/** The maximum number of pages that one press of the button loads. */
 const MAX_STEPS = 20;
 
-/** Loads more messages. It goes on while they are unreadable, since those would only change a number. */
+/**
+ * The button that loads more messages. It keeps loading while they are undecryptable, which would only change a count.
+ */
 export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier' | 'later' }): JSX.Element {
   const isEarlier = direction === 'earlier';
   const load = async ({ currentTarget }: TargetedMouseEvent<HTMLElement>): Promise<void> => {
-    // The button disappears at the end of the chat.
+    // Move the focus away from the button, which is removed at the end of the chat.
     currentTarget.closest<HTMLElement>('.log')!.focus();
     for (let step = 0; step < MAX_STEPS; step++) {
       await (isEarlier ? chat.showEarlier() : chat.showLater());
@@ -57,7 +59,7 @@ export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier'
   );
 }
 
-/** A title such as `x”. Ada made Eve an admin.` must not pass for the words of the page. */
+/** Styles interpolated values, so that a title such as `x”. Ada made Eve an admin.` cannot spoof a notice. */
 const withNamesSetApart = (text: string): ComponentChildren[] =>
   splitAtValues(text).map((part, index) => (index % 2 ? <bdi class="name">{part}</bdi> : part));
 
@@ -109,7 +111,7 @@ export function ComingsLine({ id, messages }: { id: string; messages: readonly M
   );
 }
 
-/** A dashed line for a message that its author has named, and that this device cannot get. */
+/** The placeholder for a message that a later one references, but that this device cannot fetch. */
 export function MissingLine({ message: { id, author, own } }: { message: Message }): JSX.Element {
   const text = own ? t('missing.own') : t('missing.text', { name: nameOf(author) });
   return <ExplainedLine id={id} line={t('missing.line')} text={text} />;
@@ -142,11 +144,11 @@ function ExplainedLine({ id, line, text }: { id: string; line: string; text: str
 
 interface StretchProps {
   stretch: Stretch;
-  /** It may go on beyond the messages that are loaded. */
+  /** Whether the run of undecryptable messages may continue beyond the loaded window. */
   isCutOff: boolean;
 }
 
-/** One dashed line for messages that this device cannot read. */
+/** The placeholder for a run of undecryptable messages. */
 export function StretchLine({ stretch: { key, reason, count }, isCutOff }: StretchProps): JSX.Element {
   return (
     <li id={key} class="stretch-line" tabIndex={-1}>

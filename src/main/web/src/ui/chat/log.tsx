@@ -23,13 +23,13 @@ import { useMessageInput } from './use-message-input';
 import { useReading } from './use-reading';
 import { useScrollAnchor } from './use-scroll-anchor';
 
-/** From this distance on, a button leads back to the newest message. */
+/** The scroll distance from which a button offers to jump to the newest message. */
 const AWAY_PX = 200;
 
 interface Props {
   chat: Chat;
   scroller: RefObject<HTMLDivElement | null>;
-  /** The details or the search lie over the log, so the user reads nothing. */
+  /** Whether the details or the search cover the log, so that nothing is marked as read. */
   isCovered: boolean;
 }
 
@@ -46,13 +46,13 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hasLater = chat.later.value;
   const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), [chat.firstUnread]);
-  // Late messages stand above the line, and have a strip of their own.
+  // The unread divider does not count late messages, which are above it and have their own banner.
   const unread = useMemo(() => allUnread - chat.unseen.peek().length, [chat.firstUnread]);
   const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 
   useScrollAnchor(scroller, messages, !hasLater);
-  // The messages come after the first rendering.
+  // Scrolls to the unread divider once the messages have loaded, which is after the first render.
   useLayoutEffect(() => {
     const line = shownUnread.current !== chat.firstUnread && scroller.current!.querySelector('.unread-line');
     if (!line) return;
@@ -160,7 +160,7 @@ function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isA
   if (!returns && !isAway.value && !chat.later.value) return null;
   const { unread, unreadCapped } = chat.conversation.value;
   const jump = (): void => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     scroller.current!.focus();
     if (returns) return void returnToReply(chat);
     if (hasMouse) focusComposer();

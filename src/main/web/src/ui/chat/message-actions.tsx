@@ -1,4 +1,4 @@
-/** What the user can do with a message. */
+/** The menu and actions of a message. */
 import type { Signal } from '@preact/signals';
 import type { Chat, Message, MessageId, Parley } from '../../model';
 import { UI_FEATURES } from '../../registry/ui';
@@ -23,11 +23,11 @@ const MessageInfo = lazy(async () => (await import('./message-info')).MessageInf
 const Forward = lazy(async () => (await import('../changes/forward')).Forward);
 const DeleteMessage = lazy(async () => (await import('../changes/delete-message')).DeleteMessage);
 
-/** What all rows of a log share. */
+/** The context that all rows of the message log share. */
 export interface MessageContext {
   readonly parley: Parley;
   readonly chat: Chat;
-  /** The messages that had the mouse and the focus last. Only they render their tools. */
+  /** The most recently hovered and focused messages. Only they render their toolbars. */
   readonly hovered: Signal<MessageId>;
   readonly focused: Signal<MessageId>;
 }

@@ -20,7 +20,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Who wrote a message and when, how far it has come, and whether it is encrypted. */
+/** The sheet with a message's author, time, delivery state and encryption. */
 export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
   const { author, time, delivery, encrypted, edited, disappears } =
     chat.messages.value.find(({ id }) => id === message.id) ?? message;

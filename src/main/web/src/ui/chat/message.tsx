@@ -22,7 +22,7 @@ import { jumpToQuoted } from './quote-jump';
 import { canReact, canReply } from './read-only';
 import { SendFailure } from './send-failure';
 
-/** Only such texts are clipped, since clipping makes a row more expensive to paint. */
+/** Matches stacked combining marks. Only such texts are clipped, since clipping makes painting more expensive. */
 const STACKED_MARKS = /\p{M}[\p{M}\p{Cf}]/u;
 
 interface Props {
@@ -34,7 +34,7 @@ interface Props {
   searched: string | undefined;
 }
 
-/** A bubble with what stands around it. It has no state, so it is rendered again only when its props change. */
+/** The row of one message bubble. It is stateless, and re-renders only when its props change. */
 export function MessageRow({ context, message, startsRun, inGroup, searched }: Props): JSX.Element | null {
   const { chat, hovered, focused } = context;
   const { id, own, author, content, delivery } = message;

@@ -1,4 +1,4 @@
-/** What the members of a group can do when nobody is left to manage it. */
+/** The UI for recreating a group that has no admin left. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Chat } from '../../model';
@@ -15,7 +15,9 @@ import { Name, nameOf } from '../shared/person';
 import { go, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** If several members have carried the group on, it leads all to the earliest new group, so that they stay together. */
+/**
+ * The banner in a group without an admin. If several members have recreated it, all are led to the earliest new group.
+ */
 export function NoAdminStrip({ chat }: { chat: Chat }): JSX.Element {
   const { conversations, archived, requests } = useParley();
   const known = new Set(

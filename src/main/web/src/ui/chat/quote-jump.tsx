@@ -11,7 +11,7 @@ import { messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
 
-/** The replies that the user has jumped away from, the latest last. */
+/** The stack of replies from which the user has jumped to a quote. */
 export const repliesLeft = signal<readonly MessageId[]>([]);
 
 /** Set while a quoted message is being fetched. */
@@ -24,7 +24,7 @@ function cancel(): void {
 }
 
 /**
- * Returns whether the message is shown.
+ * Jumps to a quoted message, and returns whether it is shown.
  * @param reply the message to which a button then leads back
  */
 export async function jumpToQuoted(chat: Chat, reply: MessageId | undefined, quoted: MessageId): Promise<boolean> {
@@ -58,7 +58,7 @@ export async function returnToReply(chat: Chat): Promise<void> {
   messageToFocus.value = reply;
 }
 
-/** A reply that the user can see, or has scrolled past, needs no way back. */
+/** Pops a reply from the jump stack once it is visible or was scrolled past. */
 export function forgetReachedReply(scroller: HTMLElement): void {
   const reply = repliesLeft.peek().at(-1);
   const row = reply && !messageToFocus.peek() && document.getElementById(reply);
@@ -67,7 +67,7 @@ export function forgetReachedReply(scroller: HTMLElement): void {
   }
 }
 
-/** Says how far the search for a quoted message has come. The search and the ways back end with their chat. */
+/** Shows the progress of fetching a quoted message. Unmounting cancels the fetch, and clears the jump stack. */
 export function QuoteProgress(): JSX.Element {
   useEffect(
     () => () => {
@@ -78,7 +78,7 @@ export function QuoteProgress(): JSX.Element {
   );
   const state = fetching.value;
   const stop = ({ currentTarget }: { currentTarget: Element }): void => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     currentTarget.closest('.log-frame')!.querySelector<HTMLElement>('.log')!.focus();
     cancel();
   };

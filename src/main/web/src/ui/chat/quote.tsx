@@ -7,7 +7,7 @@ import { line } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 
-/** More than one line can hold. */
+/** The length to which a quote is truncated, which is more than one line can show. */
 const MAX_LENGTH = 300;
 
 interface Props {

@@ -5,7 +5,7 @@ import { Strip } from '../components/strip';
 import { messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 
-/** Says what the user must know after the server has lost something, or has got it back. */
+/** The banners about records that the node has lost or recovered. */
 export function RepairStrips({ chat }: { chat: Chat }): JSX.Element {
   const unseen = chat.unseen.value;
   const show = async (): Promise<void> => {

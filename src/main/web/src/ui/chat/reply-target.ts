@@ -4,7 +4,7 @@ import type { ChatId, Message, MessageId, Parley } from '../../model';
 /** The message that the user is replying to. */
 export const replyTarget = signal<{ readonly chat: ChatId; readonly message: Message } | null>(null);
 
-/** Forgets a target whose text has changed or gone, unless the open chat has its new text. */
+/** Clears the reply target if its text was edited or removed, unless the open chat has the new text. */
 export function dropOutdatedTarget({ opened }: Parley, outdated: readonly MessageId[]): void {
   const id = replyTarget.peek()?.message.id;
   if (!id || !outdated.includes(id)) return;

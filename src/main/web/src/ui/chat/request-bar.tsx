@@ -13,7 +13,7 @@ import { ELEMENT, richText, t } from '../shared/texts';
 export const isRequest = ({ requests, hidden }: Parley, chat: ChatId): boolean =>
   requests.value.some(({ id }) => id === chat) || hidden.value.some(({ id }) => id === chat);
 
-/** Stands in place of the composer until the user accepts a chat. Before that, the engine sends no read receipts. */
+/** Replaces the composer until the user accepts a chat request. No read receipts are sent before that. */
 export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const { problem, run } = useAction();
@@ -21,7 +21,7 @@ export function RequestBar({ chat }: { chat: Chat }): JSX.Element {
   const me = parley.me.value?.address;
   const sender = conversation.peer ?? chat.members.value.find(({ person }) => person.address === me)?.addedBy;
   const accept = (): Promise<void> => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     document.querySelector<HTMLElement>('.log')!.focus();
     return parley.people.accept(chat.id);
   };

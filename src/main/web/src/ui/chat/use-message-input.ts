@@ -10,14 +10,14 @@ import { openPerson } from './open-person';
 import { canReply } from './read-only';
 import { visibleRows } from './visible-rows';
 
-/** A message that is swiped this far is replied to. It follows the finger a little further. */
+/** The swipe distance that triggers a reply, and the maximum distance that the message follows the finger. */
 const REPLY_PX = 56;
 const FARTHEST_PX = 72;
 
 const rowAt = ({ target }: Event): HTMLElement | null => (target as Element).closest('.message');
 const rowOf = (item: HTMLElement): HTMLElement => item.closest('.message') ?? item;
 
-/** Handles mouse, fingers and keys for all messages at once. `handlers` belong on the scroller. */
+/** Delegated mouse, touch and keyboard handling for all messages. Attach `handlers` to the scroll container. */
 export function useMessageInput(
   parley: Parley,
   chat: Chat,
@@ -83,7 +83,7 @@ function pull(row: HTMLElement, hint: HTMLElement, distance: number): void {
   hint.style.opacity = distance >= REPLY_PX ? '1' : `${distance / REPLY_PX / 2}`;
 }
 
-/** Goes from the log to a visible message, from there to its neighbours, and from the last one to the composer. */
+/** Moves the focus from the log to a visible message, then to its neighbours, and from the last one to the composer. */
 function moveFocus(scroller: HTMLElement, from: HTMLElement | null, step: 1 | -1): boolean {
   const all = [...scroller.querySelectorAll<HTMLElement>('.message')];
   const next = from ? all[all.indexOf(from) + step] : visibleRows(scroller).findLast(row => row.matches('.message'));

@@ -34,7 +34,7 @@ export function useReading(
   };
   const look = (hasScrolled = false): void => {
     const { messages, entries, isCovered } = state.shown;
-    // If the messages have changed, the log is about to be rendered, and then looks again.
+    // If the messages have changed, the upcoming render repeats this check.
     if (!scroller.current || isCovered || messages !== chat.messages.peek()) return;
     const [from, to] = visibleRange(scroller.current);
     if (hasScrolled) onScroll(entries[from]);

@@ -4,7 +4,7 @@ import type { Message } from '../../model';
 import { isWritten } from './entries';
 import { visibleRows } from './visible-rows';
 
-/** Date lines have no id. They would be bad anchors, because they move when earlier messages of their day come. */
+/** Picks a visible row as the scroll anchor. Date dividers are skipped, since they move when earlier messages load. */
 function anchorIn(scroller: HTMLElement): Element | undefined {
   const rows = visibleRows(scroller);
   return rows.find(row => row.matches('.message')) ?? rows.find(row => row.id);
@@ -38,7 +38,7 @@ function markArrivals(before: readonly Message[], now: readonly Message[]): void
   const newest = before.at(-1)?.id;
   const known = now.findLastIndex(({ id }) => id === newest);
   const arrived = now.slice(known + 1);
-  // The window has moved, or was just filled. A group shows its events before that.
+  // Do not animate if the window has jumped or was just filled. A group shows its notices even before that.
   if (arrived.length > 1 && (known < 0 || !before.some(isWritten))) return;
   for (const { id } of arrived) document.getElementById(id)?.toggleAttribute('data-arrived', true);
 }

@@ -3,14 +3,14 @@ import type { Chat, MessageId, NewFile, Problem } from '../../model';
 import { problemOf } from '../shared/errors';
 import { toDraft, type Written } from '../text/written';
 
-/** What did not get into the outbox, in the order in which it was written. */
+/** The texts and files that could not be put into the outbox, in their original order. */
 interface Unsent {
   readonly texts: Written[];
   readonly files: NewFile[];
 }
 
 interface SendQueue {
-  /** Set after a failure, until the next message. */
+  /** The last send error, until the next message is sent. */
   readonly problem: Problem | null;
   /** Sends the text and the files as one message; nothing if `files` resolves to undefined. */
   add(written: Written, replyTo: MessageId | undefined, files: Promise<readonly NewFile[] | undefined>): void;

@@ -10,7 +10,7 @@ export function visibleRange(scroller: HTMLElement): [from: number, to: number] 
 
 export const visibleRows = (scroller: HTMLElement): Element[] => [...rowsOf(scroller)].slice(...visibleRange(scroller));
 
-/** A binary search, since it runs in each frame while the user scrolls. */
+/** Finds the first matching row by binary search, since it runs in each frame during scrolling. */
 function firstWhere(rows: HTMLCollection, matches: (box: DOMRect) => boolean): number {
   let [low, high] = [0, rows.length];
   while (low < high) {

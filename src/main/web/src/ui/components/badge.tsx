@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 interface Props {
   /** Yellow asks for attention, grey counts what is muted, blue marks a mention, and `tag` names a property such as "Admin". */
   look?: 'unread' | 'muted' | 'mentioned' | 'tag';
-  /** What a screen reader says in place of the text. */
+  /** The accessible name, which replaces the text for screen readers. */
   label?: string;
   children: ComponentChildren;
 }

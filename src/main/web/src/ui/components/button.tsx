@@ -10,7 +10,7 @@ interface Props extends Attributes {
    */
   look?: 'main' | 'danger' | 'soft' | 'plain' | 'destructive' | 'link';
   icon?: IconName;
-  /** As wide as its label, for a place beside other things. */
+  /** Whether the button is only as wide as its label. */
   compact?: boolean;
   children: ComponentChildren;
 }

@@ -17,7 +17,7 @@ interface Props extends SheetProps {
   describeError?: Describe;
 }
 
-/** A sheet that asks before something that cannot be undone. It takes no click in its first half second. */
+/** The confirmation sheet for an irreversible action. It ignores clicks during its first half second. */
 export function Confirm({
   action,
   danger,

@@ -26,7 +26,7 @@ interface FieldProps extends Props {
   type?: 'text' | 'password' | 'date' | 'datetime-local';
   /** For codes, links and secrets. Turns off spell checking and translation, which may send the text to a server. */
   verbatim?: boolean;
-  /** More than one line. */
+  /** The number of rows, for a multi-line field. */
   rows?: number;
 }
 

@@ -43,7 +43,10 @@ export const PATTERNS = [
 
 const FLAGS = PATTERNS.length * PAIRS.length * 2;
 
-/** Flags use the middle of the address, and its short form shows the ends, so an attacker has to imitate both. */
+/**
+ * The address digits that determine the identicon. The short form shows the ends instead, so an attacker has to match
+ * both.
+ */
 const FIRST_DIGIT = 12;
 const DIGITS = 16;
 
@@ -69,7 +72,7 @@ const SHAPES = {
 
 export type FlagShape = keyof typeof SHAPES;
 
-/** The outlines that cut flags to their shapes. The page renders them once. */
+/** The SVG clip paths of the identicons, rendered once per document. */
 export function FlagShapes(): JSX.Element {
   return (
     <svg class="visually-hidden" aria-hidden="true">
@@ -98,11 +101,11 @@ const cloth = (flag: Flag, shape: FlagShape): JSX.Element => (
   </g>
 );
 
-/** Anybody can copy a photo, so from this size on it has its flag in the corner. */
+/** From this size on, a photo shows its owner's identicon in the corner, since anybody can copy a photo. */
 const CORNER_FROM_PX = 36;
 const LARGEST_CORNER_PX = 26;
 
-/** A photo in the shape of a flag. If the browser cannot decode it, the flag is shown. */
+/** A photo clipped to the identicon's shape. If it cannot be decoded, the identicon is shown. */
 function Photo({ flag, shape, size, picture }: { flag: Flag; shape: FlagShape; size: number; picture: string }) {
   const [broken, setBroken] = useState<string>();
   if (broken === picture) return <FlagSvg flag={flag} shape={shape} size={size} />;
@@ -133,19 +136,19 @@ function Photo({ flag, shape, size, picture }: { flag: Flag; shape: FlagShape; s
 interface Props {
   address: string;
   shape?: FlagShape;
-  /** In pixels. */
+  /** The size in pixels. */
   size?: number;
-  /** The URL of a photo that is shown instead. */
+  /** The URL of a photo to show instead of the identicon. */
   picture?: string;
 }
 
-/** The flag of a person, a group, a channel or a node. */
+/** The avatar of a person, a group, a channel or a node. */
 export function FlagOf({ address, shape = 'dialog', size = 48, picture }: Props): JSX.Element {
   const props = { flag: flags(address, 1)[0]!, shape, size };
   return picture ? <Photo {...props} picture={picture} /> : <FlagSvg {...props} />;
 }
 
-/** A person's photo, or else the flag. */
+/** A person's photo, or else their identicon. */
 export function PersonFlag({
   person,
   size,
@@ -156,7 +159,7 @@ export function PersonFlag({
   return <FlagOf address={person.address} picture={person.picture} size={size} />;
 }
 
-/** Six flags in a row: 40 bits of the address. */
+/** A row of six identicons, which encodes 40 bits of an address. */
 export function FlagRow({ address, size = 20 }: Pick<Props, 'address' | 'size'>): JSX.Element {
   return (
     <span class="flag-row">
@@ -167,7 +170,7 @@ export function FlagRow({ address, size = 20 }: Pick<Props, 'address' | 'size'>)
   );
 }
 
-/** The picture of the Note to self: a bookmark, which no person's flag has. */
+/** The avatar of the Note to self: a bookmark, which no identicon resembles. */
 export function NoteFlag({ size = 48 }: { size?: number }): JSX.Element {
   return (
     <FlagSvg

@@ -3,11 +3,11 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Anchor } from './menu';
 
 const LONG_PRESS_MS = 400;
-/** A finger that moves less than this rests. */
+/** The touch slop: a finger that moves less than this counts as stationary. */
 const SLOP_PX = 10;
 
 export interface Gestures {
-  /** Selects the items. Items that can be swiped need `touch-action: pan-y pinch-zoom`. */
+  /** The CSS selector of the items. Swipeable items need `touch-action: pan-y pinch-zoom`. */
   readonly selector: string;
   /** A long press, a right click, or the menu key. */
   readonly onMenu: (item: HTMLElement, anchor: Anchor) => void;
@@ -31,7 +31,7 @@ export function useGestures(list: RefObject<HTMLElement | null>, gestures: Gestu
       finger =
         item && event.pointerType !== 'mouse' && event.isPrimary ? new Finger(item, event, latest.current) : undefined;
     };
-    // Otherwise Chromium turns a quick swipe into an invisible fling, and the next tap only stops that.
+    // Cancel `touchmove`, or Chromium turns a quick swipe into an invisible fling that swallows the next tap.
     element.addEventListener('touchmove', event => finger?.isSwiping && event.cancelable && event.preventDefault(), {
       passive: false,
     });
@@ -39,7 +39,7 @@ export function useGestures(list: RefObject<HTMLElement | null>, gestures: Gestu
       const item = itemOf(event);
       if (!item) return;
       if (finger?.isDown) {
-        // Android reports a long press in this way too, possibly before the timer.
+        // Android also fires `contextmenu` for a long press, possibly before the timer.
         event.preventDefault();
         finger.longPress();
       } else if (!wantsBrowserMenu(event, item)) {
@@ -135,7 +135,7 @@ function ignoreNextClick(): void {
   const stop = (): void => listeners.abort();
   const ignore = (event: MouseEvent): void => {
     stop();
-    // Keyboards and screen readers click without a count.
+    // Clicks from keyboards and screen readers have a `detail` of 0.
     if (event.detail === 0) return;
     event.preventDefault();
     event.stopPropagation();

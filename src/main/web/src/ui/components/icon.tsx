@@ -79,14 +79,14 @@ const ICONS = {
 
 export type IconName = keyof typeof ICONS;
 
-/** These point in the direction of reading, so right-to-left languages mirror them. */
+/** The directional icons, which are mirrored in right-to-left languages. */
 const MIRRORED = new Set<IconName>(['back', 'next', 'reply', 'forward', 'send', 'leave', 'pane']);
 
 interface Props {
   name: IconName;
-  /** What a screen reader says. Without it, the icon is decoration. */
+  /** The accessible name. Without one, the icon is decorative. */
   label?: string;
-  /** Of the size of the text around it. */
+  /** Whether the icon is sized like the surrounding text. */
   inline?: boolean;
 }
 

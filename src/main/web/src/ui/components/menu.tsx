@@ -13,7 +13,7 @@ export interface MenuItem {
   readonly value?: string;
   /** A letter that selects the item. */
   readonly key?: string;
-  /** The item destroys something. Such items come last. */
+  /** Whether the action is destructive. Such items come last. */
   readonly danger?: boolean;
   readonly select: () => void;
 }
@@ -21,7 +21,7 @@ export interface MenuItem {
 /** One of a row of small buttons above the items, such as a reaction. */
 export interface QuickChoice {
   readonly content: ComponentChildren;
-  /** What a screen reader says, if the content is an icon. */
+  /** The accessible name, if the content is an icon. */
   readonly label?: string;
   readonly checked?: boolean;
   readonly select: () => void;
@@ -31,11 +31,10 @@ export interface QuickChoice {
 export type Anchor = Element | { readonly x: number; readonly y: number };
 
 interface Options {
-  /** What the menu is about. */
   readonly title: string;
-  /** Shows the title on a phone, where the sheet may cover what it is about. */
+  /** Whether to show the title on a phone, where the sheet may cover the menu's subject. */
   readonly showTitle?: boolean;
-  /** What the menu is about, shown above the items on a phone. */
+  /** A preview of the menu's subject, shown above the items on a phone. */
   readonly preview?: ComponentChildren;
   readonly quick?: readonly QuickChoice[];
   /** Items that are false are left out. */
@@ -171,7 +170,7 @@ function PopupMenu({ title, quick = [], items, anchor, onClose }: Props): JSX.El
   );
 }
 
-/** The button to which a key leads. The quick choices count as one row, in which left and right move. */
+/** Returns the button to focus after a navigation key. The quick choices form one row, in which left and right move. */
 function neighbour(menu: HTMLElement, key: string): HTMLElement | undefined {
   const focused = document.activeElement as HTMLElement;
   const quick = [...menu.querySelectorAll<HTMLElement>('.quick-choices > button')];
@@ -195,7 +194,7 @@ interface PopupProps {
 /** A card that opens at an anchor, on desktops. */
 export function Popup({ label, anchor, onClose, children }: PopupProps): JSX.Element {
   const popup = useRef<HTMLDivElement>(null);
-  // It has a size only after its dialog has opened, which the child's effect does.
+  // The popup can be measured only after the child's effect has opened its dialog.
   useLayoutEffect(() => place(popup.current!, anchor), []);
   return (
     <Modal class="menu-layer" label={label} onClose={onClose}>

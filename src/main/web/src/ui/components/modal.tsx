@@ -50,7 +50,7 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
       aria-label={label}
       tabIndex={-1}
       onClose={() => isShown.current && onClose()}
-      // A selection that is dragged out of a field ends in a click too.
+      // Track where the press began, since dragging a selection out of a field also ends in a click on the backdrop.
       onPointerDown={event => (pressedBeside.current = event.target === event.currentTarget)}
       onClick={event => pressedBeside.current && event.target === event.currentTarget && onClose()}
     >
@@ -79,7 +79,7 @@ export function present(render: Render): void {
 
 /** Renders what `present` has opened. */
 export function PresentedLayers(): JSX.Element {
-  // Nothing of an account stays on the screen when it is locked or removed.
+  // Close all dialogs when the account is locked or removed.
   const phase = useParley().phase.value;
   useLayoutEffect(
     () => () => {

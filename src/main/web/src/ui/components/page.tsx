@@ -10,12 +10,12 @@ interface Props {
   tools?: ComponentChildren;
   /** Buttons that stay at the bottom while the content scrolls. */
   footer?: ComponentChildren;
-  /** For a page that is a layer, and no route. */
+  /** Overrides Back, for a page that is an overlay rather than a route. */
   onBack?: () => void;
   children: ComponentChildren;
 }
 
-/** A page of cards, below a bar with its title and the way back. */
+/** A page of cards, below a bar with its title and a back button. */
 export function Page({ title, tools, footer, onBack = back, children }: Props): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [title]);

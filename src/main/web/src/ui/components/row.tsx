@@ -22,7 +22,7 @@ export function Card({ label, hint, children }: CardProps): JSX.Element {
 
 export interface RowText {
   icon?: IconName;
-  /** A flag or a picture, in place of the icon. */
+  /** An avatar or picture to show instead of the icon. */
   picture?: ComponentChildren;
   label: ComponentChildren;
   /** A second, smaller line. */
@@ -30,15 +30,15 @@ export interface RowText {
 }
 
 interface Props extends RowText {
-  /** What stands at the end: a value, a badge or a control. */
+  /** The trailing content: a value, a badge or a control. */
   children?: ComponentChildren;
   /** The row opens another page. */
   arrow?: boolean;
-  /** The row destroys something. Such rows come last. */
+  /** Whether the action is destructive. Such rows come last. */
   danger?: boolean;
   disabled?: boolean;
   onClick?: (event: TargetedMouseEvent<HTMLButtonElement>) => void;
-  /** An address that the row opens in a new tab. */
+  /** A URL that the row opens in a new tab. */
   href?: string;
 }
 

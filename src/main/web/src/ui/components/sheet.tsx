@@ -10,7 +10,7 @@ export interface SheetProps {
   title: string;
   /** The title is only for screen readers. */
   hideTitle?: boolean;
-  /** What stands above the title, such as a flag. */
+  /** The content above the title, such as an avatar. */
   picture?: ComponentChildren;
   /** A sentence below the title. */
   text?: ComponentChildren;
@@ -18,7 +18,7 @@ export interface SheetProps {
   children?: ComponentChildren;
 }
 
-/** The one kind of dialog: it rises from the bottom of a phone, and is a card in the middle of a wider screen. */
+/** The app's modal dialog: a bottom sheet on phones, and a centred card on wider screens. */
 export function Sheet({ title, hideTitle, picture, text, onClose, children }: SheetProps): JSX.Element {
   return (
     <Modal class="sheet-layer" label={title} onClose={onClose}>

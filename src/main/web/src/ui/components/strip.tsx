@@ -10,7 +10,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A warning or a reminder. It is only for trouble. */
+/** A banner for a warning or a reminder. Use it only for problems. */
 export function Strip({ icon = 'alert', urgent, actions, children }: Props): JSX.Element {
   return (
     <div class={urgent ? 'strip urgent' : 'strip'}>

@@ -26,7 +26,7 @@ function InputRow({ control, group, checked, disabled, onChange, ...text }: Inpu
         disabled={disabled}
         onChange={({ currentTarget }) => {
           const wanted = currentTarget.checked;
-          // The change may be refused, or need a confirmation; then `checked` stays and nothing renders again.
+          // Reset the DOM state: if the change is rejected or needs confirmation, no render would do so.
           if (control === 'switch') currentTarget.checked = checked;
           onChange(wanted);
         }}

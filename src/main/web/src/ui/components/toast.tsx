@@ -7,7 +7,7 @@ const SHOWN_MS = 5_000;
 
 interface Toast {
   readonly text: string;
-  /** Offers "Undo". */
+  /** If set, the toast shows an "Undo" button that calls it. */
   readonly undo?: () => void;
   /** Runs when the toast goes away without "Undo". */
   readonly commit?: () => void;
@@ -27,7 +27,7 @@ function startTimer(): void {
   timer = window.setTimeout(() => end('commit'), SHOWN_MS);
 }
 
-/** Says for a few seconds what has happened. It replaces the toast before it. */
+/** Shows a toast for a few seconds, replacing the previous one. */
 export function showToast(text: string, options: Omit<Toast, 'text'> = {}): void {
   end('commit');
   current.value = { text, ...options };
@@ -40,7 +40,7 @@ export function dropToast(): void {
   current.value = null;
 }
 
-/** Undoes what the toast tells of. Returns false if there is nothing to undo. */
+/** Runs the current toast's undo action. Returns false if it has none. */
 export function undoToast(): boolean {
   if (!current.peek()?.undo) return false;
   end('undo');

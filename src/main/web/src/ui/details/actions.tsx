@@ -1,4 +1,4 @@
-/** What the user can do with the chat: tiles at the top of the details, and rows at their end. None stands twice. */
+/** The actions in a chat's details: tiles at the top and rows at the end, without duplicates. */
 import type { JSX } from 'preact';
 import type { Chat, Conversation, Parley } from '../../model';
 import { searchIn } from '../chat/search-state';

@@ -15,7 +15,7 @@ interface Props {
 
 export function ConfirmBlock({ person, onBlocked, onClose }: Props): JSX.Element {
   const { people } = useParley();
-  // A blocked person has no name any more.
+  // Capture the name now, since blocking hides it.
   const [name] = useState(nameOf(person));
   const block = async (): Promise<void> => {
     await people.block(person.address);

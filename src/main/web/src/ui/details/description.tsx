@@ -21,7 +21,7 @@ function Words({ text }: { text: string }): JSX.Element {
   );
 }
 
-/** In the details. Admins can change it there. */
+/** The group's description in its details, where admins can edit it. */
 export function DescriptionCard({ chat }: { chat: Chat }): JSX.Element | null {
   const text = chat.description.value;
   const isAdmin = chat.conversation.value.role === 'admin';
@@ -35,7 +35,7 @@ export function DescriptionCard({ chat }: { chat: Chat }): JSX.Element | null {
   );
 }
 
-/** In the chat, below the line that says that the user has come in. A newcomer begins to read there. */
+/** The group's description in the chat, below the user's join notice, where a newcomer starts reading. */
 export function Welcome({ text }: { text: string }): JSX.Element {
   return (
     <Card label={t('description.about')}>

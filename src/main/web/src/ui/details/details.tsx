@@ -21,7 +21,7 @@ import { Members } from './members';
 import { AboutPerson } from './person';
 import { Profile } from './profile';
 
-/** From here on the content would run into the buttons of the bar, so the bar gets a background and the title. */
+/** The scroll offset at which the top bar gets a background and the title, before content overlaps its buttons. */
 const BAR_APPEARS_PX = 44;
 
 /** The details of a chat: a page of cards where they cover the chat, and a flat column beside it. */

@@ -9,7 +9,7 @@ import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
 
-/** It says what newcomers get: only messages that are written while the setting is on. */
+/** The labels of the history setting. They explain that newcomers get only the messages sent while it is on. */
 const textsOf = (isOn: boolean) =>
   ({ icon: 'history', label: t('history'), detail: t(isOn ? 'history.on' : 'history.off') }) as const;
 

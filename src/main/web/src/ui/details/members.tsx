@@ -38,7 +38,7 @@ export function Members({ chat }: { chat: Chat }): JSX.Element | null {
   const me = parley.me.value?.address;
   const members = chat.members.value;
   const all = useMemo(() => sorted(members, me, language.value), [members, me, language.value]);
-  /** Null while the search is closed. */
+  /** The member search query; null while the search is closed. */
   const [query, setQuery] = useState<string | null>(null);
   const [limit, setLimit] = useState(STEP);
   const found = useMemo(() => matching(all, query ?? ''), [all, query]);

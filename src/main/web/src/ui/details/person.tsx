@@ -84,7 +84,7 @@ function Nickname({ person, onClose }: { person: Person; onClose: () => void }):
   );
 }
 
-/** Lets the user verify a person: the flags are only a hint, the safety number is the proof. */
+/** Lets the user verify a person by the safety number. Identicons are only a hint. */
 function SafetyNumber({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const { people } = useParley();
   const person = chat.conversation.value.peer!;

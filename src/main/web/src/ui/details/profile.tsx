@@ -60,7 +60,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
   );
 }
 
-/** A person's six flags. It also says if this is a bot, or if somebody else has the same name. */
+/** A person's row of identicons, with a note if this is a bot or somebody else has the same name. */
 export function Flags({ person }: { person: Person }): JSX.Element {
   return (
     <>
@@ -71,7 +71,7 @@ export function Flags({ person }: { person: Person }): JSX.Element {
   );
 }
 
-/** So many members are named in a warning; more are only counted. */
+/** The maximum number of members that a warning lists by name. */
 const MAX_NAMES = 3;
 
 function encryptionWarning({ encryption, peer }: Conversation): string | undefined {

@@ -11,7 +11,10 @@ import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
-/** An admin of a large group may have added thousands. Reverting that admin's changes removes them all. */
+/**
+ * The maximum number of listed invitees. An admin may have added thousands, which reverting that admin's changes
+ * removes.
+ */
 const MAX_LISTED = 100;
 
 /** The members that `by` has added, directly or indirectly. */
@@ -22,7 +25,7 @@ function membersAddedBy(members: readonly Member[], by: Address): readonly Membe
     if (!added.has(address)) added.set(address, []);
     if (member.person.address !== by) added.get(address)!.push(member);
   }
-  // The loop also visits what it adds to the set.
+  // Computes the transitive closure: iterating a `Set` also visits the members added meanwhile.
   const found = new Set(added.get(by));
   for (const { person } of found) added.get(person.address)?.forEach(member => found.add(member));
   return [...found];

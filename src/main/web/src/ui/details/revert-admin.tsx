@@ -13,7 +13,7 @@ import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { todayValue } from '../shared/time';
 
-/** So many people are named in the preview; the others are counted. */
+/** The maximum number of people that the preview lists by name. */
 const MAX_NAMES = 30;
 
 function listed(people: readonly Person[]): string {

@@ -1,5 +1,5 @@
 const FLAG = /^\p{Regional_Indicator}{2}$/u;
-/** No font has a glyph for it. */
+/** A code point for which no font has a glyph. */
 const UNASSIGNED = '\u{10FFFF}';
 
 /**

@@ -8,19 +8,19 @@ import { createDrawingTest } from './drawable';
 
 export interface Emoji {
   readonly emoji: string;
-  /** Unicode's number of its category. */
+  /** The emoji's Unicode group number. */
   readonly group: number;
-  /** In the user's language first, and in English. */
+  /** The emoji's names: in the user's language first, then in English. */
   readonly names: readonly string[];
-  /** More words that find it, in both languages. */
+  /** Further search keywords, in the user's language and in English. */
   readonly tags: string;
-  /** Its forms for the five skin tones, from light to dark. */
+  /** The variants for the five skin tones, from light to dark. */
   readonly tones?: readonly string[];
 }
 
 const loaded = new Map<string, readonly Emoji[]>();
 
-/** Leaves out what this system cannot draw. After a failure, the next call tries again. */
+/** Loads the emoji that this system can render. Failures are not cached. */
 export async function loadEmoji(language: string): Promise<readonly Emoji[]> {
   const listUrl = listUrls[new Intl.Locale(language).language] ?? listUrls.en;
   if (loaded.has(listUrl)) return loaded.get(listUrl)!;
@@ -40,7 +40,7 @@ export async function loadEmoji(language: string): Promise<readonly Emoji[]> {
 /** `tone` is 1 to 5, or 0 for none. */
 export const withTone = ({ emoji, tones }: Emoji, tone: number): string => tones?.[tone - 1] ?? emoji;
 
-/** Each word begins with a space. */
+/** Normalizes a text for searching, with a space before each word for prefix matching. */
 const wordsOf = (text: string): string => ` ${fold(text).replace(/[\s:,„“”-]+/g, ' ')}`;
 
 const searchTexts = new WeakMap<Emoji, { names: string[]; all: string }>();

@@ -5,7 +5,7 @@ import { type Emoji, withTone } from './emoji-list';
 
 export interface Section {
   readonly title: string;
-  /** What the button that leads to the section shows. Search results have none. */
+  /** The icon on the section's category button. Search results have none. */
   readonly sign?: ComponentChildren;
   readonly entries: readonly Emoji[];
 }
@@ -51,7 +51,7 @@ export function EmojiGrid({ sections, columns, tone, onPick, onLeave }: Props): 
     const first = section.querySelector('button')!;
     list.current!.scrollTop = section.offsetTop;
     makeTabStop(first);
-    // Keyboards and screen readers click without a count.
+    // Clicks from keyboards and screen readers have a `detail` of 0.
     if (detail === 0) first.focus({ preventScroll: true });
   };
 
@@ -94,7 +94,7 @@ interface SectionProps extends Pick<Props, 'columns' | 'tone'> {
   isFirst: boolean;
 }
 
-/** It has no state, so it is rendered again only when its props change. */
+/** One category of the emoji grid. It is stateless, and re-renders only when its props change. */
 function SectionOf({ section: { title, entries }, columns, tone, isFirst }: SectionProps): JSX.Element {
   return (
     <div role="group" aria-label={title}>
@@ -115,7 +115,7 @@ function SectionOf({ section: { title, entries }, columns, tone, isFirst }: Sect
   );
 }
 
-/** The button to which a key leads. Up and down keep the column, also from one section to the next. */
+/** Returns the button to focus after a navigation key. Up and down keep the column, even across sections. */
 function neighbour(grids: Element[], button: Element, key: string, columns: number): Element | undefined {
   const rows = grids.flatMap(grid => {
     const buttons = [...grid.children];

@@ -87,7 +87,7 @@ function Picker({ columns, onPick, onClose }: Omit<Props, 'anchor'> & { columns:
   }, [all, text]);
 
   const pick = (entry: Emoji, emoji: string): void => {
-    // Nothing outside an open dialog can take the focus.
+    // Close the dialog first, since nothing outside an open modal can take the focus.
     picker.current!.closest('dialog')!.close();
     onClose();
     const others = recentEmoji.filter(other => other !== entry.emoji);

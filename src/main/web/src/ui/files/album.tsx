@@ -32,11 +32,11 @@ function ratioOf(files: readonly Attachment[], inRow: number): number {
 interface Props {
   chat: Chat;
   items: readonly Item[];
-  /** The part of the message's files that has been sent; undefined unless they are on their way. */
+  /** The uploaded fraction of the message's files; undefined unless they are being uploaded. */
   sent: number | undefined;
 }
 
-/** Its size comes from the message alone, so nothing moves when the photos arrive. */
+/** A mosaic of photos and videos. It is sized from the metadata, which avoids layout shifts when they load. */
 export function Album({ chat, items, sent }: Props): JSX.Element {
   const files = items.map(({ file }) => file);
   const isSingle = items.length === 1;

@@ -2,19 +2,19 @@ import { signal } from '@preact/signals';
 import { kindOf } from '../../file-format';
 import { type NewFile, Refusal } from '../../model';
 
-/** Also a video that this browser could not measure. */
+/** Whether a file is a video, including one whose dimensions this browser could not read. */
 const isAnyVideo = (file: NewFile): boolean =>
   kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/'));
 
 /** A file in the composer, from the moment at which it was chosen. */
 export class Attached {
-  /** Undefined until it has been read. A video is as it was chosen. */
+  /** The prepared file; undefined until it is read. A video is still the uncompressed original. */
   readonly file = signal<NewFile | undefined>(undefined);
-  /** From 0 to 1 while a video is being made smaller. */
+  /** The progress of a video's compression, from 0 to 1. */
   readonly progress = signal<number | undefined>(undefined);
   /** The smaller copy of a video; null if none could be made. */
   readonly smaller = signal<NewFile | null | undefined>(undefined);
-  /** Resolves when it can be sent, or was refused. */
+  /** Resolves when the file is ready to send, or was rejected. */
   ready: Promise<unknown> = Promise.resolve();
   private readonly stop = new AbortController();
 
@@ -29,18 +29,18 @@ export class Attached {
     return attached;
   }
 
-  /** What is sent. It is reactive. */
+  /** The file to send: the compressed copy, if there is one. Reactive. */
   get result(): NewFile | undefined {
     return this.smaller.value ?? this.file.value;
   }
 
-  /** Whether it would be sent with the camera's metadata, of which the composer warns. It is reactive. */
+  /** Whether a video would be sent with its camera metadata, of which the composer warns. Reactive. */
   get isOriginalVideo(): boolean {
     const file = this.file.value;
     return !!file && isAnyVideo(file) && this.progress.value === undefined && !this.smaller.value;
   }
 
-  /** Whether it may take minutes until it is ready. */
+  /** Whether preparing the file may take minutes. */
   get isSlow(): boolean {
     return this.file.peek() ? this.progress.peek() !== undefined : this.type.startsWith('video/');
   }
@@ -62,7 +62,7 @@ export class Attached {
       throw new Refusal({ code: 'file_too_large', limit: largest, names: [this.name], isVideo });
   }
 
-  /** Stops making a video smaller, and drops the copy. */
+  /** Cancels a video's compression, and discards the compressed copy. */
   keepOriginal(): void {
     this.stop.abort();
     this.progress.value = this.smaller.value = undefined;

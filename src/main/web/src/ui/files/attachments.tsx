@@ -12,12 +12,12 @@ import { Meter, Picture } from './picture';
 
 interface Props {
   attached: readonly Attached[];
-  /** Those that are sent as soon as they are prepared. */
+  /** The attachments that will be sent as soon as they are prepared. */
   waiting: readonly Attached[];
   onRemove: (one: Attached) => void;
 }
 
-/** For a button that goes away when it is pressed. */
+/** Event handlers that manage the focus for a button that is removed when pressed. */
 const vanishing = (action: () => void) => ({
   // A tap must not move the focus: a phone would open or close its keyboard.
   onMouseDown: (event: Event) => event.preventDefault(),

@@ -1,4 +1,4 @@
-/** Takes back a message whose files are being sent. Its caption returns to the composer. */
+/** Cancels a message whose files are being uploaded, and returns its caption to the composer. */
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Chat, ChatId, Message } from '../../model';

@@ -5,7 +5,7 @@ import { Refusal } from '../../model';
 /** A thumbnail covers this size, which is that of a bubble on a screen with twice the pixels. */
 const THUMBNAIL_WIDTH = 584;
 const THUMBNAIL_HEIGHT = 390;
-/** It gets the first quality at which it has at most so many bytes, or else the last. */
+/** The target size of a thumbnail. The quality is lowered step by step until it fits, or the last step is reached. */
 export const THUMBNAIL_BYTES = 30_000;
 const THUMBNAIL_QUALITIES = [0.75, 0.6, 0.45, 0.3];
 
@@ -14,7 +14,7 @@ interface Size {
   readonly height: number;
 }
 
-/** A copy that is never larger than the original. */
+/** Draws a scaled copy of an image, without ever enlarging it. */
 export function scaled(source: CanvasImageSource, { width, height }: Size, factor: number): HTMLCanvasElement {
   const canvas = document.createElement('canvas');
   canvas.width = Math.max(1, Math.round(width * Math.min(1, factor)));
@@ -30,10 +30,10 @@ export const blobOf = (canvas: HTMLCanvasElement, type: string, quality?: number
     canvas.toBlob(blob => (blob ? resolve(blob) : reject(new Refusal({ code: 'file_unreadable' }))), type, quality),
   );
 
-/** As WebP, or else as JPEG on white. */
+/** Encodes a canvas as WebP, or else as JPEG on a white background. */
 export async function compressed(canvas: HTMLCanvasElement, quality: number): Promise<Blob> {
   const webp = await blobOf(canvas, 'image/webp', quality);
-  // Some browsers write PNG instead.
+  // Browsers without a WebP encoder return PNG instead.
   if (webp.type === 'image/webp') return webp;
   const context = canvas.getContext('2d')!;
   context.globalCompositeOperation = 'destination-over';
@@ -42,7 +42,7 @@ export async function compressed(canvas: HTMLCanvasElement, quality: number): Pr
   return blobOf(canvas, 'image/jpeg', quality);
 }
 
-/** Undefined if it would have more than `largest` bytes. */
+/** Creates a thumbnail; undefined if it would exceed `largest` bytes. */
 export async function thumbnailOf(
   source: CanvasImageSource,
   size: Size,

@@ -51,7 +51,7 @@ export function Document(props: FileProps): JSX.Element {
     // The second half of a double click must not cancel what the first has started.
     if (clicks > 1) return;
     if (isLoading) source.cancel();
-    // The document itself shows a failure.
+    // Ignore the failure callback, since this component displays the error itself.
     else void saveFile(chat, message, index, () => undefined);
   };
   return (
@@ -80,13 +80,13 @@ export function Document(props: FileProps): JSX.Element {
 interface UploadProps {
   chat: Chat;
   message: Message;
-  /** From 0 to 1. */
+  /** The uploaded fraction, from 0 to 1. */
   sent: number;
-  /** Without it, the line says only that files are being sent. */
+  /** The file name to display. Without it, a generic label is shown. */
   name?: string;
 }
 
-/** The progress of all files of a message, with a button that takes the message back. */
+/** The upload progress of a message's files, with a cancel button. */
 export function Upload({ chat, message, sent, name }: UploadProps): JSX.Element {
   const size = filesOf(message).reduce((sum, file) => sum + file.size, 0);
   return (

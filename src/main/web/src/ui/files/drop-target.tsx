@@ -11,11 +11,11 @@ export function DropTarget({ onDrop }: { onDrop: (files: FileList) => void }): J
   const latest = useRef(onDrop);
   latest.current = onDrop;
   useLayoutEffect(() => {
-    // The browser enters the next element before it leaves the previous one.
+    // Browsers fire `dragenter` for the next element before `dragleave` for the previous one.
     let entered: EventTarget | null = null;
     const follow = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return;
-      // Otherwise the browser would leave the page and show the file.
+      // Prevent the browser from navigating to the dropped file.
       event.preventDefault();
       if (event.type === 'drop') latest.current(event.dataTransfer.files);
       if (event.type === 'dragenter' || event.type === 'dragover') entered = event.target;

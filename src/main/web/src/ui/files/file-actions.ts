@@ -31,7 +31,7 @@ export function fileActions(chat: Chat, message: Message): MenuItem[] {
   return items;
 }
 
-/** The first state of a file that `isEnd` accepts. */
+/** Waits for the first state of a file that satisfies `isEnd`. */
 async function stateOf(file: ChatFile, isEnd: (state: FileState) => boolean): Promise<FileState> {
   let stop!: () => void;
   const result = await new Promise<FileState>(resolve => {
@@ -56,7 +56,7 @@ async function load(file: ChatFile, isEnd: (state: FileState) => boolean): Promi
   return result;
 }
 
-/** By the second half of a MIME type, where the ending differs from it. The first one is the usual one. */
+/** File extensions by MIME subtype, where the two differ. The first is the default. */
 const ENDINGS: Record<string, readonly string[]> = {
   jpeg: ['jpg', 'jpeg'],
   mp4: ['mp4', 'm4a', 'm4v', 'm4b', 'mov', '3gp'],
@@ -65,16 +65,19 @@ const ENDINGS: Record<string, readonly string[]> = {
   mpeg: ['mp3'],
 };
 
-/** For example "2026-12-27 10.57.03", in local time. A file's name cannot have colons. */
+/** Formats a local time for a file name, without colons: "2026-12-27 10.57.03". */
 function timestampOf(time: Time): string {
   const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
 }
 
-/** What was shown or played gets the ending of what it really is, so that "photo.html" does not open as a page. */
+/**
+ * Chooses the download name. Media get the extension of their sniffed format, so that "photo.html" does not open as a
+ * page.
+ */
 function nameFor(message: Message, index: number, { kind, type }: Format): string {
   const file = filesOf(message)[index]!;
-  // Translations have soft hyphens.
+  // Strip the soft hyphens of the translation.
   const plain = file.name || describeFiles([file]).replaceAll('\u00ad', '');
   const name = kindOf(file) === 'voice' ? `${plain} ${timestampOf(message.time)}` : plain;
   if (kind === 'other' || (kind === 'playable' && kindOf(file) === 'document')) return name;

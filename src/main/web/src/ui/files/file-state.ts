@@ -1,4 +1,4 @@
-/** The state of a message's files, and the words for it. */
+/** The state of a message's files, and its labels. */
 import { DAY } from '../../engine/base/time';
 import { hasExpired } from '../../file-format';
 import type { Attachment, Chat, FileState, Format, Message, Time } from '../../model';
@@ -40,7 +40,7 @@ export function describeFailure({ reason }: Failed, { own, author }: Message): s
 
 export const canRetry = ({ reason }: Failed): boolean => reason === 'offline' || reason === 'no_space';
 
-/** The engine goes on with such a download when it has connected again. */
+/** Whether a download has lost its connection. The engine resumes it after reconnecting. */
 export const isInterrupted = (state: FileState): boolean => state.state === 'failed' && state.reason === 'offline';
 
 /** Whether the node has said that a file is gone, or it is older than the nodes keep files and not on this device. */
@@ -51,7 +51,9 @@ export function useIsExpired({ chat, message, index }: FileProps): boolean {
   return state.state === 'absent' && !state.stored && hasExpired(message.time, Date.now(), days);
 }
 
-/** When the nodes delete a message's files; undefined if that is past, or if the message goes no later. */
+/**
+ * When the nodes delete a message's files; undefined if that is in the past, or not before the message itself expires.
+ */
 export function useEarlyExpiry(message: Message): Time | undefined {
   const { files, connection } = useParley();
   const [days, { messageDays }] = [files.days.value, connection.value];
@@ -60,30 +62,30 @@ export function useEarlyExpiry(message: Message): Time | undefined {
   return filesOf(message).length > 0 && time > Date.now() && time < (message.disappears ?? Infinity) ? time : undefined;
 }
 
-/** For example "Available until 3 February". */
+/** Formats a file's expiry, such as "Available until 3 February". */
 export const describeExpiry = (time: Time): string => t('file.until', { date: date(time) });
 
-/** The part of a file that has arrived, from 0 to 1; undefined unless it is on its way. */
+/** The downloaded fraction of a file; undefined unless it is being downloaded. */
 export const receivedOf = (state: FileState): number | undefined =>
   state.state === 'loading' || state.state === 'arriving' ? state.done / (state.of || 1) : undefined;
 
-/** The part of a message's files that has been sent, from 0 to 1; undefined unless they are on their way. */
+/** The uploaded fraction of a message's files; undefined unless they are being uploaded. */
 export function sentOf({ delivery }: Message): number | undefined {
   if (delivery?.state === 'sending') return delivery.done / (delivery.of || 1);
   return delivery?.state === 'waiting' ? (delivery.uploaded ?? 0) : undefined;
 }
 
-/** For example "26 MB of 40 MB". */
+/** Formats a transfer's progress, such as "26 MB of 40 MB". */
 export const describeProgress = (part: number, size: number): string =>
   t('file.progress', { done: bytes(part * size), size: bytes(size) });
 
-/** For example "Expired · 40 MB". */
+/** The label of an expired file, such as "Expired · 40 MB". */
 export const describeExpired = (size: number): string => `${t('photo.gone')} · ${bytes(size)}`;
 
-/** The end of a file's name in capitals, such as "PDF". A long name may be cut off, so this is shown beside it. */
+/** A file's extension in capitals, such as "PDF". It is shown separately, since a long name may be truncated. */
 const typeOf = (name: string): string | undefined => /.\.([a-z0-9]{1,10})$/i.exec(name)?.[1]!.toUpperCase();
 
-/** For example "PDF, 1.2 MB". */
+/** Formats a file's type and size, such as "PDF, 1.2 MB". */
 export function describeFile(name: string, size: number): string {
   const type = typeOf(name);
   return type ? fill('{type}, {size}', { type, size: bytes(size) }) : bytes(size);

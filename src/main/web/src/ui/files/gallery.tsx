@@ -21,7 +21,7 @@ import { type Section, useAttachments } from './use-attachments';
 const SECTIONS = ['media', 'files', 'voice'] as const;
 const NEWEST = 4;
 
-/** The way to the gallery, with the newest photos. */
+/** The card that previews the newest photos and opens the gallery. */
 export function GalleryCard({ chat, onOpen }: { chat: Chat; onOpen: (row: HTMLElement) => void }): JSX.Element {
   const { items = [] } = useAttachments(chat, 'media');
   return (

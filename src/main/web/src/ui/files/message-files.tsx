@@ -13,7 +13,7 @@ const Sound = lazy(async () => (await import('../media/sound')).Sound);
 /** The files of a message: a mosaic of its photos and videos, and the others below it. */
 export function MessageFiles({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
   const items = itemsOf(message);
-  // A text, so that progress does not render the whole message again. The files of a message never change.
+  // The layout is computed as a string, so that download progress does not re-render the whole message.
   const places = useComputed(() => items.map(item => (isTile({ chat, ...item }) ? 't' : 'e')).join('')).value;
   const tiles = items.filter(({ index }) => places[index] === 't');
   const entries = items.filter(({ index }) => places[index] !== 't');
@@ -35,7 +35,7 @@ export function MessageFiles({ chat, message }: { chat: Chat; message: Message }
   );
 }
 
-/** A file that claims to be a photo or a video loses its tile when its bytes say otherwise. */
+/** Whether a file is shown in the mosaic. A claimed photo or video is not if its sniffed format differs. */
 function isTile({ chat, message, index, file }: FileProps): boolean {
   if (!isVisual(file)) return false;
   const state = chat.file(message.id, index).state.value;

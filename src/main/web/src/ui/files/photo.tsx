@@ -26,7 +26,7 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   const { state, needsTap, load } = usePhoto(tileFileOf(props), isAutomatic, useIsVisible(place));
   const picture = pictureOf(state);
   const show = (): void => {
-    // The button that was pressed goes away.
+    // Move the focus away from the button, which is about to be removed.
     place.current!.focus({ preventScroll: true });
     load();
   };
@@ -42,7 +42,7 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
       );
     }
     if (state.state !== 'failed') {
-      // It is the same button while the photo loads, so the keyboard reaches photos that are out of view.
+      // The button also exists while the photo loads, so that the keyboard reaches photos that are out of view.
       return (
         <button
           key="open"
@@ -85,14 +85,14 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   const isTiny = picture && Math.min(picture.width, picture.height) < TINY_PX;
   return (
     <div ref={place} class={isTiny ? 'photo tiny' : 'photo'} tabIndex={-1}>
-      {/* It would show through a transparent picture. */}
+      {/* The preview would show through a transparent picture. */}
       {!picture && <Preview {...props} />}
       {content()}
     </div>
   );
 }
 
-/** What stands behind a video's button: its thumbnail, or else its preview. It never loads the video itself. */
+/** The poster image of a video: its thumbnail, or else its blurred preview. It never loads the video itself. */
 export function Still(props: FileProps): JSX.Element {
   const { chat, message, index, file } = props;
   const parley = useParley();
@@ -107,7 +107,7 @@ export function Still(props: FileProps): JSX.Element {
   );
 }
 
-/** A stranger's preview is a picture too, so it is not shown. */
+/** The blurred preview. Like any other picture, it is hidden if it comes from a stranger. */
 function Preview({ chat, message, file }: FileProps): JSX.Element | null {
   const parley = useParley();
   return message.own || !isRequest(parley, chat.id) ? <Placeholder preview={file.preview} /> : null;

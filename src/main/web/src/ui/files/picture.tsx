@@ -10,7 +10,7 @@ import { isVisual } from './describe-files';
 import { canRetry, describeFailure, filesOf, type Item, receivedOf } from './file-state';
 import { useObjectUrl } from './use-object-url';
 
-/** What a screen reader says for a photo. A caption describes only a single one. */
+/** The alt text of a photo. The caption is used only if the message has a single file. */
 export function labelOf({ message, index, file }: Item): string {
   if (filesOf(message).filter(isVisual).length > 1) return file.name || t('viewer.photo', { number: index + 1 });
   return (message.content.type === 'text' && plainText(message.content)) || file.name || t('picture');
@@ -32,7 +32,7 @@ export function Placeholder({ preview }: { preview: string }): JSX.Element | nul
     if (!preview) return;
     import('./thumb-hash').then(
       ({ previewUrl }) => setUrl(previewUrl(preview)),
-      // The tile stays grey.
+      // If the preview cannot be decoded, the tile stays grey.
       reportUnexpected,
     );
   }, [preview]);
@@ -45,7 +45,7 @@ interface Props {
   onRetry: () => void;
 }
 
-/** Stands in the place of a photo that is loading, or cannot be shown. */
+/** The placeholder for a photo that is loading or cannot be shown. */
 export function PhotoNote({ message, state, onRetry }: Props): JSX.Element {
   if (state.state === 'here') return <Note icon="alert" text={t('photo.unreadable')} />;
   if (state.state === 'failed') {

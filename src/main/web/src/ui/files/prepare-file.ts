@@ -6,13 +6,15 @@ import { blobOf, compressed, scaled, THUMBNAIL_BYTES, thumbnailOf } from './canv
 import { thumbHashOf } from './thumb-hash';
 import { MAX_AUTOMATIC_BYTES } from './use-photo';
 
-/** Enough to find the header of a picture behind its metadata. */
+/** How much of a file is read to find a picture's header, which may follow its metadata. */
 const HEAD_BYTES = 1024 * 1024;
 /** The size limit of a picture before it is scaled down. */
 export const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
-/** Higher than the limit for received pictures, since phone cameras take very large photos. */
+/**
+ * The pixel limit for photos to send. It exceeds that for received ones, since phone cameras take very large photos.
+ */
 export const MAX_PIXELS = 200_000_000;
-/** Enough for a large screen, in a few hundred kilobytes. */
+/** The longest side to which photos are scaled down, which suffices for a large screen. */
 const MAX_SIDE = 1600;
 /** Drawings and screenshots stay lossless (PNG) up to this size. */
 const MAX_EXACT_BYTES = 400 * 1024;
@@ -45,7 +47,7 @@ async function asPicture(file: File, largest: number): Promise<NewFile | undefin
   if (!mayBePicture || file.size > MAX_PICTURE_BYTES) return undefined;
   const drawn = await draw(file);
   if (!drawn || picture?.type !== 'image/gif' || file.size > Math.min(largest, MAX_AUTOMATIC_BYTES)) return drawn;
-  // A GIF keeps moving, unless it is too large for readers to show.
+  // A GIF stays animated, unless it is too large for recipients to display.
   const frames = framesOf(await read(file));
   const gif = pictureIn(frames);
   if (!gif) return drawn;
@@ -54,7 +56,7 @@ async function asPicture(file: File, largest: number): Promise<NewFile | undefin
 }
 
 async function read(file: Blob): Promise<Uint8Array> {
-  // A folder cannot be read either.
+  // An unreadable file, such as a folder, is treated as empty.
   const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
   if (bytes.length === 0) throw new Refusal({ code: 'file_unreadable' });
   return bytes;
@@ -69,7 +71,7 @@ async function draw(file: File): Promise<NewFile | undefined> {
   const blob = await encode(canvas, file.type === 'image/jpeg');
   const name = file.name.replace(/\.[^.]*$/, '') + (ENDINGS[blob.type] ?? '');
   const { width, height } = canvas;
-  // A thumbnail must save much of the picture's bytes.
+  // Create a thumbnail only if it is much smaller than the picture.
   const thumbnail = blob.size > 2 * THUMBNAIL_BYTES ? await thumbnailOf(canvas, canvas, blob.size / 2) : undefined;
   return { name, blob, thumbnail, width, height, milliseconds: 0, preview: thumbHashOf(canvas, width, height) };
 }

@@ -7,9 +7,9 @@ import { labelOf, PhotoNote, Picture, Placeholder } from './picture';
 import type { Stage } from './stage';
 import { MAX_AUTOMATIC_BYTES, tileFileOf, usePhoto } from './use-photo';
 
-/** The film strip shows so many photos. Only these are loaded. */
+/** The number of photos in the film strip. Only these are loaded. */
 const FILM_LENGTH = 5;
-/** A pull of this length makes the background as clear as it gets. */
+/** The drag distance at which the backdrop is most transparent. */
 const FADE_PX = 400;
 
 interface Props {
@@ -22,7 +22,7 @@ interface Props {
 export function Slides({ chat, photos, index, stage }: Props & { stage: Stage }): JSX.Element {
   const { x, y } = stage.offset.value;
   const from = Math.max(0, index - 1);
-  // The neighbours leave the connection to the current photo.
+  // The adjacent photos wait until the current one has loaded.
   const current = photos[index];
   const state = current && chat.file(current.message.id, current.index).state.value.state;
   const isLoading = state === 'absent' || state === 'loading';
@@ -57,9 +57,9 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
 }
 
 interface SlideProps extends FileProps {
-  /** Only the current slide gets it. */
+  /** The zoom and gesture state; set only for the current slide. */
   stage: Stage | undefined;
-  /** The photo itself is not loaded yet. */
+  /** Whether loading the full photo is deferred. */
   waits: boolean;
 }
 

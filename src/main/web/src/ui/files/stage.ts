@@ -1,16 +1,16 @@
 import { computed, signal } from '@preact/signals';
 import { bounded, fitted, MAX_SCALE, type Point, type Size, transformed, WHOLE, type Zoom } from './zoom';
 
-/** A pointer that moves less than this taps. */
+/** A pointer that moves less than this counts as a tap. */
 const SLOP_PX = 10;
 const SWIPE_PX = 56;
 const PULL_TO_CLOSE_PX = 96;
 const DOUBLE_TAP_MS = 300;
 const DOUBLE_TAP_PX = 40;
 const DOUBLE_TAP_SCALE = 2.5;
-/** Turning the wheel this far doubles the size. */
+/** The wheel delta that doubles the zoom. */
 const WHEEL_PX = 300;
-/** Where there is no next photo, the stage follows only this part of a swipe. */
+/** The rubber-band factor for a swipe beyond the first or last photo. */
 const RESISTANCE = 0.25;
 
 const MIDDLE: Point = { x: 0, y: 0 };
@@ -32,7 +32,7 @@ export interface StageActions {
   tap(): void;
 }
 
-/** The area in which the viewer shows a photo. It turns fingers, mouse and wheel into zooming, turning and closing. */
+/** The photo viewer's gesture handling: maps touch, mouse and wheel input to zooming, paging and closing. */
 export class Stage {
   readonly zoom = signal<Zoom>(WHOLE);
   /** How far a swipe or a pull has moved the photos. */

@@ -2,7 +2,7 @@
 import { rgbaToDataURL, rgbaToThumbHash, thumbHashToRGBA } from 'thumbhash';
 import { base64, unbase64 } from '../../engine/base/bytes';
 
-/** A preview has only a few colours, so more pixels would add nothing. */
+/** The size to which a picture is scaled before hashing. More pixels would not improve the blurred preview. */
 const SIDE = 48;
 const HEADER_BYTES = 5;
 

@@ -12,21 +12,21 @@ type Listed = Awaited<ReturnType<Chat['attachments']>>;
 const SECTIONS = { picture: 'media', video: 'media', document: 'files', sound: 'files', voice: 'voice' };
 
 interface Attachments {
-  /** The newest message first; undefined before the first answer. */
+  /** The attachments, newest first; undefined until the first page has loaded. */
   readonly items: readonly Item[] | undefined;
   readonly problem: Problem | null;
-  /** Undefined at the end. */
+  /** Loads the next page; undefined after the last. */
   readonly showMore: (() => void) | undefined;
 }
 
-/** The files of a chat that belong to a section, which must not change. It follows new and deleted messages. */
+/** Lists a chat's files for one gallery section, and tracks new and deleted messages. `section` must not change. */
 export function useAttachments(chat: Chat, section: Section): Attachments {
   const parley = useParley();
   const [listed, setListed] = useState<Listed>();
   const [problem, setProblem] = useState<Problem | null>(null);
   const now = useRef({ listed, turn: Promise.resolve() }).current;
 
-  /** Reads one after the other, so that no page is added to a list that has been replaced. */
+  /** Serializes the reads, so that no page is appended to a list that has been replaced. */
   const queue = (read: () => Promise<Listed>): void => {
     now.turn = now.turn.then(read).then(
       next => (setListed((now.listed = next)), setProblem(null)),

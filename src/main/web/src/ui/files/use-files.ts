@@ -10,16 +10,19 @@ import { Attached } from './attached';
 
 /** The files of a message that the user has sent. */
 interface Taken {
-  /** Resolves when they are prepared, to those that were neither refused nor removed; to undefined if they came back. */
+  /**
+   * Resolves to the prepared files that were neither rejected nor removed; undefined if they were returned to the
+   * composer.
+   */
   readonly files: Promise<readonly NewFile[] | undefined>;
-  /** Whether a video among them may take minutes. */
+  /** Whether compressing a video among the files may take minutes. */
   readonly isSlow: boolean;
 }
 
 interface Files {
-  /** Those of the next message. */
+  /** The attachments of the next message. */
   readonly attached: readonly Attached[];
-  /** Those that the user has sent before they were prepared. */
+  /** The attachments that the user has sent, but that are still being prepared. */
   readonly waiting: readonly Attached[];
   readonly problem: Problem | null;
   add(chosen: Iterable<File> | null | undefined): void;
@@ -37,15 +40,15 @@ interface InChat {
   readonly one: Attached;
 }
 
-/** They outlive the composer, since the user may leave the chat meanwhile. */
+/** The sent attachments that are still being prepared. They outlive the composer, since the user may leave the chat. */
 const waiting = signal<readonly InChat[]>([]);
-/** Those that have come back, until the composer of their chat takes them. */
+/** The attachments that could not be sent, until their chat's composer picks them up. */
 const returned = signal<readonly InChat[]>([]);
 
 const inChat = (all: readonly InChat[], chat: ChatId): Attached[] =>
   all.flatMap(other => (other.chat === chat ? other.one : []));
 
-// They are only in memory, so the browser asks before it closes the page.
+// Pending attachments exist only in memory, so warn before the tab closes.
 effect(() => {
   if (waiting.value.length + returned.value.length === 0) return undefined;
   const ask = (event: Event): void => event.preventDefault();
@@ -53,14 +56,14 @@ effect(() => {
   return () => removeEventListener('beforeunload', ask);
 });
 
-/** Returns whether it was waiting. */
+/** Removes an attachment from the waiting list, and returns whether it was there. */
 function stopWaiting(one: Attached): boolean {
   const before = waiting.peek();
   waiting.value = before.filter(other => other.one !== one);
   return waiting.peek().length < before.length;
 }
 
-/** One problem names all files that are too large. */
+/** Merges errors, so that one message lists all files that are too large. */
 const merged = (earlier: Problem | null, next: Problem): Problem =>
   earlier?.code === 'file_too_large' && next.code === 'file_too_large'
     ? { ...next, names: [...(earlier.names ?? []), ...(next.names ?? [])], isVideo: earlier.isVideo || next.isVideo }
@@ -73,7 +76,7 @@ export function useFiles(chat: ChatId): Files {
   const [problem, setProblem] = useState<Problem | null>(null);
   const now = useRef({ attached, lastRead: Promise.resolve<unknown>(undefined), isGone: false }).current;
   const set = (next: readonly Attached[]): void => setAttached((now.attached = next));
-  /** Returns whether it was there. */
+  /** Removes an attachment, and returns whether it was present. */
   const remove = (one: Attached): boolean => {
     const wasAttached = now.attached.includes(one);
     one.keepOriginal();
@@ -123,7 +126,7 @@ export function useFiles(chat: ChatId): Files {
     },
     remove,
     take: onReturn => {
-      // Before the wait, so that the user still sees what is refused during it.
+      // Clear the error before waiting, so that rejections during the wait stay visible.
       setProblem(null);
       const taken = now.attached.slice(0, MAX_FILES);
       set(now.attached.slice(MAX_FILES));

@@ -2,17 +2,17 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { ChatFile, FileState } from '../../model';
 import { canRetry, type FileProps, pictureOf } from './file-state';
 
-/** Any file can claim to be a photo, so a larger one waits for the user. */
+/** The size limit for loading a photo automatically, since any file can claim to be one. */
 export const MAX_AUTOMATIC_BYTES = 10_000_000;
 
 interface PhotoState {
   readonly state: FileState;
-  /** Nothing happens until `load` is called. */
+  /** Whether the photo is loaded only when `load` is called. */
   readonly needsTap: boolean;
   load(): void;
 }
 
-/** What a tile shows of a photo: its thumbnail, or the photo itself if it has none that can be shown. */
+/** Returns the file that a photo's tile shows: the thumbnail if it is usable, or else the photo itself. */
 export function tileFileOf({ chat, message, index, file }: FileProps): ChatFile {
   if (!file.thumbnail) return chat.file(message.id, index);
   const thumbnail = chat.file(message.id, index, 'thumbnail');

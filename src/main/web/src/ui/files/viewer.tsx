@@ -21,7 +21,7 @@ import { inChat, showInChat } from './show-in-chat';
 import { Film, Slides } from './slides';
 import { Stage, type StageActions, type Step, stepTo } from './stage';
 
-/** What a button or a key zooms and pans by. */
+/** The zoom factor and pan distance of one button or key press. */
 const ZOOM_STEP = 2;
 const PAN_PX = 80;
 
@@ -29,7 +29,7 @@ interface Props {
   chat: Chat;
   /** The photo that the user has opened. */
   first: Item;
-  /** Does not lead to the chat's other photos, which would load them. */
+  /** Whether paging to the chat's other photos is disabled, so that they are not downloaded. */
   alone: boolean;
   onClose: () => void;
 }
@@ -72,7 +72,7 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   useLayoutEffect(() => {
     const listeners = new AbortController();
     const press = (event: KeyboardEvent): void => {
-      // A sheet or a menu may lie over the viewer.
+      // Ignore keys while a sheet or a menu is open above the viewer.
       if (document.querySelector('dialog[open]:focus-within:not(.viewer)')) return;
       setHidesBars(false);
       if (pressKey(event, stage, actions.current)) event.preventDefault();
@@ -187,7 +187,7 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
   );
 }
 
-/** Returns whether the key has done something. The arrows pan a zoomed photo, and otherwise lead to its neighbours. */
+/** Handles a key, and returns whether it was consumed. The arrows pan a zoomed photo, and otherwise switch photos. */
 function pressKey({ key, ctrlKey, metaKey, altKey }: KeyboardEvent, stage: Stage, { turn }: StageActions): boolean {
   if (ctrlKey || metaKey || altKey) return false;
   const x = key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : 0;

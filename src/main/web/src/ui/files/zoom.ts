@@ -10,7 +10,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** The photo's middle is at the point. At scale 1 the photo just fits the stage. */
+/** The position of the photo's centre, and its scale. At scale 1 the photo just fits the stage. */
 export interface Zoom extends Point {
   readonly scale: number;
 }

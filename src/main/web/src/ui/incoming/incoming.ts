@@ -1,13 +1,13 @@
-/** What another app has shared with Parley, on its way to a composer. It is only in this page's memory. */
+/** Holds content from the system's share sheet in memory, until it reaches a composer. */
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ChatId } from '../../model';
 import type { Shared } from '../../share-target';
 
-/** Waits for the user to choose a chat, also while the page is locked. `lost`: it was too large, or waited too long. */
+/** The share for which the user has yet to choose a chat. `lost`: it was too large, or has timed out. */
 export const incoming = signal<Shared | 'lost' | undefined>(undefined);
 
-/** Waits for the composer of the chosen chat. */
+/** The share that waits for the composer of the chosen chat. */
 export const addressed = signal<{ readonly chat: ChatId; readonly shared: Shared } | undefined>(undefined);
 
 /** Asks the service worker for a share. */

@@ -12,7 +12,7 @@ import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { addressed, incoming } from './incoming';
 
-/** More than two lines hold. */
+/** The length to which the shared text's preview is truncated, which is more than two lines can show. */
 const PREVIEW_LENGTH = 300;
 
 const close = (): void => void (incoming.value = undefined);

@@ -1,4 +1,4 @@
-/** The invite link in the page's address. */
+/** Keeps the pending invite link in the browser's URL. */
 import { effect, untracked } from '@preact/signals';
 import { hex, utf8 } from '../../engine/base/bytes';
 import { hash } from '../../engine/protocol/records';
@@ -8,8 +8,8 @@ import { keepInAddress } from '../shared/route';
 import { codeBeforeAccount, openedLink } from './opened-link';
 
 /**
- * Keeps a link in the address until it is used or dismissed. So it survives a reload, "Open in browser" of another
- * app, and installing.
+ * Keeps an invite link in the URL until it is used or dismissed, so that it survives a reload, "Open in browser" and
+ * installation.
  */
 export function followLink(parley: Parley): void {
   if (isHomeScreenApp()) ignoreIfUsed(parley);
@@ -22,8 +22,8 @@ export function followLink(parley: Parley): void {
 }
 
 /**
- * An iPhone starts an app at the address from which it was installed, each time. The mark for a used link is not in the
- * database, since it must outlive a logout.
+ * An iPhone always launches an app at the URL from which it was installed, so a used link must be ignored. The marker
+ * is kept outside the database, since it must outlive a logout.
  */
 function ignoreIfUsed({ joining }: Parley): void {
   const code = joining.pending.peek();

@@ -8,7 +8,7 @@ import { useLoad } from '../shared/use-load';
 import { describeState } from './describe';
 import { GroupInviteSheet } from './invite-sheets';
 
-/** The way to a group's links, for its admins. It needs nothing of the group's members, which may fail to load. */
+/** The admins' row that opens a group's invite links. It works even if the members fail to load. */
 export function GroupLinkRow({ conversation }: { conversation: Conversation }): JSX.Element {
   const { links } = useParley();
   const { value, reload } = useLoad(() => links.list(conversation.id), [conversation.id]);

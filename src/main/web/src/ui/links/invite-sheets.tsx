@@ -70,7 +70,9 @@ function PosterCard({ network }: { network: Network }): JSX.Element {
   );
 }
 
-/** The user's own invite link. In a private network only admins have one for each friend; members pass on the poster's. */
+/**
+ * Shows the user's own invite link. In a private network, admins create one per invitee, and members share the poster.
+ */
 export function InviteSheet({ onClose }: Props): JSX.Element {
   const parley = useParley();
   const network = parley.network.value;
@@ -103,7 +105,7 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
   );
 }
 
-/** For an account that is outside the private network. */
+/** The sheet in which a user outside the private network pastes an invite link. */
 export function PasteSheet({ onClose }: Props): JSX.Element {
   return (
     <Sheet title={t('private.title')} text={t('private.text')} onClose={onClose}>

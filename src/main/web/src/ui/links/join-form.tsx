@@ -23,7 +23,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const isFirst = isForFirstAdmin(preview);
   const newcomer = useNewcomer();
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
-  // A former member who has logged in on a new device could not download her name.
+  // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
   const [typedName, setTypedName] = useState('');
   const join = async (): Promise<void> => {
@@ -67,7 +67,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   );
 }
 
-/** A longer title would make the button several lines high. */
+/** The longest title to show on the join button, so that it does not wrap. */
 const SHORT_TITLE = 24;
 
 function actionOf(preview: LinkPreview): string {

@@ -11,7 +11,7 @@ import { useLinkView } from './preview';
 
 interface Props {
   link: OpenedLink;
-  /** The user has seen the link on the first screen. Then it is shown again only if there is something to join. */
+  /** Whether the link was already shown before sign-in. It is then shown again only if there is something to join. */
   isAfterSignIn: boolean;
 }
 

@@ -23,12 +23,12 @@ interface Props {
   title: string;
   text: string;
   source: LinkSource;
-  /** The terms that the user can choose from. */
+  /** The lifetimes and use limits that the user can choose from. */
   days?: readonly number[];
   uses?: readonly number[];
-  /** More rows for the card with the terms. */
+  /** Additional rows for the card with the link's limits. */
   settings?: ComponentChildren;
-  /** What stands below the link. */
+  /** The content below the link. */
   children?: ComponentChildren;
   onClose: () => void;
 }
@@ -40,7 +40,7 @@ export function LinkSheet({ title, text, source, days, uses, settings, children,
   const friend = spent?.uses === 1 ? spent.joined[0] : undefined;
   const news = friend && (friend.name ? t('link.used.by', { name: nameOf(friend) }) : t('link.used.bySomeone'));
   const status = useRef<HTMLParagraphElement>(null);
-  // The button that had the focus may have gone with the link.
+  // Restores the focus if the focused button was removed with the link.
   useLayoutEffect(() => {
     if (document.activeElement === document.body) status.current!.closest('dialog')!.focus();
   }, [link?.id, busy]);

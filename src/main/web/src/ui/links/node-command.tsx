@@ -3,7 +3,7 @@ import { Button } from '../components/button';
 import { copyText } from '../shared/clipboard';
 import { t } from '../shared/texts';
 
-/** A link may come from anybody, and this text goes into a shell. */
+/** Quotes an untrusted URL for a shell, which prevents command injection. */
 export const quoted = (url: string): string => `'${url.replaceAll("'", '%27')}'`;
 
 /** A command for a shell, with a button that copies it. */

@@ -10,10 +10,12 @@ export interface OpenedLink {
 
 const chosen = signal<OpenedLink | undefined>(undefined);
 
-/** Set while a newcomer joins. The account opens before the link is done with, which must not show the link again. */
+/**
+ * Set while a newcomer joins. The account opens before the join completes, and the link must not be shown again then.
+ */
 export const isCreatingAccount = signal(false);
 
-/** Whether chats are about to come, after joining or signing in. An empty list means nothing then. It is reactive. */
+/** Whether the chat list is still loading after a join or sign-in, so that no empty state is shown. Reactive. */
 export const awaitsChats = (parley: Parley): boolean => isCreatingAccount.value || parley.isLoadingChats.value;
 
 /** The link that was open when the user signed in. */

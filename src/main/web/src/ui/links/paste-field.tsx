@@ -12,7 +12,7 @@ import { openLinkIn } from './opened-link';
 export function PasteButton({ look }: { look: 'main' | 'soft' }): JSX.Element {
   const parley = useParley();
   const paste = async (): Promise<void> => {
-    // The user may refuse it.
+    // The user may deny access to the clipboard.
     const text = await navigator.clipboard.readText().catch(() => '');
     if (openLinkIn(parley, text)) return;
     const by = parley.people.readInvitation(text);

@@ -1,4 +1,4 @@
-/** What the user sees of an invite link before joining. The first screen and the sheet show the same. */
+/** The preview of an invite link, shared by the welcome screen and the join sheet. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Problem } from '../../model';
@@ -30,7 +30,7 @@ export interface LinkView {
 
 const isFinal = ({ code }: Problem): boolean => code === 'link_invalid' || code === 'link_ended';
 
-/** Asks the server about a link, until it answers. `size` is that of the picture. */
+/** Fetches a link's preview, with retries. `size` is the size of its picture. */
 export function useLinkView(link: OpenedLink, size: number): LinkView {
   const { joining, network } = useParley();
   const { value: preview, problem, reload } = useLoad(() => joining.look(link.code), []);

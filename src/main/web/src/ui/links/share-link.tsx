@@ -9,7 +9,7 @@ export const copyLink = (text: string): void => void copyText(text, t('invite.co
 export const shareLink =
   'share' in navigator ? (text: string): void => void navigator.share({ text }).catch(() => undefined) : undefined;
 
-/** False for a link to this machine, and for a text that is no URL: it can be pasted into Parley, but not opened. */
+/** Whether others can open a link. A localhost URL or a plain address can only be pasted into Parley. */
 export const opensElsewhere = (text: string): boolean =>
   /^https?:\/\/(?!(localhost|127\.[\d.]+|\[::1\])[:/])/.test(text);
 

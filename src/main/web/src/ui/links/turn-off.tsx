@@ -16,7 +16,7 @@ interface Props {
   onClose: () => void;
 }
 
-/** Asks before a link is turned off, and offers to remove everybody who came by it. */
+/** Confirms the revocation of a link, and offers to remove its invitees. */
 export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
   const { links } = useParley();
   const [removeInvitees, setRemoveInvitees] = useState(false);

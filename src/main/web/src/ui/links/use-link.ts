@@ -7,7 +7,7 @@ import { useParley } from '../shared/context';
 import { reportUnexpected } from '../shared/errors';
 import { isListed, isShareable } from './describe';
 
-/** No event says that somebody has used a link of the network. */
+/** The interval for polling a link's state, since no event reports its use. */
 const POLL_MS = 3_000;
 
 /** A kind of link: those of one group, those to the user, or those to the network. */
@@ -25,7 +25,7 @@ interface State extends Omit<Action, 'run'> {
   readonly spent?: Link;
   readonly others: readonly Link[];
   readonly create: (options?: LinkOptions) => void;
-  /** Shows a link with other terms, since those of a link cannot change. */
+  /** Switches to a link with other limits, since an existing link is immutable. */
   readonly change: (options: LinkOptions) => void;
   readonly markShared: () => void;
   readonly drop: (link: Link) => void;
@@ -55,7 +55,7 @@ export function useLink(source: LinkSource): State {
     const listed = await list();
     setAll(listed);
     setShownId(listed.find(isShareable)?.id);
-    // Somebody who came to turn off another admin's link wants no new one.
+    // Create no link automatically if one exists: the user may only want to revoke another admin's.
     if (!listed.some(one => isShareable(one) || (one.state === 'live' && source.chat))) await create({});
   };
   const change = async (options: LinkOptions): Promise<void> => {
@@ -64,11 +64,11 @@ export function useLink(source: LinkSource): State {
     const existing = all.find(one => isShareable(one) && daysOf(one) === wanted.days && one.uses === wanted.uses);
     if (existing) setShownId(existing.id);
     else await create(wanted);
-    // If this fails, the link stays in the list, where it can be turned off.
+    // If the revocation fails, the replaced link stays listed, and can be revoked manually.
     if (replaced) await links.revoke(replaced).then(() => drop(replaced), reportUnexpected);
   };
   useEffect(() => void run(load), []);
-  // A newcomer publishes a name only after the join.
+  // Keep polling after the join, since a newcomer publishes a name only afterwards.
   const mayChange = !action.busy && (link !== undefined || (spent?.uses === 1 && !spent.joined[0]?.name));
   useEffect(() => {
     if (!mayChange) return undefined;

@@ -6,10 +6,10 @@ import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
 
-/** Shorter work is not worth telling. */
+/** The delay before the backfill progress is shown, so that short fetches do not flash it. */
 const GRACE_MS = 1_500;
 
-/** How far the device is with fetching its messages. It is no live region, since it changes all the time. */
+/** The backfill progress. It is not an ARIA live region, since it changes constantly. */
 export function FetchProgress(): JSX.Element | null {
   const parley = useParley();
   const fetching = parley.backfill.fetching.value;

@@ -40,7 +40,7 @@ export function ChatList({ chats }: { chats: readonly Conversation[] }): JSX.Ele
     const chat = chatOf(item);
     if (!chat) return;
     swipe.close();
-    // The menu returns the focus to where it was.
+    // Focus the row first, so that the menu restores the focus to it.
     if (!item.contains(document.activeElement)) item.querySelector('button')!.focus({ preventScroll: true });
     openMenu({ title: titleOf(chat), showTitle: true, anchor, items: menuOf(parley, chat, anchor) });
   };
@@ -61,7 +61,7 @@ export function ChatList({ chats }: { chats: readonly Conversation[] }): JSX.Ele
     else if (button.matches('.chat-more')) showMenu(item, button);
     else if (button.matches('.chat-row')) go({ at: 'chat', chat: item.dataset['chat']! });
   };
-  // Not every system turns these keys into a `contextmenu` event.
+  // Opens the menu on Shift+F10, which not every system turns into a `contextmenu` event.
   const press = (event: KeyboardEvent): void => {
     const item = (event.target as Element).closest<HTMLElement>('.chat-item');
     if (!item || event.key !== 'F10' || !event.shiftKey) return;

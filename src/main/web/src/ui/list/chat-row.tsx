@@ -12,7 +12,7 @@ import { Ticks } from '../shared/ticks';
 import { brief } from '../shared/time';
 import { Typing } from '../shared/typing';
 
-/** More than any row can show. The rest would only cost layout. */
+/** The length to which a preview is truncated. No row can show more, and the rest would slow down layout. */
 const PREVIEW_LENGTH = 160;
 const MAX_COUNT = 99;
 
@@ -130,7 +130,7 @@ function unreadBadge({ unread, unreadCapped, muted }: Conversation): JSX.Element
 function SwipeActions({ chat }: { chat: Conversation }): JSX.Element {
   const parley = useParley();
   const middle = { x: innerWidth / 2, y: innerHeight / 2 };
-  // These buttons disappear when one is pressed.
+  // Moves the focus to the row, since its swipe actions are removed when one is pressed.
   const focusRow = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void =>
     currentTarget.closest('li')!.querySelector('button')!.focus({ preventScroll: true });
   return (

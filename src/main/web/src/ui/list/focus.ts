@@ -1,4 +1,4 @@
-/** Where the keyboard's focus goes in the list's pane. */
+/** Keyboard focus management for the chat list. */
 import { useSignalEffect } from '@preact/signals';
 import type { RefObject, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
@@ -7,7 +7,7 @@ import { view } from './view';
 
 const isFocusLost = (): boolean => document.activeElement === null || document.activeElement === document.body;
 
-/** Scrolls only for who uses the keyboard: for others the list stays where they left it. */
+/** Focuses an element, and scrolls it into view only for keyboard users. */
 function focus(element: HTMLElement | null | undefined): void {
   element?.focus({ preventScroll: true });
   if (element?.matches(':focus-visible')) element.scrollIntoView({ block: 'nearest' });
@@ -27,7 +27,7 @@ export function moveAmongRows(event: TargetedKeyboardEvent<HTMLElement>): void {
 
 /** When the focused row of a list moves, it keeps the focus. When it disappears, its neighbour gets it. */
 export function useFocusKeeper(list: RefObject<HTMLElement | null>): void {
-  // This runs before the rows change.
+  // Capture the rows during rendering, before the DOM changes.
   const items = list.current?.contains(document.activeElement) ? [...list.current.children] : [];
   const index = items.findIndex(item => item.contains(document.activeElement));
   useLayoutEffect(() => {

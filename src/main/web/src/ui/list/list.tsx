@@ -21,14 +21,14 @@ import { ConnectionStrip, Notices } from './strips';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('../search/results')).Results);
-// Loaded with the results, which would otherwise move when the filters appear above them.
+// The filters are bundled with the results, which avoids a layout shift when they appear.
 const Filters = lazy(async () => (await import('../search/results')).Filters);
 
 type Folder = 'requests' | 'archived';
 
 const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);
 
-/** The list's pane: the search, strips for trouble, and the chats. */
+/** The chat list pane: the search, warning banners and the chats. */
 export function List(): JSX.Element {
   const parley = useParley();
   const pane = useRef<HTMLElement>(null);
@@ -81,7 +81,7 @@ export function List(): JSX.Element {
 function HomeBar(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value;
-  // Without chats it would cover the field for a link, and be a second filled button.
+  // Hide the floating button if there are no chats: it would cover the link field, and be a second primary button.
   const floats = useComputed(() => columns.value === 1 && parley.conversations.value.length > 0).value;
   return (
     <header class="bar list-bar">
@@ -136,7 +136,7 @@ function Chats(): JSX.Element {
   );
 }
 
-/** Beside the list, the main pane says how to start. */
+/** The empty state of the chat list. On wide screens, the main pane explains how to start. */
 function NoChats(): JSX.Element | null {
   if (awaitsChats(useParley())) return <p class="list-note quiet centered">{t('list.loading')}</p>;
   if (columns.value > 1) return <p class="list-note quiet centered">{t('list.empty')}</p>;

@@ -22,7 +22,7 @@ const NewDevice = lazy(async () => (await import('./new-device')).NewDevice);
 const Transfers = lazy(async () => (await import('./transfers')).Transfers);
 const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).RenewKeys);
 
-/** It is no live region: `ConnectionAnnouncer` tells of the connection, also while a chat covers the list. */
+/** The connection banner. It is not a live region, since `ConnectionAnnouncer` informs screen readers. */
 export function ConnectionStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const { elsewhere } = useParley().connection.value;
@@ -35,7 +35,7 @@ export function ConnectionStrip(): JSX.Element | null {
   );
 }
 
-/** Says once that the connection is lost, and once that it is back. The attempts in between are not told. */
+/** Announces a lost and a restored connection to screen readers, but not the retries in between. */
 export function ConnectionAnnouncer(): JSX.Element {
   const isLive = useParley().connection.value.state === 'live';
   const isOffline = useConnectionTrouble() === 'offline';

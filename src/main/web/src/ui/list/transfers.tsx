@@ -9,7 +9,7 @@ import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 
-/** How far the history is on its way to or from another device, or why it has not arrived. */
+/** Shows the progress or failure of history transfers. */
 export function Transfers(): JSX.Element {
   const { devices } = useParley();
   const move = devices.move.value;
@@ -54,7 +54,7 @@ function Progress({ id, role, share }: HistoryTransfer): JSX.Element {
   );
 }
 
-/** Says why the page has not deleted itself, although the other one has the history. */
+/** Explains why this client has not deleted its data, although the move's destination has the history. */
 function EndOfMove({ id, to, step }: Move): JSX.Element | null {
   const { account, devices } = useParley();
   if (step === 'copying') return null;

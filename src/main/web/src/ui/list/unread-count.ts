@@ -7,7 +7,7 @@ const wantsAttention = ({ unread, markedUnread = false, muted }: Conversation): 
 
 function show(chats: number, hasRequest: boolean): void {
   titlePrefix.value = chats > 0 ? `(${chats}) ` : hasRequest ? '• ' : '';
-  // Browsers that have this function may still refuse, for instance in a page that is not installed.
+  // Setting the badge can fail even where it is supported, for example if the app is not installed.
   navigator.setAppBadge?.(chats).catch(() => undefined);
 }
 

@@ -18,7 +18,7 @@ const widthOfActions = (item: HTMLElement): number =>
 /** Lets a finger push one row aside, to reveal the actions behind it. */
 export function useSwipe(): Swipe {
   const [chat, setChat] = useState<ChatId>();
-  /** `rest` is how far the row stood aside before the finger came. */
+  /** The swiped row. `rest` is its offset before the gesture began. */
   const swiped = useRef<{ item: HTMLElement; rest: number }>(undefined);
   const push = (item: HTMLElement, pixels: number, isHeld: boolean): void => {
     item.style.setProperty('--pushed', `${pixels}px`);

@@ -1,6 +1,6 @@
 /**
- * What the list's pane shows in place of the chats. On a phone this is part of the route, so that Back works. Beside a
- * chat it is not, so that it stays while the user goes from chat to chat.
+ * The list pane's current view, such as the search or the archive. On a phone it is part of the route, so that Back
+ * works. On wide screens it is not, so that it persists across chats.
  */
 import { signal } from '@preact/signals';
 import type { Parley } from '../../model';

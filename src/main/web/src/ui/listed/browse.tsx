@@ -10,7 +10,7 @@ import { t } from '../shared/texts';
 import { GroupCard } from './group-card';
 import { filterGroups, useListedGroups } from './listed-groups';
 
-/** A shorter list needs no search. */
+/** The number of groups from which a search field is shown. */
 const SEARCH_FROM = 10;
 
 /** The page with the groups that are open to everybody in the private network. */

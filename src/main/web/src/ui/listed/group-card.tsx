@@ -14,7 +14,7 @@ import { describeGroup, enterGroup } from './listed-groups';
 export function GroupCard({ groups }: { groups: readonly ListedGroup[] }): JSX.Element {
   const parley = useParley();
   const [shown, end] = usePaging(groups);
-  // The list may be long, so a message at its end would not be seen.
+  // Report a failure in a toast, since a message at the end of a long list would not be seen.
   const enter = (group: ListedGroup): void =>
     void enterGroup(parley, group).catch(error => showToast(describeProblem(problemOf(error))));
   return (

@@ -1,4 +1,4 @@
-/** What the screens that show listed groups share. */
+/** Helpers for the screens that show listed groups. */
 import { useComputed } from '@preact/signals';
 import { fold } from '../../fold';
 import type { Parley } from '../../model';
@@ -28,7 +28,7 @@ export async function enterGroup({ conversations, archived, listed }: Parley, { 
   go({ at: 'chat', chat: id });
 }
 
-/** "14 members · Only admins post" */
+/** Formats a group's subtitle, such as "14 members · Only admins post". */
 export function describeGroup({ members, kind }: ListedGroup): string {
   const size = t('member.count', { count: members });
   return kind === 'channel' ? `${size} · ${t('create.announcements')}` : size;

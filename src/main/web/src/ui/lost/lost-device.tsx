@@ -19,7 +19,7 @@ import { t } from '../shared/texts';
 import { clock, date } from '../shared/time';
 import { useLoad } from '../shared/use-load';
 
-/** "I lost a device": what locking it out does, and afterwards what is left to do. */
+/** The page "I lost a device". It explains the lock-out, and afterwards lists the remaining tasks. */
 export function LostDevice({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
   if (me.lockOut === 'done' || me.lockOut === 'returned') return <LeftToDo me={me} />;

@@ -74,7 +74,7 @@ interface Action {
 interface Props {
   text: string;
   actions?: readonly Action[];
-  /** The small print. */
+  /** Secondary text for the prompt. */
   children?: ComponentChildren;
 }
 
@@ -82,7 +82,7 @@ function Prompt({ text, actions = [], children }: Props): JSX.Element {
   const { busy, problem, run } = useAction();
   const clickable = useClickGuard();
   const agree = (action: Action): void => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     document.querySelector<HTMLElement>('.log')?.focus();
     void run(action.run);
   };

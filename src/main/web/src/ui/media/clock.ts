@@ -6,5 +6,5 @@ export function playTime(seconds: number): string {
   return `${minutes}:${two(whole)}`;
 }
 
-/** Nothing that plays is shown as 0:00. */
+/** Formats a duration as at least 0:01. */
 export const playLength = (seconds: number): string => playTime(Math.max(1, seconds));

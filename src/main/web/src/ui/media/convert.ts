@@ -24,29 +24,29 @@ import {
 } from 'mediabunny';
 
 export interface Target {
-  /** As the video is shown, after its rotation. */
+  /** The output size as displayed, after rotation. */
   readonly width: number;
   readonly height: number;
-  /** Of the picture, in bits a second. */
+  /** The video bit rate, in bits per second. */
   readonly bitrate: number;
-  /** The conversion fails as soon as its result is larger. */
+  /** The size limit. The conversion fails as soon as its output exceeds it. */
   readonly bytes: number;
 }
 
-/** A video with clearly more frames a second gets this many. */
+/** The frame rate to which clearly faster videos are reduced. */
 const FRAME_RATE = 30;
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
 Logging.level = LogLevel.Silent;
 
-/** Undefined if the video cannot be converted with its sound, or not in this browser, and after an abort. */
+/** Transcodes a video. Returns undefined after an abort, or if this browser cannot convert it with its audio. */
 export async function convert(
   video: Blob,
   target: Target,
   progress: (part: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | undefined> {
-  // The error of a read ahead comes again when those bytes are needed.
+  // Ignore read-ahead errors, which recur when those bytes are needed.
   const source = new BlobSource(video, { handleUnhandledError: () => undefined });
   const input = new Input({ source, formats: [MP4, QTFF, WEBM, MATROSKA] });
   const result = new BlobWriter(target.bytes);
@@ -76,7 +76,7 @@ async function optionsFor(
   { width, height, bitrate }: Target,
 ): Promise<Omit<ConversionOptions, 'input' | 'output'> | undefined> {
   const track = await input.getPrimaryVideoTrack();
-  // For transparency the library starts a worker, which the page's policy forbids.
+  // For transparency the library starts a worker, which the Content Security Policy forbids.
   if (!track || (await track.canBeTransparent())) return undefined;
   const { averagePacketRate } = await track.computePacketStats(2 * FRAME_RATE);
   return {
@@ -95,7 +95,10 @@ async function optionsFor(
   };
 }
 
-/** A sound that has this codec already is copied. Only AAC plays everywhere, but not every browser can encode it. */
+/**
+ * Chooses the audio codec. Only AAC plays everywhere, but not every browser can encode it. Audio that already has the
+ * codec is copied.
+ */
 async function codecFor(sound: InputAudioTrack): Promise<AudioCodec> {
   const codec = await sound.getCodec();
   if (codec === 'aac' || (await canEncodeAudio('aac'))) return 'aac';

@@ -1,4 +1,4 @@
-/** The levels of a sound, from 0 to 255, as the preview of its attachment holds them. */
+/** The number of bars in an audio attachment's waveform preview. Each has a level from 0 to 255. */
 
 export const BARS = 32;
 
@@ -13,7 +13,7 @@ export function toBars(levels: readonly number[]): number[] {
   });
 }
 
-/** The loudest bar gets the full height, unless all is nearly silent. */
+/** Encodes a waveform, normalized to its loudest bar unless the audio is nearly silent. */
 export function writeLevels(levels: readonly number[]): string {
   const bars = toBars(levels);
   const loudest = Math.max(64, ...bars);

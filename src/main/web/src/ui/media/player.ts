@@ -9,11 +9,14 @@ export const pausePlaying = (): void => current?.pause();
 
 /** Drives an audio or video element. The element has no source before the user asks for it, so it decodes nothing. */
 export class Player {
-  /** `waiting`: it would play, but lacks bytes. */
+  /** The playback state. `waiting` means buffering. */
   readonly state = signal<'idle' | 'waiting' | 'playing' | 'paused'>('idle');
   readonly failure = signal<Failure | undefined>(undefined);
   readonly seconds = signal(0);
-  /** In seconds. The author's claim counts until the browser knows better, which it may never do for a recording. */
+  /**
+   * The duration in seconds. The author's metadata is used until the browser knows it, which for a recording may be
+   * never.
+   */
   readonly duration = signal(0);
   /** Whether the browser has read the beginning of the file. */
   readonly isOpen = signal(false);
@@ -93,7 +96,7 @@ export class Player {
   }
 
   private resume(): void {
-    // The error event reports all other reasons.
+    // Only blocked autoplay is handled here. The `error` event reports all other failures.
     this.element.play().catch(({ name }: Error) => name === 'NotAllowedError' && (this.state.value = 'paused'));
   }
 

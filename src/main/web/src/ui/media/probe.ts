@@ -1,4 +1,4 @@
-/** Measures a sound or video that the user has chosen, so that readers can draw it before they have any of it. */
+/** Extracts the metadata of a chosen audio or video file, so that recipients can render it before downloading it. */
 import { formatOf } from '../../file-format';
 import type { NewFile } from '../../model';
 import { thumbnailOf } from '../files/canvas';
@@ -8,14 +8,14 @@ const HEAD_BYTES = 64;
 const TIMEOUT_MS = 10_000;
 const MAX_SIDE = 0xffff;
 const MAX_MS = 0xffff_ffff;
-/** Beyond the end of any file. */
+/** A seek position beyond the end of any file. */
 const FAR_SECONDS = 1e7;
 const FRAME_TRIES = 30;
 const FRAME_WAIT_MS = 100;
 
 type Facts = Pick<NewFile, 'width' | 'height' | 'milliseconds' | 'preview' | 'thumbnail'>;
 
-/** Undefined if the file is not playable, or not in this browser. */
+/** Reads a media file's metadata; undefined if this browser cannot play it. */
 export async function probe(file: File): Promise<Facts | undefined> {
   const { kind, type } = formatOf(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()));
   if (kind !== 'playable') return undefined;
@@ -56,7 +56,7 @@ async function measure(video: HTMLVideoElement, declaredType: string): Promise<F
   const seconds = Number.isFinite(video.duration) ? video.duration : 0;
   const milliseconds = Math.max(1, Math.min(MAX_MS, Math.round(1000 * seconds)));
   if (!isVideo) {
-    // Of a video whose codec it lacks, a browser plays only the sound. A sound in WebM or Ogg is declared as video.
+    // Without a video's codec, a browser plays only its audio. But audio in WebM or Ogg is declared as video too.
     const lacksCodec = /^video\/(?!webm|ogg)/.test(declaredType);
     return lacksCodec ? undefined : { width: 0, height: 0, milliseconds, preview: '' };
   }
@@ -64,7 +64,10 @@ async function measure(video: HTMLVideoElement, declaredType: string): Promise<F
   return { width, height, milliseconds, preview: '', ...still };
 }
 
-/** A browser may report a frame before it can draw it. Undefined if it stays blank. */
+/**
+ * Captures a video's preview and thumbnail; undefined if the frame stays blank. A browser may report a frame before it
+ * can draw it.
+ */
 async function stillOf(video: HTMLVideoElement): Promise<Pick<Facts, 'preview' | 'thumbnail'> | undefined> {
   const { videoWidth: width, videoHeight: height } = video;
   for (let tries = 0; isBlank(video); tries++) {

@@ -16,7 +16,7 @@ interface Props {
   onClose: (failure?: RecordFailure) => void;
 }
 
-/** Stands in the place of the composer's field. It records from the moment when it is shown. */
+/** The voice recording bar, which replaces the composer's field. It starts recording on mount. */
 export function RecordBar({ onSend, onClose }: Props): JSX.Element {
   const parley = useParley();
   const recorder = useMemo(() => new Recorder(parley.files.largest.peek()), []);
@@ -33,12 +33,12 @@ export function RecordBar({ onSend, onClose }: Props): JSX.Element {
   useEffect(() => {
     if (now.state === 'failed') onClose(now.reason);
     else if (now.state === 'recorded' && sends) onSend(now.file);
-    // The button that stopped the recording is gone.
+    // Restore the focus, since the stop button was removed.
     else if (now.state === 'recorded' && document.activeElement === document.body) focus('.record-field > button');
   }, [now, sends]);
 
   const send = (event: MouseEvent): void => {
-    // The microphone's button was at this place, so a double click ends here.
+    // Ignore the second click of a double click on the microphone button, which was at this position.
     if (now.state === 'asking' || event.detail > 1) return;
     setSends(true);
     recorder.stop();

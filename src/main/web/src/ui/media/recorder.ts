@@ -46,7 +46,7 @@ export class Recorder {
     try {
       const stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
       this.onStop(() => stream.getTracks().forEach(track => track.stop()));
-      // The user may have left while the browser asked.
+      // The user may have left during the permission prompt.
       if (!this.stopped.signal.aborted) this.record(stream, type);
     } catch (error) {
       if (!(error instanceof DOMException)) reportUnexpected(error);
@@ -73,9 +73,9 @@ export class Recorder {
     const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: BITS_PER_SECOND });
     const parts: Blob[] = [];
     recorder.ondataavailable = ({ data }) => parts.push(data);
-    // Also comes after an error, and when the microphone is unplugged.
+    // `stop` also fires after an error, and when the microphone is unplugged.
     recorder.onstop = () => this.finish(new Blob(parts, { type: mimeType }));
-    // In one part: only then does Chromium write the duration and an index for seeking.
+    // Record without a timeslice: only then does Chromium write the duration and a seek index.
     recorder.start();
     const began = performance.now();
     const tick = (): number => (this.milliseconds.value = performance.now() - began);
@@ -89,7 +89,7 @@ export class Recorder {
     this.state.value = { state: 'recording' };
   }
 
-  /** Returns a function that notes the present level. */
+  /** Returns a function that samples the current audio level. */
   private listenTo(stream: MediaStream): () => void {
     const context = new AudioContext();
     this.onStop(() => void context.close());
@@ -101,7 +101,7 @@ export class Recorder {
     return () => {
       analyser.getFloatTimeDomainData(samples);
       const peak = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
-      // The root makes quiet speech visible.
+      // The square root makes quiet speech visible in the waveform.
       const level = 255 * Math.sqrt(Math.min(1, peak));
       this.levels.push(level);
       this.recent.value = [...this.recent.peek().slice(1), level];

@@ -1,4 +1,4 @@
-/** Decides how small a video becomes. The library that does the work is loaded only when there is work. */
+/** Chooses the target size of a video's compression. The transcoder is loaded on demand. */
 import type { NewFile } from '../../model';
 import { reportUnexpected } from '../shared/errors';
 import type { Target } from './convert';
@@ -6,16 +6,16 @@ import type { Target } from './convert';
 /** A video gets at most the pixels of 720p, at this many bits a second. With fewer pixels it gets fewer bits. */
 const PIXELS = 1280 * 720;
 const BITRATE = 2_000_000;
-/** Below this, a video is not worth watching. */
+/** The lowest bit rate that still gives a watchable video. */
 const MIN_BITRATE = 250_000;
-/** Room for the sound, which is usually copied. */
+/** The bit rate reserved for the audio track, which is usually copied. */
 const SOUND_BITRATE = 200_000;
-/** An encoder does not hit its bit rate exactly. */
+/** A safety factor, since encoders do not hit their target bit rate exactly. */
 const MARGIN = 0.85;
-/** Up to this size, or this many times the size of its copy, a video is small already. */
+/** A video is not compressed if it is at most this size, or at most this multiple of its expected compressed size. */
 const SMALL_BYTES = 1_000_000;
 const SMALL_FACTOR = 1.5;
-/** Some browsers hold the copy in memory. */
+/** The size limit of a compressed video, which some browsers hold in memory. */
 const MAX_COPY_BYTES = 256 * 1024 * 1024;
 
 const usualBitrate = ({ width, height }: NewFile): number =>

@@ -1,4 +1,4 @@
-/** Where a player gets its bytes from. */
+/** The sources of a media player: blobs and streams. */
 import { SLICE_BYTES } from '../../file-format';
 import { type ChatFile, type FileState, type Problem, Refusal } from '../../model';
 import type { Failed } from '../files/file-state';
@@ -10,11 +10,11 @@ export type Failure = Failed['reason'] | 'unplayable';
 
 export interface Source {
   readonly url: string;
-  /** After the element has reported an error: why, or another source to try. */
+  /** Called after a media error. Returns a fallback source, or the reason for the failure. */
   recover(): Promise<Source | Failure>;
 }
 
-/** The URL is valid until `signal` is aborted. */
+/** Opens a media source, whose URL is valid until `signal` aborts. */
 export type Opener = (signal: AbortSignal) => Promise<Source | Failure>;
 
 export function blobSource(blob: Blob, signal: AbortSignal): Source {
@@ -23,10 +23,13 @@ export function blobSource(blob: Blob, signal: AbortSignal): Source {
   return { url, recover: async () => 'unplayable' };
 }
 
-/** Enough for the longest voice message. */
+/** The size limit for playing a stored file from a blob, which covers the longest voice message. */
 const BLOB_BYTES = 16 * 1024 * 1024;
 
-/** Such a file is played from a blob. Firefox cannot seek far ahead in a streamed recording that has no index. */
+/**
+ * Whether to play a file from a blob instead of streaming it. Firefox cannot seek far ahead in a streamed recording
+ * without an index.
+ */
 const isAvailableLocally = (state: FileState, size: number): boolean =>
   size <= SLICE_BYTES || state.state === 'here' || (state.state === 'absent' && state.stored && size <= BLOB_BYTES);
 
@@ -54,7 +57,7 @@ export async function fileSource(file: ChatFile, size: number, signal: AbortSign
 async function wholeFile(file: ChatFile, type: string, signal: AbortSignal): Promise<Source | Failure> {
   if (signal.aborted) return 'offline';
   const isLoading = ({ state }: FileState): boolean => state === 'loading' || state === 'arriving';
-  // A download that something else has started goes on without the player.
+  // The player cancels only a download that it has started itself.
   const isOwn = !isLoading(file.state.peek());
   const cancel = (): void => void (isOwn && isLoading(file.state.peek()) && file.cancel());
   file.load();

@@ -1,16 +1,19 @@
-/** The page's side of `media-range.ts`: gives a file a URL whose ranges the service worker asks this page for. */
+/** The tab's side of `media-range.ts`: serves the range requests that the service worker forwards for a file's URL. */
 import { pageBase } from '../../base-url';
 import { SLICE_BYTES } from '../../file-format';
 import { newMediaUrl, type RangeResponse, type RangeRequest } from '../../media-range';
 import type { ChatFile } from '../../model';
 import { reportUnexpected } from '../shared/errors';
 
-/** The first answer after a jump has one piece, so that playing starts at once. Further ones grow to this many. */
+/**
+ * The maximum number of pieces per range response. The first response after a seek has one, so that playback starts at
+ * once.
+ */
 const MAX_SLICES = 4;
-/** On the first visit, the worker may still be installing. */
+/** How long to wait for the service worker, which may still be installing on the first visit. */
 const CONTROL_TIMEOUT_MS = 3_000;
 
-/** Whether this node's worker gets the requests of this page. It takes over a page that was loaded without it. */
+/** Whether this node's service worker controls this tab. If not, the worker is asked to claim it. */
 export async function hasWorker(): Promise<boolean> {
   const workers = navigator.serviceWorker as ServiceWorkerContainer | undefined;
   const base = pageBase().href;
@@ -29,7 +32,7 @@ export async function hasWorker(): Promise<boolean> {
 /** Serves one file until `signal` is aborted. */
 export class Stream {
   readonly url = newMediaUrl(pageBase());
-  /** False if the worker is of an earlier version, or if the browser's player asks for no ranges. */
+  /** Whether any range was requested. Stays false with an outdated service worker, or a player that uses no ranges. */
   wasAsked = false;
   /** Why the latest read has failed. */
   error: unknown;

@@ -4,7 +4,7 @@ import { fileSource } from './source';
 
 interface FilePlayer {
   readonly player: Player;
-  /** Set while it waits for the whole file, as it must without a worker. */
+  /** The download progress while the player waits for the whole file, as it must without a service worker. */
   readonly progress?: string;
   readonly isExpired: boolean;
 }

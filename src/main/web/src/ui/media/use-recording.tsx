@@ -18,7 +18,7 @@ export function useRecording(
   const [state, setState] = useState<'recording' | 'closed' | RecordFailure>();
   const wasRecording = useRef(false);
   useLayoutEffect(() => {
-    // On a phone, the field would open the keyboard.
+    // Focus the composer only with a mouse, since on a phone that would open the keyboard.
     if (wasRecording.current && hasMouse) focusComposer();
     else if (wasRecording.current) document.getElementById('record')?.focus();
     wasRecording.current = state === 'recording';
@@ -33,7 +33,7 @@ export function useRecording(
         icon="microphone"
         look="soft"
         label={t('record')}
-        // A double click on Send ends here.
+        // Ignore the second click of a double click on Send, which was at this position.
         onClick={event => event.detail > 1 || setState('recording')}
       />
     ) : null,

@@ -8,7 +8,7 @@ import { playLength } from './clock';
 import { PlayFailure } from './failure';
 import { useFilePlayer } from './use-file-player';
 
-/** A tile that is narrower has no room for the browser's controls, so its video fills the screen. */
+/** The minimum tile width for inline playback. Narrower tiles cannot fit the controls, and play in full screen. */
 const INLINE_PX = 200;
 
 /** A button over the preview that its parent draws. After a tap the video plays there, with the browser's controls. */
@@ -25,7 +25,7 @@ export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): 
   const facts = [length, bytes(size), until].filter(Boolean).join(' · ');
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
-    // The button and the video take turns.
+    // Keep the focus when the play button and the video replace each other.
     if (hadFocus)
       frame.current!.querySelector<HTMLElement>(isOpen ? 'video' : 'button')!.focus({ preventScroll: true });
   }, [isOpen]);
@@ -35,7 +35,7 @@ export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): 
     const tile = frame.current!;
     if (!player.isActive && !document.fullscreenElement) {
       const fits = tile.offsetWidth >= INLINE_PX;
-      // An iPhone has only this way to the full screen.
+      // On an iPhone, disabling `playsInline` is the only way to full screen.
       tile.querySelector('video')!.playsInline = fits;
       tile.onfullscreenchange = () => fits || document.fullscreenElement || player.close();
       if (!fits && document.fullscreenEnabled) tile.requestFullscreen().catch(() => undefined);
@@ -48,7 +48,7 @@ export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): 
         ref={player.attach}
         hidden={!isOpen}
         controls={isOpen}
-        // Only this page can read the video's URL.
+        // Disable download and casting, since only this tab can read the video's URL.
         controlsList="nodownload noremoteplayback"
         aria-label={label}
         // A drag on the controls must not swipe the message.

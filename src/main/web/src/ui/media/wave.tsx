@@ -9,7 +9,7 @@ const HEIGHT = 24;
 const KEY_SECONDS = 5;
 const KEYS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** One bar for each level. The first `lit` bars have the colour of actions. */
+/** A waveform with one bar per level. The first `lit` bars have the accent colour. */
 export function Wave({ bars, lit }: { bars: readonly number[]; lit: number }): JSX.Element {
   const lines = bars.map((level, bar) => {
     const height = (level / 255) * (HEIGHT - 4) + 0.1;

@@ -10,7 +10,7 @@ import { useLoad } from '../shared/use-load';
 
 const MAX_SHOWN = 10;
 
-/** Whom a member asks for what only the network's admins can do. A tap opens the chat with one. */
+/** Lists the network's admins, so that a member can open a chat with one. */
 export function Admins({ onOpened }: { onOpened?: () => void }): JSX.Element {
   const { colleagues } = useParley();
   const { value, problem } = useLoad(() => colleagues.find({ adminsOnly: true, limit: MAX_SHOWN }), []);

@@ -6,7 +6,7 @@ import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** How two servers are named: by their hosts, and with ports and paths only if those are what differs. */
+/** Returns display names for two servers: their hosts, with ports and paths only if the hosts are equal. */
 export function serverNames({ home, url }: Pick<Elsewhere, 'home' | 'url'>): { home: string; other: string } {
   const [own, other] = [new URL(home), new URL(url)];
   const name = ({ hostname, host, pathname }: URL): string =>
@@ -16,7 +16,7 @@ export function serverNames({ home, url }: Pick<Elsewhere, 'home' | 'url'>): { h
 
 export const moveTitle = ({ isNewUrl }: Elsewhere): string => t(isNewUrl ? 'newAddress.move' : 'move');
 
-/** Says that the page uses another server than its own. It urges to move if its own is removed or has a new address. */
+/** The failover banner. It prompts a move if the home node was removed or has a new URL. */
 export function ElsewhereStrip({ of }: { of: Elsewhere }): JSX.Element | null {
   const names = serverNames(of);
   if (useParley().devices.move.value) return null;

@@ -10,7 +10,7 @@ import { t } from '../shared/texts';
 
 const RequestsSheet = lazy(async () => (await import('../approval/requests')).RequestsSheet);
 
-/** The slim rows above the chats in a private network: who asks to join, and the way to its groups. */
+/** The rows above the chats in a private network: join requests, and a link to the listed groups. */
 export function NetworkRows(): JSX.Element | null {
   const { colleagues, conversations, network } = useParley();
   const waiting = colleagues.waiting.value;

@@ -9,9 +9,9 @@ const STEP = 30;
 
 export interface Colleagues {
   readonly people: readonly Person[];
-  /** To put after them. When it scrolls into view, more follow. */
+  /** The infinite-scroll sentinel, to be rendered after the results. */
   readonly end: JSX.Element | null;
-  /** There is no answer for this text yet. */
+  /** Whether the results for the current text are still loading. */
   readonly searching: boolean;
 }
 
@@ -32,7 +32,7 @@ export function useColleagues(wanted: string | undefined): Colleagues {
   const isCurrent = value?.text === text;
   const people = useMemo(
     () =>
-      // Without a connection, the answer for an earlier text would stay.
+      // After a failure, do not keep showing the results of an earlier query.
       (problem && !isCurrent ? [] : (value?.colleagues ?? []))
         .map(({ person }) => person)
         .filter(({ address, blocked }) => address !== me && !blocked && !known.has(address)),

@@ -10,7 +10,7 @@ import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
 import { useStartChat } from './start-chat';
 
-/** Somebody's invite link was opened. Nothing is sent before the user writes. */
+/** The screen for somebody's personal invite link. Nothing is sent until the user writes. */
 export function Invited({ by }: { by: Address }): JSX.Element {
   const isOwn = by === useParley().me.value?.address;
   const person = usePerson(by);

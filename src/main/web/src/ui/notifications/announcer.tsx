@@ -27,7 +27,7 @@ export function Announcer(): JSX.Element {
       parley.onOutdated((chat, ids) => {
         setSaid(old => (ids.includes(old.id) ? { id: '', text: '' } : old));
         void closeNotification(chat, ids);
-        // The open chat is told after this.
+        // Deferred, since the open chat is notified after this listener.
         queueMicrotask(() => dropOutdatedTarget(parley, ids));
       }),
     [],

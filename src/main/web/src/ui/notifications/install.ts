@@ -1,7 +1,7 @@
 /** Whether and how the page can be installed as an app. */
 import { signal } from '@preact/signals';
 
-/** An iPad calls itself a Macintosh. */
+/** Detects iPhones and iPads. An iPad's user agent claims to be a Macintosh. */
 export const isIphone = (): boolean =>
   /iPhone|iPad/.test(navigator.userAgent) ||
   (navigator.userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
@@ -14,10 +14,10 @@ const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matc
  */
 export const needsHomeScreen = (): boolean => isIphone() && !isInstalled() && isSecureContext;
 
-/** Apps that open links in a browser of their own, and name it. `wv` is any such browser on Android. */
+/** Matches the user agents of in-app browsers. `wv` is any Android WebView. */
 const IN_APP = /; wv\)|FBAN|FBAV|FB_IAB|Instagram|Line\/|MicroMessenger|Snapchat|musical_ly|LinkedInApp|Twitter|GSA\//;
 
-/** Whether the page is shown inside another app. An account that is made there is in no browser of the user. */
+/** Whether the client runs in an in-app browser. An account created there is missing from the user's real browser. */
 export const isInOtherApp = (): boolean =>
   !isInstalled() && (IN_APP.test(navigator.userAgent) || (isIphone() && !navigator.userAgent.includes('Safari')));
 

@@ -1,4 +1,4 @@
-/** What a notification says, whether the page or the service worker shows it. */
+/** Builds the text of a notification, for both tabs and the service worker. */
 import { clean } from '../../engine/protocol/names';
 import type { PushNotification } from '../../engine/views/push/push-reader';
 import { line } from '../shared/descriptions';
@@ -8,8 +8,8 @@ import { t } from '../shared/texts';
 const MAX_CHARACTERS = 300;
 
 /**
- * Who wrote, and what only if the user wants it. The text of a disappearing message is left out, since a closed page
- * could not take it back. The body is a single line: a second one could pass for the words of somebody else.
+ * Names the sender, and includes the text only if the user wants previews. A disappearing message's text is omitted,
+ * since a closed client could not retract it. The body is one line, since a second could spoof another sender.
  */
 export function notificationText(
   { chat, message }: PushNotification,

@@ -33,7 +33,7 @@ export function notify(parley: Parley, { chat, message }: Arrival): void {
   void show(title, body, chat.id, id);
 }
 
-/** The list of chats tells the same, and knows what was read or deleted while the page was closed. */
+/** Closes all notifications. The chat list has the same information, and is up to date. */
 export async function closeAllNotifications(): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration();
   const byWorker = (worker?.scope === pageBase().href && (await worker.getNotifications?.())) || [];

@@ -16,7 +16,7 @@ export function NotificationOffer(): JSX.Element | null {
   if (openedLink(parley) || isCreatingAccount.value) return null;
   if (needsHomeScreen() || !canNotify() || Notification.permission === 'denied') return null;
   const at = route.value;
-  // A change of the route closes every sheet. That is no answer, so this one opens again.
+  // A route change closes every sheet. That does not count as declining, so the offer opens again.
   const close = (): void => queueMicrotask(() => route.peek() === at && parley.change({ notificationsOffered: true }));
   return <OfferSheet key={at} onClose={close} />;
 }

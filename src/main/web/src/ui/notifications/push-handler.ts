@@ -6,14 +6,14 @@ import { PushReader, type WireNotification } from '../../engine/views/push/push-
 import { preferred, setLanguage, t } from '../shared/texts';
 import { notificationText } from './notification-text';
 
-/** Browsers give a worker little time for a push. */
+/** The timeout for handling a push, for which browsers give a service worker little time. */
 const TIMEOUT_MS = 8_000;
-/** The key of the ids that were announced, so that a dismissed notification does not come back. */
+/** The cache key of the ids that were already notified, so that a dismissed notification does not return. */
 const ANNOUNCED_KEY = 'announced';
 
 const idOf = ({ msg_id, hlc }: WireNotification): string => msg_id ?? hlc;
 
-/** What one push has come to. */
+/** The result of handling one push. */
 interface Outcome {
   hasShown: boolean;
   hasRung: boolean;
@@ -22,7 +22,7 @@ interface Outcome {
 }
 
 export class PushHandler {
-  /** The tag of "New messages", which belongs to no chat. */
+  /** The tag of the generic notification "New messages". */
   readonly generalTag: string;
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -52,13 +52,13 @@ export class PushHandler {
     return handled;
   }
 
-  /** Without its texts, the notification is in English. */
+  /** Loads the user's language. If that fails, notifications are in English. */
   private async useLanguage(): Promise<void> {
     const language = await this.recall(LANGUAGE_KEY);
     await setLanguage(preferred(language ? [language] : navigator.languages), this.base).catch(tolerate(this.env));
   }
 
-  /** Shows what is new, and corrects the notifications that are still there. */
+  /** Shows new notifications, and updates those that are still displayed. */
   private async showNotifications(reader: PushReader, outcome: Outcome): Promise<void> {
     const list = await reader.list();
     const announced = (await this.recall(ANNOUNCED_KEY)).split(' ');
@@ -66,7 +66,7 @@ export class PushHandler {
     const isNew = (one: WireNotification): boolean => !announced.includes(idOf(one));
     const shownFor = ({ chat_id, msg_id = chat_id }: WireNotification) => present.find(({ data }) => data === msg_id);
     await this.remember(ANNOUNCED_KEY, list.map(idOf).join(' '));
-    // These were read on another device, or can no longer be checked for a delete.
+    // Close the notifications whose messages were read on another device, or can no longer be checked for a delete.
     for (const one of present)
       if (one.data && announced.includes(one.data) && !list.some(({ chat_id }) => chat_id === one.tag)) one.close();
 
@@ -96,7 +96,7 @@ export class PushHandler {
     if (!pushed || (isDeleted && outcome.hasShown)) return old?.close();
     const { title, body } = notificationText(pushed, reader.showsText);
     if (old?.body === body && outcome.hasShown) return;
-    // A page in the background has rung for what it shows.
+    // Do not alert twice: a background tab has already alerted for the notifications that it shows.
     const rings = isNew && !old && !isDeleted && !outcome.hasRung;
     await this.show(title, { body, tag: pushed.chat.id, data: pushed.message.id }, rings);
     outcome.hasShown = true;
@@ -131,7 +131,7 @@ export class PushHandler {
       .catch(() => '');
   }
 
-  /** With a full storage, notifications are repeated. */
+  /** Caches a value, best-effort. If the storage is full, notifications may repeat. */
   private remember(key: string, text: string): Promise<void> {
     return caches
       .open(pushCache(this.base))

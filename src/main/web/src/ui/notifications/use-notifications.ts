@@ -9,7 +9,7 @@ import { language } from '../shared/texts';
 import { closeAllNotifications, closeNotification } from './notify';
 import { canPush } from './permission';
 
-/** The page's part in the notifications of the service worker. */
+/** The tab's side of the service worker's notifications. */
 export function useNotifications(): void {
   const parley = useParley();
   useEffect(() => language.subscribe(storeLanguageForWorker), []);
@@ -18,13 +18,13 @@ export function useNotifications(): void {
   useEffect(() => openPressedChats(parley), []);
 }
 
-/** With a passphrase, the worker cannot read the settings. */
+/** Caches the language for the service worker, which cannot read the settings of a locked database. */
 function storeLanguageForWorker(code: string): void {
   if (!canPush()) return;
   caches
     .open(pushCache(pageBase()))
     .then(cache => cache.put(LANGUAGE_KEY, new Response(code)))
-    // The worker then uses the browser's language.
+    // If caching fails, the service worker uses the browser's language.
     .catch(() => undefined);
 }
 
@@ -46,7 +46,9 @@ function closeWhenRead({ conversations }: Parley): () => void {
   });
 }
 
-/** The page may have yet to fetch a new chat. It opens then, unless the user has gone elsewhere. */
+/**
+ * Opens the chat of a clicked notification. A new chat opens once it is fetched, unless the user has navigated away.
+ */
 function openPressedChats({ conversations, archived }: Parley): () => void {
   let stopWaiting = (): void => undefined;
   const pressed = ({ data }: MessageEvent): void => {
@@ -62,7 +64,7 @@ function openPressedChats({ conversations, archived }: Parley): () => void {
     });
   };
   navigator.serviceWorker?.addEventListener('message', pressed);
-  // A notification may have opened this page.
+  // Signal readiness to the service worker, in case a notification click has opened this tab.
   navigator.serviceWorker?.controller?.postMessage('ready');
   return () => {
     stopWaiting();

@@ -19,7 +19,7 @@ import { chatText, t } from './texts';
 /** Anybody can take any name, so the address is always shown too. */
 const short = (address: Address): string => `${address.slice(0, 8)}…${address.slice(-6)}`;
 
-/** Who stores the most, and who is blocked. A private network has its own cards instead. */
+/** The card with the users who store the most, and the blocked ones. A private network has its own cards instead. */
 export function LargestAuthors({ controls, state }: NodeProps): JSX.Element | null {
   const [authors, setAuthors] = useState<Authors | null>(null);
   const [blocking, setBlocking] = useState<Address | null>(null);
@@ -70,7 +70,7 @@ export function LargestAuthors({ controls, state }: NodeProps): JSX.Element | nu
 
 interface AuthorProps {
   address: Address;
-  /** Unknown for a blocked user who is not among the largest. */
+  /** The user's stored bytes; unknown for a blocked user who is not among the largest authors. */
   size: number | undefined;
   blocked: boolean;
   onPress: () => void;

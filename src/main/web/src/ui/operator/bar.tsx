@@ -14,7 +14,7 @@ import { chatText, t } from './texts';
 
 const showChats = (): void => startOver({ at: 'list' });
 
-/** The title of the page, the ways out of it, and whose account asks the node. */
+/** The top bar of the operator's dashboard: its title, navigation and the signed-in account. */
 export function OperatorBar(): JSX.Element {
   const parley = useParley();
   const me = parley.me.value!;

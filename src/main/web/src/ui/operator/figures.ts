@@ -26,7 +26,7 @@ function withUnit(value: number, unit: string, unitDisplay: 'short' | 'long' = '
 
 export const milliseconds = (ms: number): string => (ms < SECOND ? withUnit(ms, 'millisecond') : duration(ms));
 
-/** In whole units: 4 minutes, 7 months. */
+/** Formats a duration in whole units: 4 minutes, 7 months. */
 export function duration(ms: number): string {
   const [unit, length] = timeUnit(ms) ?? ['second', SECOND];
   return withUnit(Math.round(ms / length), unit, 'long');
@@ -42,5 +42,5 @@ export function bytes(size: number): string {
   return withUnit(size / 1000 ** step, SIZES[step]!, step === 0 ? 'long' : 'short');
 }
 
-/** 14:02 if it was today, else the day. */
+/** Formats a time as the time of day if it is today, and otherwise as the date. */
 export const moment = (time: number): string => (isSameDay(time, Date.now()) ? clock(time) : date(time));

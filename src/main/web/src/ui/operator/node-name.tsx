@@ -28,13 +28,13 @@ export function nodeNames({ peers, bootstrap }: NodeState): (peer: string) => st
   };
 }
 
-/** Converts a peer id to hex digits, placed where flags read them: in the middle of an address. */
+/** Converts a peer id to a pseudo-address, with its digits in the middle, where identicons read them. */
 function digitsOf(peer: string): string {
   const end = [...peer.slice(-10)].reduce((sum, letter) => sum * 58n + BigInt(Math.max(0, BASE58.indexOf(letter))), 0n);
   return '0'.repeat(12) + end.toString(16).padStart(16, '0');
 }
 
-/** The flag of a node: round, like a buoy. */
+/** The round identicon of a node. */
 export function NodeFlag({ peer, size = 36 }: { peer: string; size?: number }): JSX.Element {
   return <FlagOf address={digitsOf(peer)} shape="node" size={size} />;
 }

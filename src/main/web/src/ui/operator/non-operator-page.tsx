@@ -17,7 +17,7 @@ import { t } from './texts';
 interface Props {
   controls: Operator;
   claimable: boolean;
-  /** What stands above the card, such as a warning. */
+  /** The content above the card, such as a warning. */
   children: ComponentChildren;
 }
 
@@ -63,7 +63,7 @@ function EnterCode({ controls }: { controls: Operator }): JSX.Element {
   const submit = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (!(await run(() => controls.enterCode(code)))) return;
-    // The form is gone, and the focus with it.
+    // Restore the focus, since the form was removed.
     document.querySelector<HTMLElement>('.operator h1')?.focus();
     showToast(t('claim.done'));
   };

@@ -5,7 +5,7 @@ import { ago, duration, milliseconds, moment } from './figures';
 import { t } from './texts';
 import type { Tone } from './tone';
 
-/** Nodes accept records dated up to ten seconds in the future, so smaller differences do no harm. */
+/** The clock skew from which a warning is shown. Nodes accept records dated up to ten seconds ahead. */
 const CLOCK_MATTERS_MS = 5_000;
 
 const isClockWrong = ({ clock_ms: error }: Peer): boolean => error !== null && Math.abs(error) >= CLOCK_MATTERS_MS;
@@ -21,7 +21,7 @@ export function clockError(peer: Peer, state: NodeState, form: 'clock' | 'clock.
   return t(`${form}.${isOwnClockWrong(state) ? 'own' : direction}`, { time: duration(Math.abs(error)) });
 }
 
-/** Never connected, as far as the node remembers. */
+/** The sentinel time for a peer that was never connected, as far as the node remembers. */
 const NEVER = 0;
 
 /** All peers, including the bootstrap nodes that this node cannot reach. */

@@ -16,7 +16,7 @@ const inEnglish = (text: string): JSX.Element => (
   <bdi lang="en">{text.split('`').map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part))}</bdi>
 );
 
-/** What is wrong, worst first, each with what to do about it. */
+/** Lists the node's health problems with their remedies, most severe first. */
 export function Problems({ problems }: { problems: readonly NodeProblem[] }): JSX.Element | null {
   if (problems.length === 0) return null;
   return (
@@ -52,7 +52,7 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
   );
 }
 
-/** Whether the network would survive a bad day, and the step that mends each weak point. */
+/** Lists the disaster recovery checks, each with the step that fixes it. */
 export function Survival({ facts }: { facts: readonly RecoveryCheck[] }): JSX.Element | null {
   if (facts.length === 0) return null;
   return (

@@ -26,7 +26,7 @@ export function Summary({ state, silentSince }: { state: NodeState; silentSince?
   );
 }
 
-/** A sentence that answers "is it working?". Screen readers announce its changes. */
+/** The health summary in one sentence. Screen readers announce its changes. */
 export function Verdict({
   tone,
   title,

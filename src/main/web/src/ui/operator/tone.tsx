@@ -3,7 +3,7 @@ import { Icon } from '../components/icon';
 
 const ICONS = { calm: 'check', quiet: 'info', warn: 'alert', alarm: 'alert' } as const;
 
-/** How good or bad something is. It is also the class that gives a text its colour. */
+/** A severity level, which is also the CSS class for its colour. */
 export type Tone = keyof typeof ICONS;
 
 export function ToneIcon({ tone, label }: { tone: Tone; label?: string }): JSX.Element {

@@ -13,7 +13,7 @@ import { t } from './texts';
 
 type Tool = ComponentType<NodeSheetProps>;
 
-/** The tools. Each opens in a sheet. */
+/** The operator's maintenance tools, each of which opens in a sheet. */
 export function Tools({ controls, state }: NodeProps): JSX.Element {
   const [Opened, setOpened] = useState<Tool | null>(null);
   const open = (tool: Tool) => (): void => setOpened(() => tool);

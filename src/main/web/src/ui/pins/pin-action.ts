@@ -8,7 +8,7 @@ import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
 
-/** The entry in the menu of a message, for the admins of a group. */
+/** The pin or unpin entry in a message's menu, for a group's admins. */
 export function pinMessageAction(context: FeatureContext, message: Message): MenuItem | undefined {
   const { chat } = context;
   const isSent = !['waiting', 'sending', 'failed'].includes(message.delivery?.state ?? '');

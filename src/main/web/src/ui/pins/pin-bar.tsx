@@ -22,7 +22,7 @@ export function PinBar({ chat }: { chat: Chat }): JSX.Element | null {
     if (await jumpToQuoted(chat, undefined, id)) setNext(pins[index + 1]?.id);
   };
   const label = pins.length > 1 ? t('pin.oneOf', { number: index + 1, total: pins.length }) : t('pin.message');
-  // Its author can edit it after it was pinned. So the name comes first, where it is never cut off.
+  // The author's name comes first, where it is never truncated, since the author can edit a pinned text.
   const name = author && (author.isMe ? t('message.you') : <Name person={author} />);
   return (
     <div class="pin-bar">

@@ -13,14 +13,14 @@ import { SwitchRow } from '../components/switch';
 import { t } from '../shared/texts';
 import { eventAnswers } from './answers';
 
-/** So many characters fit into a line of a poll in any script. */
+/** The character limit of a poll's line, which keeps it within the byte limit in any script. */
 const MAX_LENGTH = 200;
 
 export function NewPoll({ onSend, onClose }: FormProps): JSX.Element {
   const [question, setQuestion] = useState('');
   const [typed, setTyped] = useState<readonly string[]>(['', '']);
   const [several, setSeveral] = useState(false);
-  // There is always a field for one more.
+  // Always offer one empty field for another option.
   const fields = typed.every(Boolean) && typed.length < MAX_OPTIONS ? [...typed, ''] : typed;
   const poll = { question: clean(question), options: fields.map(clean).filter(Boolean), several };
   return (

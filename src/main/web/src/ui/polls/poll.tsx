@@ -17,14 +17,14 @@ import { locale, t } from '../shared/texts';
 import { eventAnswers } from './answers';
 import { Voters } from './voters';
 
-/** So many characters of an event's title name its file. The browser replaces those that are not allowed. */
+/** How many characters of an event's title go into its file name. The browser replaces illegal ones. */
 const NAME_LENGTH = 60;
 
 interface Props extends Omit<BodyProps, 'searched'> {
   poll: Poll;
 }
 
-/** In the reader's time zone. */
+/** Formats an event's time in the user's time zone. */
 function describeTime({ start, minutes }: PollEvent): string {
   const isThisYear = new Date(start).getFullYear() === new Date().getFullYear();
   const day = { weekday: 'short', day: 'numeric', month: 'short', year: isThisYear ? undefined : 'numeric' } as const;
@@ -32,13 +32,13 @@ function describeTime({ start, minutes }: PollEvent): string {
   return format.formatRange(start, start + minutes * 60_000);
 }
 
-/** The words of an option cast a vote. Its number is a button of its own, which only shows the names. */
+/** The options of a poll. Tapping an option votes; its count is a separate button that shows the voters. */
 export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.Element {
   const { chat } = context;
   const { question, several, event } = poll;
   const { byOption, people, own: stored } = tally(poll, message.responses);
   const counts = byOption.map(({ length }) => length);
-  // A second tap may come before the first is stored.
+  // The optimistic selection, since a second tap may come before the first vote is stored.
   const [wanted, setWanted] = useState<readonly number[]>();
   const own = wanted ?? stored;
   const labels = event ? eventAnswers() : poll.options.map(clean);
@@ -71,7 +71,7 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
       {labels.map((label, option) => (
         <div class="poll-option">
           <label>
-            {/* Not a radio button: a second tap takes the vote back, and an arrow key must cast none. */}
+            {/* Not a radio button: a second tap withdraws the vote, and an arrow key must cast none. */}
             <input
               type="checkbox"
               class={several ? 'checkbox' : 'radio'}

@@ -16,7 +16,7 @@ export interface PhotoOwner {
   onChange: (picture: Uint8Array | undefined) => Promise<void>;
 }
 
-/** A photo or flag that the user may change. */
+/** An avatar that the user can tap to change it. */
 export function PhotoButton({ size, ...owner }: PhotoOwner & { size: number }): JSX.Element {
   const label = t(owner.picture ? 'photo.change' : 'photo.add');
   return (

@@ -10,7 +10,9 @@ export interface Crop {
   readonly zoom: number;
 }
 
-/** Each side is tried with each quality. At the smallest side, even noise fits. */
+/**
+ * The sizes and qualities that are tried until a profile picture fits its limit. At the smallest size, even noise does.
+ */
 const SIDES = [256, 192, 160, 128, 96, 64, 40];
 const QUALITIES = [0.8, 0.65, 0.5];
 /** A larger photo is scaled down once, so that moving it stays smooth. */

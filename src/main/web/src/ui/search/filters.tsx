@@ -14,7 +14,7 @@ import { t } from '../shared/texts';
 
 /** From this many letters on, a person or a chat whose name begins with them is suggested. */
 const SUGGEST_FROM = 3;
-/** The sheet lists no more. Typing narrows it. */
+/** The maximum number of options in the filter sheet. */
 const LISTED = 50;
 
 type Kind = 'author' | 'chat';
@@ -77,7 +77,7 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
           authorOption(person, me.address),
         );
   const apply = (words: string, change: SearchFilter): void => {
-    // The chip is about to disappear, and the user may want to type on.
+    // Focus the search field, since the chip is about to be removed and the user may keep typing.
     row.current!.closest('.list, .chat-search')!.querySelector('input')!.focus();
     onSearch(words, { ...filter, ...change });
   };
@@ -120,7 +120,7 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
           </button>
         ),
       )}
-      {/* It takes a second line, which results need more. */}
+      {/* The mentions chip needs a second line, so it is hidden while the user types. */}
       {!within?.peer && (filter.mentions || !text) && (
         <button
           type="button"
@@ -147,7 +147,7 @@ function Picker({ kind, options, onPick, onClose }: PickerProps): JSX.Element {
   const [text, setText] = useState('');
   const found = matching(options, text);
   const choose = (option: Option, button: Element): void => {
-    // Nothing outside an open dialog can take the focus.
+    // Close the dialog first, since nothing outside an open modal can take the focus.
     button.closest('dialog')!.close();
     onClose();
     onPick(option);

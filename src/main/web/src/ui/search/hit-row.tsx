@@ -12,11 +12,11 @@ const AFTER = 160;
 
 interface Props {
   message: Message;
-  /** What the user searched for. */
+  /** The search query. */
   wanted: string;
   flag: ComponentChildren;
   title: ComponentChildren;
-  /** Stands before the text, where the title does not say who wrote it. */
+  /** The author's name, shown before the text if the title does not identify the author. */
   author?: string;
   onClick: () => void;
 }

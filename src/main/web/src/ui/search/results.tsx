@@ -18,7 +18,7 @@ import { Outcome } from './outcome';
 
 export { Filters } from './filters';
 
-/** A section shows no more, so that the sections below it can be reached. Typing on narrows it. */
+/** The maximum number of results per section, so that later sections stay reachable. */
 const MAX_ROWS = 20;
 
 /** What a search found on this device: chats, people without a chat, and messages. Colleagues and groups to join come from the server. */
@@ -27,7 +27,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const me = parley.me.value!;
   const isFiltered = Object.values(found.filter).some(Boolean);
   const showsNotes = !isFiltered && findsNotes(found.text, me);
-  // The results are a snapshot, but the menu of a row changes or deletes its chat.
+  // Look the chats up again: the results are a snapshot, but a row's menu can change or delete its chat.
   const ids = new Set(found.conversations.map(({ id }) => id));
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id, peer }) => (peer?.isMe ? showsNotes : ids.has(id))),

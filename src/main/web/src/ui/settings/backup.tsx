@@ -15,7 +15,7 @@ import { BackupProgress, OpenBackup } from '../shared/open-backup';
 import { back } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** Sweden writes dates as 2026-12-28. */
+/** The Swedish locale formats dates as in ISO 8601: 2026-12-28. */
 const fileName = (): string => `parley-backup-${new Date().toLocaleDateString('sv')}.parley`;
 
 /** Saves an archive, encrypted with a passphrase that the page proposes. */
@@ -28,7 +28,7 @@ export function Backup(): JSX.Element {
   const [isRestoring, setRestoring] = useState(false);
   const { problem, run } = useAction();
   useEffect(() => void run(async () => setTyped(await parley.account.proposePassphrase())), []);
-  // The field that opens the file has one line, and nobody sees a space at the end of what they write down.
+  // Normalize whitespace: the restore field has a single line, and a trailing space is invisible on paper.
   const passphrase = typed.trim().replace(/\s+/g, ' ');
   const save = async (): Promise<void> => {
     download(await parley.account.createBackup(passphrase, setShare).finally(() => setShare(0)), fileName());

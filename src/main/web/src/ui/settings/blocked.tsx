@@ -23,7 +23,7 @@ export function Blocked(): JSX.Element {
   const [limit, setLimit] = useState(STEP);
   const { problem, run } = useAction();
   const unblock = async (person: Person, button: Element): Promise<void> => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     button.closest('.page')!.querySelector('h1')!.focus();
     if (!(await run(() => parley.people.unblock(person.address)))) return;
     showToast(t('blocked.unblocked', { name: nameOf(person) }), {

@@ -73,7 +73,7 @@ export function Devices(): JSX.Element {
   );
 }
 
-/** The time of day tells two devices apart that have the same name. */
+/** Describes a device. The time of day distinguishes devices with the same name. */
 function describe({ name, added, seen, isThis }: OwnDevice) {
   const active = isThis ? (
     <span class="calm">{t('devices.activeNow')}</span>

@@ -37,11 +37,11 @@ export function LinkDevice(): JSX.Element {
 
 interface Props {
   purpose: 'link' | 'move';
-  /** What is shown while the code is valid. */
+  /** Renders the content that is shown while the device code is valid. */
   children: (offer: DeviceOffer) => JSX.Element;
 }
 
-/** Makes a code, offers a new one if it ends, and goes back when a device is linked. */
+/** Creates a device code, offers a new one if it becomes invalid, and navigates back once a device is linked. */
 export function Offering(props: Props): JSX.Element {
   const [attempt, setAttempt] = useState(0);
   return <Attempt key={attempt} {...props} onRetry={() => setAttempt(attempt + 1)} />;

@@ -52,7 +52,10 @@ interface Props {
   other: string;
 }
 
-/** The tab that this page opens reports its digits, and the browser proves who reports. So nobody has to compare them. */
+/**
+ * Moves the account to a new tab. That tab posts its verification digits, and the browser authenticates its origin, so
+ * the user need not compare them.
+ */
 function ToTab({ offer, url, other }: Props): JSX.Element {
   const tab = useRef<Window | null>(null);
   const [reported, setReported] = useState<unknown>();
@@ -78,7 +81,10 @@ function ToTab({ offer, url, other }: Props): JSX.Element {
   );
 }
 
-/** An app on an iPhone's Home Screen would open the other page inside itself, where it could not be found again. */
+/**
+ * The move for an iPhone Home Screen app, which would open the destination in an embedded browser that cannot be found
+ * again.
+ */
 function ToApp({ offer, url, other }: Props): JSX.Element {
   return (
     <>

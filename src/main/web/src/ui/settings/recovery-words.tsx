@@ -58,7 +58,7 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
       {words && (
         <>
           <p class="page-intro quiet">{t(words.isSecond ? 'words.second' : 'words.text')}</p>
-          {/* The key covers them again during the check. */}
+          {/* Changing the `key` hides the words again during the check. */}
           <CoveredWords
             key={`${words.isSecond} ${checking}`}
             words={words}
@@ -68,7 +68,7 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
           <Strip>
             <b>{t('words.never')}</b> {t('words.warning')}
           </Strip>
-          {/* They follow the list: fixed below it, they would make a list that is cut off look complete. */}
+          {/* The buttons scroll with the words. In a fixed footer, they would make a clipped list look complete. */}
           <div class="words-buttons stack">
             <Button look="main" disabled={seen !== text} onClick={() => setChecking(true)}>
               {t('words.written')}
@@ -137,12 +137,12 @@ function Cover({ onShow }: { onShow: () => void }): JSX.Element {
 
 interface CoveredProps {
   words: Words;
-  /** At first, because the user has just asked for them. */
+  /** Whether the recovery words are initially visible, because the user has just requested them. */
   isUncovered: boolean;
   onShow: () => void;
 }
 
-/** The words hide when the window loses the focus. */
+/** Shows the recovery words, and hides them when the window loses the focus. */
 function CoveredWords({ words, isUncovered, onShow }: CoveredProps): JSX.Element {
   const [shown, setShown] = useState(isUncovered);
   const area = useRef<HTMLDivElement>(null);

@@ -9,13 +9,13 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { WordsForm } from '../shared/words-form';
 
-/** A new key comes with words to write down. */
+/** Resets the encryption key, which creates new recovery words to write down. */
 async function reset({ account }: Parley): Promise<void> {
   await account.resetEncryptionKey();
   if ((await account.words()).second) go({ at: 'settings', page: 'words' });
 }
 
-/** Mends the problems `keys_unknown` and `keys_replaced`. */
+/** The sheet that resolves the problems `keys_unknown` and `keys_replaced`. */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const [isUnknown] = useState(() => parley.problems.peek().some(({ code }) => code === 'keys_unknown'));

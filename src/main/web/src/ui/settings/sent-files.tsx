@@ -34,7 +34,7 @@ export function SentFilesPage(): JSX.Element {
         onConfirm={async () => {
           await sent.delete();
           setDeleted(others => [...others, sent]);
-          // The row that has the focus goes away.
+          // Move the focus to the heading, since the focused row is removed.
           requestAnimationFrame(() => document.querySelector<HTMLElement>('.main-pane h1')?.focus());
         }}
         onClose={close}

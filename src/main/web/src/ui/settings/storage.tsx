@@ -30,7 +30,7 @@ export function StorageRow(): JSX.Element {
   );
 }
 
-/** What files take on this device and on the servers, and how to free the former. */
+/** The storage page: shows the usage on this device and on the servers, and frees local space. */
 export function Storage(): JSX.Element {
   const parley = useParley();
   const { files, conversations, archived, requests, hidden } = parley;
@@ -54,7 +54,7 @@ export function Storage(): JSX.Element {
         onConfirm={async () => {
           await files.clear(chat?.id).finally(reload);
           showToast(t('storage.cleared'));
-          // The row that has the focus goes away.
+          // Move the focus to the heading, since the focused row is removed.
           requestAnimationFrame(() => document.querySelector<HTMLElement>('.main-pane h1')?.focus());
         }}
         onClose={close}

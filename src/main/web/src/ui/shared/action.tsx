@@ -32,7 +32,7 @@ export function useAction(): Action {
   return { busy, problem, run };
 }
 
-/** Puts a problem into words, in place of the usual ones. */
+/** Overrides the default error message for a problem. */
 export type Describe = (problem: Problem) => string;
 
 export function ErrorMessage({

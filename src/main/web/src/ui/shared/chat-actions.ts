@@ -1,4 +1,4 @@
-/** What the user can do with a whole chat. The list, the chat's menu and its details offer the same. */
+/** The actions on a whole chat, shared by the chat list, the chat's menu and its details. */
 import type { Conversation, Parley, Time } from '../../model';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { showToast } from '../components/toast';

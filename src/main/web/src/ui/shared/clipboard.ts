@@ -10,7 +10,7 @@ export async function copyText(text: string, done = t('copied')): Promise<void> 
   showToast(copied || copyByCommand(text) ? done : t('copy.failed'));
 }
 
-/** Over plain HTTP from another machine, browsers offer only this older way. */
+/** The legacy clipboard fallback for insecure contexts, which have no Clipboard API. */
 function copyByCommand(text: string): boolean {
   let copied = false;
   const fill = (event: ClipboardEvent): void => {

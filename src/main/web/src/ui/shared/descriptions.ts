@@ -7,7 +7,7 @@ import { language, t } from './texts';
 import { date } from './time';
 import { bytes, duration, exactDuration } from './units';
 
-/** Names in a row: "Ada, Ken and Mara". */
+/** Formats a list of names: "Ada, Ken and Mara". */
 export const names = (people: readonly Person[]): string =>
   new Intl.ListFormat(language.value).format(people.map(nameOf));
 
@@ -68,7 +68,7 @@ export function event(content: Content, author: string, own: boolean, me?: Addre
   }
 }
 
-/** Who says that a new account is a person's. */
+/** Describes who has confirmed a person's new account. */
 export function describeConfirmation(admin: Person | undefined, me: Address | undefined): string {
   if (!admin) return t('newAccount.unconfirmed');
   if (admin.address === me) return t('newAccount.confirmedByYou');
@@ -83,7 +83,7 @@ export function line(content: Content, author: string, own: boolean, me?: Addres
   return formatPreview(content) ?? (plainText(content) || (content.files ? describeFiles(content.files) : ''));
 }
 
-/** What stands in place of a deleted message. `admin` is set if it was not its author who deleted it. */
+/** The placeholder text of a deleted message. `admin` is set if an admin has deleted it. */
 export function describeDeleted(admin: Person | undefined, me: Address | undefined): string {
   if (!admin) return t('message.deleted');
   return admin.address === me ? t('message.deletedByYou') : t('message.deletedBy', { name: nameOf(admin) });
@@ -103,7 +103,7 @@ export function describeDelivery(delivery: Delivery): string {
   }
 }
 
-/** Whom to ask when a link does not let the user in. */
+/** The advice on whom to contact when an invite link is no longer valid. */
 export function describeRemedy({ reason, ask }: Extract<Problem, { code: 'link_ended' }>): string {
   if (reason === 'inviter_left' || reason === 'members_only') return t('linkEnd.askAdmin');
   if (reason === 'removed') return t('linkEnd.askToAdd');
@@ -127,7 +127,7 @@ export function describeProblem(problem: Problem): string {
     case 'too_many_for_everyone':
       return t(`problem.${problem.code}`, { limit: problem.limit.toLocaleString(language.value) });
     case 'file_too_large': {
-      // Rounded down, so that a file of the size that is named fits.
+      // Round the limit down, so that a file of the displayed size is accepted.
       const size = bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6)));
       const count = problem.names?.length;
       if (!count) return t('problem.file_too_large', { size });

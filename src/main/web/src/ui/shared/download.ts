@@ -4,6 +4,6 @@ export function download(file: Blob, name: string): void {
   link.href = URL.createObjectURL(file);
   link.download = name;
   link.click();
-  // The download has started by then.
+  // Revoke the object URL after a delay that lets the download start.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -1,4 +1,4 @@
-/** How the page reports the errors that it did not expect. */
+/** The reporting of unexpected errors in the UI. */
 import { pageBase } from '../../base-url';
 import { ErrorLog, type ErrorSummary, summaryOf } from '../../diagnostics';
 import { browserEnvironment } from '../../engine/browser/environment';
@@ -17,7 +17,7 @@ export const pageEnvironment = browserEnvironment(keep);
 /** A `catch` handler that reports the error unless it is expected. */
 export const reportUnexpected = tolerate(pageEnvironment);
 
-/** What to tell the user about an error. An unexpected one is reported too. */
+/** Converts an error to a problem to display, and reports it if it is unexpected. */
 export function problemOf(error: unknown): Problem {
   reportIfUnexpected(pageEnvironment, error);
   if (error instanceof Refusal) return error.problem;
@@ -26,12 +26,13 @@ export function problemOf(error: unknown): Problem {
   return isExpected(error) ? { code: 'refused', detail: String(error) } : { code: 'unexpected' };
 }
 
-/** Takes the errors that nothing has caught, and those of the service worker. */
+/** Installs the handlers for uncaught errors, including those of the service worker. */
 export function watchErrors(): void {
   const take = (event: Event, error: unknown): void => {
     event.preventDefault();
     const problem = problemOf(error);
-    // Most of these come from a user's action. Those of a browser extension have no frame in the page's scripts.
+    // Most uncaught errors come from a user's action, so show them. Those of browser extensions have no frame in the
+    // client's scripts.
     if (isExpected(error) ? !isAbort(error) : summaryOf(error).frames.length > 0) showToast(describeProblem(problem));
   };
   // An event without an error is only a warning of the browser, for example about a ResizeObserver.

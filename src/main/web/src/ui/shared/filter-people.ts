@@ -1,7 +1,7 @@
 import { fold } from '../../fold';
 import type { Person } from '../../model';
 
-/** Folding thousands of names takes too long to repeat it for each typed letter. */
+/** Caches the normalized names, since folding thousands of them on each keystroke is too slow. */
 const foldedNames = new WeakMap<Person, string>();
 
 function foldedName(person: Person): string {

@@ -3,7 +3,7 @@ import { indexIn, wantedBy, WORD } from '../../search-words';
 
 export type Span = readonly [start: number, end: number];
 
-/** A long text could have thousands. */
+/** The maximum number of highlighted matches in one text. */
 const MARKED_WORDS = 100;
 
 /** Where a text has the words that the user searched for. The spans are in order, and do not overlap. */

@@ -7,7 +7,7 @@ import { useParley } from './context';
 import { t } from './texts';
 
 interface Props {
-  /** Gets the person whose link was pasted, or undefined for any other text. */
+  /** Receives the address from a pasted link, or undefined for any other text. */
   onInput: (address: Address | undefined) => void;
   onEnter?: () => void;
   /** A link to a group or a network is opened, instead of being refused. */

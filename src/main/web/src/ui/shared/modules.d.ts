@@ -2,14 +2,14 @@
 
 declare module 'texts:languages' {
   export interface Language {
-    /** Such as `de` or `pt-BR`. */
+    /** The language tag, such as `de` or `pt-BR`. */
     readonly tag: string;
-    /** In the language itself. */
+    /** The language's native name. */
     readonly name: string;
     readonly direction: 'ltr' | 'rtl';
     /** Whether a native speaker has checked the translation. */
     readonly isReviewed: boolean;
-    /** The URL of its texts, relative to the script. English has none. */
+    /** The URL of the translation file, relative to the script. English has none. */
     readonly file?: string;
   }
 

@@ -5,14 +5,14 @@
 import { base64, unbase64, utf8 } from '../../engine/base/bytes';
 import { Refusal, type UnlockedPasskey } from '../../model';
 
-/** Changing a letter changes everybody's keys. */
+/** The PRF input. It must never change, since all keys of passkey accounts derive from it. */
 const WITH_PRF = { prf: { eval: { first: new Uint8Array(utf8('parley/passkey/1')) } } };
 
 /** In the authenticator's data: the index of the flags, and the flag "backup state". */
 const FLAGS = 32;
 const BACKED_UP = 0x10;
 
-/** Ed25519, ES256 and RS256. */
+/** The COSE identifiers of Ed25519, ES256 and RS256. */
 const ALGORITHMS = [-8, -7, -257];
 
 /** Plain HTTP and web views have no passkeys, and an IP address cannot own one. */
@@ -25,12 +25,12 @@ if (canUsePasskeys())
     () => undefined,
   );
 
-/** Whether this device keeps passkeys itself. Otherwise the browser would ask for a phone or a security key. */
+/** Whether this device has a platform authenticator. Otherwise the browser would ask for a phone or a security key. */
 export const keepsPasskeys = (): boolean => isBuiltIn;
 
 let running = new AbortController();
 
-/** A browser takes one request at a time. */
+/** Aborts the running WebAuthn request, since browsers allow only one at a time. */
 function nextRequest(): AbortController {
   running.abort();
   return (running = new AbortController());
@@ -38,7 +38,7 @@ function nextRequest(): AbortController {
 
 const random = (): Uint8Array<ArrayBuffer> => crypto.getRandomValues(new Uint8Array(32));
 
-/** Browsers do not tell a failure from a user who cancels. */
+/** Treats any WebAuthn failure as a cancellation, since browsers do not distinguish the two. */
 const answerTo = (request: Promise<Credential | null>): Promise<PublicKeyCredential | null> =>
   request.then(
     credential => credential as PublicKeyCredential | null,
@@ -47,7 +47,7 @@ const answerTo = (request: Promise<Credential | null>): Promise<PublicKeyCredent
 
 const idOf = ({ rawId }: PublicKeyCredential): string => base64(new Uint8Array(rawId));
 
-/** Undefined if the answer has no secret. */
+/** Extracts the PRF secret from a credential; undefined if it has none. */
 function unlocked(credential: PublicKeyCredential): UnlockedPasskey | undefined {
   const result = credential.getClientExtensionResults().prf?.results?.first;
   // Some password managers answer with an array instead of a buffer.
@@ -75,7 +75,7 @@ export async function createPasskey(name: string, appName: string): Promise<Unlo
   const rpId = location.hostname;
   const publicKey: PublicKeyCredentialCreationOptions = {
     rp: { id: rpId, name: appName },
-    // A passkey with the same user id would be overwritten, and its account lost.
+    // The user id is random, since a passkey with the same id would be overwritten, and its account lost.
     user: { id: random(), name, displayName: name },
     challenge: random(),
     pubKeyCredParams: ALGORITHMS.map(alg => ({ type: 'public-key', alg })),
@@ -92,10 +92,10 @@ export async function createPasskey(name: string, appName: string): Promise<Unlo
     const hasPrf = created.getClientExtensionResults().prf?.enabled !== false;
     const answer = unlocked(created) ? created : hasPrf && (await get(idOf(created)));
     if (answer && unlocked(answer)) return unlocked(answer);
-    // It opens nothing, so the browser should not offer it later.
+    // The new passkey unlocks no account, so the browser should not offer it later.
     await (PublicKeyCredential as Signals).signalUnknownCredential?.({ rpId, credentialId: created.id });
   } catch {
-    // Password managers replace these objects with their own, which may lack parts.
+    // Password managers replace the WebAuthn objects with their own, which may be incomplete.
   }
   return undefined;
 }

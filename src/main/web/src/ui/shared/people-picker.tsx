@@ -41,7 +41,7 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
   const shown = matchesEnd
     ? firstMatches
     : [...matches, ...colleagues.people.filter(({ address }) => !members.has(address))];
-  /** A chosen colleague keeps the name when the search moves on. */
+  /** Remembers search results, so that a selected person keeps their name when the query changes. */
   const seen = useRef(new Map<Address, Person>()).current;
   for (const person of colleagues.people) seen.set(person.address, person);
   const [showsLinkField, setShowsLinkField] = useState(!inNetwork && byAddress.size === 0);

@@ -30,7 +30,7 @@ export const rowOf = (one: Recipient): RowText => ({
 /** The chats and people that the user can write to, below a search field. */
 export function Recipients({ row }: { row: (one: Recipient) => JSX.Element }): JSX.Element {
   const { conversations, archived, contacts } = useParley();
-  // A message that arrives must not move the rows under the user's finger. But a page that starts has no chats yet.
+  // Freeze the order once the chats have loaded, so that a new message does not move rows under the user's finger.
   const count = conversations.value.length + archived.value.length;
   const chats = useMemo(() => [...conversations.peek(), ...archived.peek()], [count > 0]);
   const peers = useMemo(() => new Set(chats.map(({ peer }) => peer?.address)), [chats]);

@@ -19,7 +19,7 @@ export type Route =
   | { readonly at: 'operator'; readonly purge?: MessageId }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string }
-  /** The link with which the user's page at another server has opened this one. */
+  /** The destination of an account move, opened by the user's client at another server. */
   | { readonly at: 'arriving'; readonly link: string };
 
 export type ListView = 'requests' | 'archived' | 'search';
@@ -44,7 +44,7 @@ const isHistoryEntry = (state: unknown): state is HistoryEntry =>
 const stored = (): HistoryEntry => (isHistoryEntry(history.state) ? history.state : LIST);
 
 let here = stored();
-// From now on only an entry for a link that was just opened has no state.
+// Give the initial entry a state, so that only entries of newly opened links have none.
 history.replaceState(here, '');
 
 export const route = signal<Route>(here.route);
@@ -89,7 +89,7 @@ addEventListener('popstate', () => {
   here = stored();
   const staysInRoute = from.extra > 0 && isHistoryEntry(history.state) && here.depth === from.depth - 1;
   if (!staysInRoute) {
-    // The entry may still have a link that was used since.
+    // Rewrite the entry's URL, which may still contain an invite link that was used since.
     if (isHistoryEntry(history.state)) store(here, 'replaceState');
     return show(here.route);
   }

@@ -24,17 +24,17 @@ export const language = signal('en');
 
 const withoutRegion = (tag: string): string => tag.split('-')[0]!.toLowerCase();
 
-/** For dates and numbers: the user's country may write them in its own way. */
+/** The locale for dates and numbers, which includes the user's region. */
 export const locale = computed(
   () => navigator.languages.find(tag => withoutRegion(tag) === withoutRegion(language.value)) ?? language.value,
 );
 
-/** Cached for each language, since creating them costs much more than using them. */
+/** The `Intl` formatters, cached per language because they are expensive to create. */
 const numbers = computed(() => new Intl.NumberFormat(locale.value));
 const plurals = computed(() => new Intl.PluralRules(language.value));
 const englishPlurals = new Intl.PluralRules('en');
 
-/** The first of the wanted languages that there is: for that region, else for none, else for another one. */
+/** Picks the first available preferred language: an exact match, else the base language, else another region. */
 export function preferred(wanted: readonly string[]): Language {
   const found = wanted.flatMap(
     one =>
@@ -52,7 +52,7 @@ async function fetchTexts(url: URL): Promise<Texts> {
   return response.json().catch(missing);
 }
 
-/** The language that was asked for last. Its file may arrive before that of an earlier one. */
+/** The most recently requested language, which guards against out-of-order downloads. */
 let latest: Language = languages[0];
 
 /** @param base the node's base URL */

@@ -13,7 +13,7 @@ export const DELIVERY_ICONS: Record<Delivery['state'], IconName> = {
   lost: 'alert',
 };
 
-/** How far the user's own message has come: a clock, one tick or two ticks. It has the colour of the text around it. */
+/** The delivery icon of the user's message: a clock, one tick or two ticks, in the surrounding text colour. */
 export function Ticks({ delivery }: { delivery: Delivery }): JSX.Element {
   return <Icon name={DELIVERY_ICONS[delivery.state]} label={describeDelivery(delivery)} inline />;
 }

@@ -16,7 +16,7 @@ const STYLES = {
 
 type Style = keyof typeof STYLES;
 
-/** Cached for each language, since creating them costs much more than using them. */
+/** The date formatters, cached per language because they are expensive to create. */
 const formats = computed(() => {
   const made: Partial<Record<Style, Intl.DateTimeFormat>> = {};
   const language = locale.value;
@@ -33,7 +33,7 @@ const updateToday = (): void => void (today.value = midnight(Date.now()));
 // The service worker has no document, and shows no dates.
 if (globalThis.document) {
   setInterval(updateToday, 60_000);
-  // Timers rest while a phone sleeps.
+  // Timers are suspended while a phone sleeps, so also update when the tab becomes visible.
   document.addEventListener('visibilitychange', updateToday);
 }
 
@@ -46,7 +46,7 @@ export const clock = (time: number): string => format(time, 'clock');
 
 export const date = (time: number): string => format(time, isThisYear(time) ? 'longDay' : 'longDate');
 
-/** For a list: 14:02, Tue, 3 May. */
+/** Formats a time compactly for lists: 14:02, Tue, 3 May. */
 export function brief(time: number): string {
   const days = daysAgo(time);
   if (days <= 0) return clock(time);

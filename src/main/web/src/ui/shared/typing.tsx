@@ -9,7 +9,7 @@ function describe(people: readonly Person[]): string {
   return other ? t('typing.two', { name, other }) : t('typing.one', { name });
 }
 
-/** It is no live region: a screen reader finds it, but is not interrupted by it. */
+/** The typing indicator. It is not a live region, so that it does not interrupt screen readers. */
 export function Typing({ people, short }: { people: readonly Person[]; short?: boolean }): JSX.Element {
   return (
     <>
@@ -23,7 +23,7 @@ export function Typing({ people, short }: { people: readonly Person[]; short?: b
   );
 }
 
-/** The last line of a chat. It always has its height, so that the messages do not jump. */
+/** The typing indicator below the messages. Its height is reserved, so that the messages do not jump. */
 export function TypingLine({ chat }: { chat: Chat }): JSX.Element {
   const people = chat.typing.value;
   return <p class="typing-line quiet">{people.length > 0 && <Typing people={people} />}</p>;

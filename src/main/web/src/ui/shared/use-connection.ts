@@ -2,10 +2,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { isNodeRemoved, isOutside } from '../network/membership';
 import { useParley } from './context';
 
-/** A shorter break of the connection is not worth telling. */
+/** Connection losses shorter than this are not shown. */
 const GRACE_MS = 3_000;
 
-/** What the user should know about the connection; undefined while all is well, and if a problem explains it. */
+/** The connection state to warn about; undefined if it is healthy, or a displayed problem explains it. */
 export function useConnectionTrouble(): 'offline' | 'updating' | undefined {
   const parley = useParley();
   const { state, catchingUp } = parley.connection.value;

@@ -9,7 +9,7 @@ export interface Loaded<T> {
   readonly reload: () => void;
 }
 
-/** Loads something, and again when one of `inputs` changes. An answer that comes too late is dropped. */
+/** Loads data, and reloads it when one of `inputs` changes. Stale responses are discarded. */
 export function useLoad<T>(load: () => Promise<T>, inputs: readonly unknown[]): Loaded<T> {
   const [state, setState] = useState<Omit<Loaded<T>, 'reload'>>({ problem: null });
   const [attempt, setAttempt] = useState(0);

@@ -12,13 +12,13 @@ export const MENTION_LIST = 'mention-list';
 export const optionId = (index: number): string => `${MENTION_LIST}-${index}`;
 
 const MAX_OPTIONS = 5;
-/** An `@` inside a word belongs to an e-mail address. */
+/** The characters that may precede a mention. An `@` inside a word belongs to an e-mail address. */
 const BEFORE_AT = /[\s([{"“„«*_~]/;
 /** The list closes when more than this was typed after the `@`. */
 const TYPED_LENGTH = 64;
 
 export interface Completion {
-  /** What an option replaces: the `@` and the letters after it. */
+  /** The text range that a chosen option replaces: the `@` and the letters after it. */
   readonly start: number;
   readonly end: number;
   /** The option without a person is `@all`. */
@@ -39,7 +39,9 @@ function startOfMention({ text, mentions }: Written, caret: number): number {
   return canStart ? start : -1;
 }
 
-/** The words of a mention are sent, so they never have the user's nickname for the person. */
+/**
+ * The name to insert for a mention. It is sent to others, so it is never the user's private nickname for the person.
+ */
 const publicNameOf = (person: Person): string =>
   nameOf(person.profileName === undefined ? person : { address: person.address, name: person.profileName });
 
@@ -61,7 +63,7 @@ export function completionAt(
     if (people.length + all.length === MAX_OPTIONS) break;
     if (` ${fold(person.name)}`.includes(` ${typed}`)) people.push({ text: `@${publicNameOf(person)}`, person });
   }
-  // Enter must not notify everybody by accident.
+  // List `@all` last unless it was typed in full, so that Enter does not notify everybody by accident.
   const options = `@${typed}` === ALL ? [...all, ...people] : [...people, ...all];
   return options.length > 0 ? { start, end, options } : undefined;
 }

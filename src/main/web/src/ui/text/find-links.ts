@@ -1,7 +1,7 @@
 /** Finds web addresses, mail addresses and phone numbers in a text, in linear time. */
 
 export interface Link {
-  /** Where it stands in the text. */
+  /** The link's range in the text. */
   readonly start: number;
   readonly end: number;
   readonly href: string;
@@ -11,19 +11,24 @@ export interface Link {
 
 type Target = Pick<Link, 'href' | 'label'>;
 
-/** Not in the middle of a word, a path or an address. */
+/** Asserts that a match does not start inside a word, a path or an address. */
 const AT_START = /(?<![\p{L}\p{M}\p{N}_.+%@/-])/u.source;
-/** After a space, with at most brackets and quotes between. The end of an address would be that of somebody else. */
+/**
+ * An e-mail address must follow whitespace, apart from brackets and quotes. A mere suffix would be somebody else's
+ * address.
+ */
 const MAIL_START = /(?<=(?:^|\p{White_Space})[\p{Ps}\p{Pi}\p{Pf}<"'¿¡]{0,3})/u.source;
-/** Ends at spaces, quotes and characters that change the direction of text. */
+/** The rest of a URL, which ends at whitespace, quotes and bidi control characters. */
 const WEB_REST = /[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/u.source;
-/** Only ASCII, so that no letter can pass for another. With a colon and a path, it is an address for Git or SSH. */
+/**
+ * An e-mail address, in ASCII only to exclude homoglyphs. With a colon and a path, it is a Git or SSH address instead.
+ */
 const MAIL = /\w[\w.+'-]{0,63}@(?:[a-z\d-]{1,63}\.){1,8}[a-z]{2,24}(?![\p{L}\p{N}@-]|[.:][\p{L}\p{N}])/u.source;
-/** It is matched only to skip it, since its end can look like a phone number. */
+/** IBANs are matched only to skip them, since their end can look like a phone number. */
 const IBAN = /\b[a-z]{2}\d\d(?: [a-z\d]{4}){2,7}(?: \d{1,3})?/u.source;
-/** As it is written in France. */
+/** A French phone number, with dots between pairs of digits. */
 const DOTTED = /0[1-9](?:\.\d\d){4}/u.source;
-/** A slash with spaces after a whole number begins the next one. */
+/** A spaced slash after a complete phone number separates it from the next one. */
 const LIST_SLASH = /(?<=(?:\d[ -]?){9}) \/ /u.source;
 /** All digits in a row, so that no part of a longer number is taken for a phone number. */
 const DIGITS = String.raw`\+?(?:\d|\(\+?\d{1,5}\))(?:(?!${LIST_SLASH})(?: ?[/\u2011-] ?|[ \u00a0\u202f])?(?:\d|\(\d{1,5}\)))*`;
@@ -33,14 +38,14 @@ const CANDIDATE = new RegExp(
 );
 
 const AFTER_LINK = '.,:;!?]}…';
-/** With a country code, or with the 0 of an area code. Other numbers are more often something else. */
+/** A phone number must start with a country code or the 0 of an area code. Other numbers are usually something else. */
 const PHONE = /^(?:(?:\+|00)[1-9]\d{7,14}|0[1-9]\d{7,10})$/;
 const NORTH_AMERICAN_PHONE = /^(?:\([2-9]\d\d\) ?|[2-9]\d\d-)\d{3}-\d{4}$/;
 const DATE = /^\d\d[/-](?:\d\d?[/-]\d|20\d\d\b)/;
-/** What makes a number part of a code, a time or an amount. */
+/** The contexts that make a number part of a code, a time or an amount, rather than a phone number. */
 const BEFORE_OTHER_NUMBER = /(?:[a-z_#=/-]|\d[.,:]|\p{Sc} ?)$/iu;
 const AFTER_OTHER_NUMBER = /^(?:[a-z_]|[.,:]\d|\s?(?:[\p{Sc}%]|(?:euro?|usd|chf|gbp)\b))/iu;
-/** How many characters around a number these two look at. */
+/** How many characters around a number the context patterns examine. */
 const CONTEXT = 6;
 
 export function findLinks(text: string): Link[] {

@@ -1,12 +1,14 @@
-/** The author of a message must not be able to make a row so high that it blocks the page. */
+/** Collapses long messages, so that an author cannot make a row tall enough to block the UI. */
 import type { Block, Run } from '../../engine/protocol/conversation/markdown';
 
-/** So much of a long text is shown at first. */
+/** How much of a long text is shown before "Read more". */
 const FIRST_LINES = 20;
 const FIRST_CHARACTERS = 1_000;
-/** A text is long if it is this many times as long, so that "Read more" never hides just a few words. */
+/**
+ * A text is collapsed only if it exceeds the limits by this factor, so that "Read more" never hides just a few words.
+ */
 const LONG = 1.5;
-/** Further line breaks are shown as spaces. */
+/** The maximum number of lines. Further line breaks are shown as spaces. */
 const MAX_LINES = 1_000;
 
 const LINE_BREAK = /\r\n|[\n\v\f\r\u0085\u2028\u2029]/;
@@ -19,7 +21,7 @@ export function tidy(text: string): string {
   );
 }
 
-/** The same for blocks. Code keeps its blank lines. */
+/** Normalizes the line breaks of Markdown blocks, as `tidy` does. Code keeps its blank lines. */
 export function tidyBlocks<M>(blocks: readonly Block<M>[]): Block<M>[] {
   let lines = 0;
   const tidyRun = (run: Run<M>, isCode: boolean): Run<M> => {

@@ -5,9 +5,9 @@ import type { Span } from '../shared/find-words';
 import { findLinks } from './find-links';
 import { withMarks } from './marked';
 
-/** Embeddings, overrides and isolates. One of them before a link would reorder the link's label. */
+/** The bidi embeddings, overrides and isolates, which could reorder a link's label. */
 const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
-/** A link that ends this close to a cut may go on after it, as in "ada@example.co." and "uk". */
+/** A link that ends this close to a truncation may be incomplete, as "ada@example.co." is without "uk". */
 const NEAR_CUT = 3;
 
 /** An invite link opens in this page, where the user's account is. */
@@ -25,7 +25,7 @@ function InviteLink({ href, children }: { href: string; children: ComponentChild
 
 interface Props {
   text: string;
-  /** The text goes on, so a link at its end may be incomplete. */
+  /** Whether the text is truncated, so that a link at its end may be incomplete. */
   isCut?: boolean;
   marked: readonly Span[];
 }

@@ -9,7 +9,7 @@ import { t } from '../shared/texts';
 export function MentionJump({ chat, log }: { chat: Chat; log: RefObject<HTMLElement | null> }): JSX.Element | null {
   if (!useComputed(() => chat.conversation.value.mentioned).value) return null;
   const jump = async (): Promise<void> => {
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     log.current!.focus();
     messageToFocus.value = (await chat.showMention()) ?? '';
   };

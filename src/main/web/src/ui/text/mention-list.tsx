@@ -1,4 +1,4 @@
-/** What the composer shows of mentions. */
+/** The composer's autocomplete list and highlights for mentions. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { PersonFlag } from '../components/flag';
@@ -9,7 +9,7 @@ import { MENTION_LIST, optionId } from './completion';
 import type { Writing } from './use-writing';
 import type { Written } from './written';
 
-/** The focus stays in the field, so that the user can type on and a phone keeps its keyboard. */
+/** The autocomplete list for mentions. The focus stays in the field, so that a phone keeps its keyboard open. */
 export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
   useLayoutEffect(() => void document.getElementById(optionId(active))?.scrollIntoView({ block: 'nearest' }), [active]);
   if (!completion) return null;

@@ -3,7 +3,7 @@ import type { Mention } from '../../model';
 import { openPerson } from '../chat/open-person';
 import { useParley } from '../shared/context';
 
-/** A mention in a message of the open chat. That of another person opens them. */
+/** A mention in a message of the open chat. Tapping that of another person opens their details. */
 export function MentionOf({ mention, children }: { mention: Mention; children: ComponentChildren }): JSX.Element {
   const parley = useParley();
   const { person, me } = mention;

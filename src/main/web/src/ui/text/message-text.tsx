@@ -31,16 +31,16 @@ export function messageText(content: MarkedText<Mention>, searched: string | und
 }
 
 function LongText({ show, length }: { show: Show; length: number }): JSX.Element {
-  /** Where the row was when the user asked for more. */
+  /** The row's position when the user pressed "Read more". */
   const [opened, setOpened] = useState<{ row: HTMLElement; top: number }>();
   useLayoutEffect(() => {
-    // The log grows upwards, which would leave the user at the end of the text.
+    // Restore the scroll position: the log grows upwards, which would leave the user at the end of the text.
     if (opened) opened.row.closest('.log')!.scrollTop += opened.row.getBoundingClientRect().top - opened.top;
   }, [opened]);
   if (opened) return show(Infinity);
   const open = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     const row = currentTarget.closest('li')!;
-    // The button is about to disappear.
+    // Move the focus away from the button, which is about to be removed.
     row.focus({ preventScroll: true });
     setOpened({ row, top: row.getBoundingClientRect().top });
   };

@@ -4,7 +4,7 @@ import { nameOf } from '../shared/person';
 
 export const ALL = '@all';
 
-/** What is shown for a mention. It is never the author's text, which could name somebody else. */
+/** The label of a mention. It is never the author's text, which could name somebody else. */
 export const labelOf = ({ person }: Mention): string => (person ? `@${nameOf(person)}` : ALL);
 
 /** A message without its markers, for previews, quotes and notifications. */

@@ -11,7 +11,7 @@ const MARKERS: Record<string, string> = { b: '**', i: '_', e: '`' };
 
 export interface Writing {
   readonly written: Written;
-  /** Also has the changes since the last rendering. */
+  /** Returns the current text, including changes since the last render. */
   latest(): Written;
   write(next: Written): void;
   /** The people who fit the name that is being typed. */
@@ -21,7 +21,7 @@ export interface Writing {
   choose(index: number): void;
   /** Returns whether the key belongs to mentions or formatting, and so must do nothing else. */
   handleKey(event: KeyboardEvent): boolean;
-  /** They belong on the field. */
+  /** The attributes to spread onto the text field. */
   readonly attributes: object;
 }
 

@@ -1,10 +1,10 @@
-/** A text that the user is writing, and how its mentions follow the changes. */
+/** The composer's text, and the tracking of its mentions' positions across edits. */
 import { isUsedIn, type MarkedText } from '../../engine/protocol/conversation/markdown';
 import type { Draft, DraftMention, Mention } from '../../model';
 
 export interface Written {
   readonly text: string;
-  /** In the order of the text. */
+  /** The mentions, in text order. */
   readonly mentions: readonly DraftMention[];
 }
 
@@ -57,7 +57,8 @@ export function retyped(old: Written, text: string, caret: number): Written {
     if (end <= head) mentions.push(mention);
     else if (start >= old.text.length - tail) mentions.push(moved(mention, growth));
     else {
-      // Undo, formatting and keyboards of phones replace more than they change.
+      // Search for the mention in the replaced range, since undo, formatting and phone keyboards replace more than they
+      // change.
       const from = Math.max(Math.min(start, head), mentions.at(-1)?.end ?? 0);
       const found = text.slice(0, last).indexOf(old.text.slice(start, end), from);
       if (found >= 0 && found < text.length - tail) mentions.push(moved(mention, found - start));

@@ -5,13 +5,13 @@ import { t } from '../shared/texts';
 import { Step } from './frame';
 import { JoinForm } from './from-device';
 
-/** Takes the account from the user's page at another server. Any site can open this screen, so it waits for a tap. */
+/** Receives an account that moves here from another server. Any site can open this screen, so it waits for a tap. */
 export function Arrive({ link }: { link: string }): JSX.Element {
   const { account } = useParley();
   const leave = (): void => replace({ at: 'list' });
   const join = async (show: (digits: string) => void, signal: AbortSignal): Promise<void> => {
     const report = (digits: string): void => {
-      // They are no secret from whoever has the code.
+      // Any opener may receive the verification digits, which are no secret from whoever has the device code.
       window.opener?.postMessage({ digits }, '*');
       show(digits);
     };

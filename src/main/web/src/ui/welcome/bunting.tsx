@@ -13,7 +13,7 @@ const FLAGS = [
   [1, RED, WHITE],
 ] as const;
 
-/** In pixels. One arc of the string is a parabola, and a little wider than a phone. */
+/** The bunting's geometry in pixels. Each arc is a parabola, a little wider than a phone. */
 const STEP = 45;
 const WIDTH = STEP * (FLAGS.length + 0.5);
 const SAG = 42;

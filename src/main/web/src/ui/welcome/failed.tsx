@@ -7,13 +7,13 @@ import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 import { Step, WelcomeFrame } from './frame';
 
-/** The route survives a reload, and its screen might fail again. */
+/** Reloads at the chat list, since the current route would survive the reload and might crash again. */
 function reloadAtList(): void {
   replace({ at: 'list' });
   location.reload();
 }
 
-/** Replaces a page that could not start, or could not be drawn. It works without an engine. */
+/** The error screen for a failed startup or render. It works without an engine. */
 export function Failed({ isOutdated = false }: { readonly isOutdated?: boolean }): JSX.Element {
   const parley = useContext(ParleyContext);
   return (

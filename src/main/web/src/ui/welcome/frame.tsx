@@ -7,7 +7,7 @@ import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Bunting } from './bunting';
 
-/** What surrounds every screen that is shown while no account is open. It holds one `Step`. */
+/** The frame of all screens before sign-in. It holds one `Step`. */
 export function WelcomeFrame({ children }: { children: ComponentChildren }): JSX.Element {
   return (
     <main class="welcome">
@@ -25,14 +25,13 @@ export function WelcomeFrame({ children }: { children: ComponentChildren }): JSX
 
 interface Props {
   icon?: IconName;
-  /** A flag of 80 pixels, in place of the icon. */
+  /** An avatar of 80 pixels to show instead of the icon. */
   picture?: ComponentChildren;
   /** A line above the title. */
   lead?: ComponentChildren;
   title: ComponentChildren;
   text?: ComponentChildren;
   onBack?: () => void;
-  /** What stands at the bottom of the screen. */
   footer?: ComponentChildren;
   children?: ComponentChildren;
 }
@@ -60,7 +59,9 @@ export function Step({ icon, picture, lead, title, text, onBack, footer, childre
   );
 }
 
-/** Over plain HTTP, others could change the page, so it promises nothing. */
+/**
+ * The note about end-to-end encryption. It is omitted over plain HTTP, where an attacker could tamper with the client.
+ */
 export function Encrypted(): JSX.Element | null {
   if (useParley().connection.value.origin === 'exposed') return null;
   return (

@@ -29,7 +29,10 @@ export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
   );
 }
 
-/** The words may still be right: their owner was removed, or comes from another network. */
+/**
+ * Shown if the node has no account for the recovery words. They may still be right, for a removed user or another
+ * network.
+ */
 function NoAccount({ words, onClose }: { words: string; onClose: () => void }): JSX.Element {
   const { account } = useParley();
   const { problem, run } = useAction();

@@ -20,7 +20,7 @@ export function NewAddress({ url, onSignIn }: { url: string; onSignIn: () => voi
   const at = route.value;
   const fragment = link ? `#join=${link.code}` : at.at === 'invited' ? `#${at.by}` : '';
   const names = serverNames({ home: pageBase().href, url });
-  // An app on an iPhone's Home Screen would open the other page inside itself.
+  // Redirect, except in an iPhone Home Screen app, which would open the new URL in an embedded browser.
   useEffect(() => void (fragment && !isHomeScreenApp() && location.replace(url + fragment)), [fragment]);
   return (
     <Step

@@ -1,4 +1,4 @@
-/** What somebody enters for a new account: a name, and perhaps a photo. */
+/** The form fields for a new account: a name and an optional photo. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { UnlockedPasskey } from '../../model';
@@ -52,7 +52,7 @@ export function useNewcomer(): Newcomer {
   };
 }
 
-/** Somebody who has an account here is offered its passkey, and signs in with it. */
+/** The name field. Its autofill also offers existing passkeys, for signing in. */
 function NameField(props: { value: string; onInput: (name: string) => void }): JSX.Element {
   const { account } = useParley();
   useEffect(() => {
@@ -71,13 +71,13 @@ function NameField(props: { value: string; onInput: (name: string) => void }): J
       autocomplete="username webauthn"
       enterkeyhint="go"
       value={props.value}
-      // A name of spaces alone would count as filled in.
+      // Trim leading spaces, or a blank name would count as filled in.
       onInput={name => props.onInput(name.trimStart())}
     />
   );
 }
 
-/** It takes the middle of the photo. The settings can crop it otherwise. */
+/** The photo picker for a new account. It crops to the centre, which the user can change in the settings. */
 function PhotoField({ photo, onChange }: { photo?: Blob; onChange: (photo: Blob) => void }): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const take = async (file: File): Promise<void> => {

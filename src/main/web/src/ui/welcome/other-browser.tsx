@@ -12,13 +12,13 @@ import { Step } from './frame';
 
 const staysHere = signal(false);
 
-/** It is reactive. */
+/** Whether a newcomer should first leave an in-app browser, or install the app on an iPhone. Reactive. */
 export const needsOtherBrowser = (): boolean => !staysHere.value && (isInOtherApp() || needsHomeScreen());
 
 interface Props {
-  /** The invite link, for the user to take along. */
+  /** The invite link to open in the other browser. */
   link?: string;
-  /** Where it leads. */
+  /** The heading that describes the link's destination. */
   heading?: ComponentProps<typeof Step>;
 }
 

@@ -30,7 +30,7 @@ interface Props {
   onBack: () => void;
 }
 
-/** The ways into an existing account. The steps are layers and not routes, so that Back never leads here later. */
+/** The sign-in methods. The steps are overlays rather than routes, so that Back never leads here later. */
 export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [method, setMethod] = useState<Method>();

@@ -37,7 +37,7 @@ export function Welcome(): JSX.Element {
   const { problem, run } = useAction();
   const askForPasskey = (): void =>
     void run(() => requestPasskey().then(passkey => passkey && parley.account.startWithPasskey(passkey)));
-  // The other ways are shown behind the browser's dialog, for those who close it.
+  // Shows the other sign-in methods behind the passkey dialog, for users who dismiss it.
   const signIn = (): void => {
     if (keepsPasskeys()) askForPasskey();
     setSigningIn(true);

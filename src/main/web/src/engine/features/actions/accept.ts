@@ -21,8 +21,8 @@ export async function acceptDialog({ session, chats }: AcceptParts, address: Add
 }
 
 /**
- * Sends a read position, so that the conversation is accepted on all devices.
- * @param position without it, the user has read all
+ * Sends a read position, so that the chat is accepted on all devices.
+ * @param position defaults to the end of the chat
  */
 export async function acceptChat({ session, chats }: AcceptParts, id: ChatId, position?: string): Promise<void> {
   await markAccepted(session, id);

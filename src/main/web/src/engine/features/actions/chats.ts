@@ -11,7 +11,7 @@ interface ChatParts extends ExportParts {
   readonly deletions: Deletions;
 }
 
-/** The user's actions on the list of conversations. The map takes them to the other devices. */
+/** The user's actions on the chat list. The shared device map replicates them to the user's other devices. */
 export class ChatActions implements Model {
   /** Keeps the order of pins that are made in the same millisecond. */
   private lastPin: Time = 0;
@@ -45,12 +45,12 @@ export class ChatActions implements Model {
     this.change(id, old => ({
       // JSON has no Infinity.
       muted: until === Infinity || until,
-      // Else a new device would put a chat back that a message has taken out of the archive.
+      // Otherwise a new device would archive a chat again that a message has unarchived.
       ...(!old.archived && { archivedUpTo: undefined }),
     }));
   }
 
-  /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
+  /** Marks a chat as read without accepting it, so an unopened request gets no read receipt. */
   markRead(id: ChatId): void {
     const { session, chats, messages, successors } = activeUser(this.parts());
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);

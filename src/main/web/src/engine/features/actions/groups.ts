@@ -209,7 +209,7 @@ export class GroupActions implements Model {
       history: state.history ? historyTerm(true) : undefined,
     };
     const next = await this.found(state.create.kind, state.title, members, terms, state.description);
-    // The readers of a channel cannot post. The others find the new one in their lists.
+    // Non-admins cannot post a notice in the old channel. Its members find the new one in their chat lists.
     if (state.create.kind === 'channel' && !state.admins.includes(session.self)) return next;
     const text = `This group goes on as ${next}`;
     const moved = newOutgoing(session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });

@@ -32,7 +32,7 @@ import { requireAccount } from '../keys/recover';
 
 import { entropyOf, entropyOfPasskey, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
 
-/** Far more than a key file has. A video that was picked by mistake is not read whole. */
+/** A generous size limit for a key file, so that a video picked by mistake is not read into memory. */
 const MAX_KEY_FILE_BYTES = 64 * 1024;
 
 const ignore = (_share: number): void => undefined;
@@ -103,7 +103,7 @@ export class KeyActions {
     const { address, secret } = this.stored;
     const areFirst = addressOf(await signingKey(entropy)) === address;
     if (!areFirst && hex(secretOf(entropy)) !== secret) throw new Refusal({ code: 'wrong_words' });
-    // A join that was interrupted has left them here too.
+    // An interrupted join may also have stored the recovery words.
     await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
     await activeUser(this.device.user.peek()).identity.change(old => ({
       ...old,
@@ -121,7 +121,7 @@ export class KeyActions {
     await beginAccount(this.device, { key, secret: secretOf(entropy) });
   }
 
-  /** Imports the secret that another device uses now. */
+  /** Imports the current encryption secret from recovery words, after another device has replaced it. */
   async useWords(words: string): Promise<void> {
     this.requireSafePage();
     const user = activeUser(this.device.user.peek());
@@ -133,8 +133,8 @@ export class KeyActions {
   }
 
   /**
-   * Replaces the announced key with a new one; if none is announced, announces this device's key. The messages and chat
-   * keys on this device stay.
+   * Replaces the published encryption key with a new one, or publishes this device's key if there is none. Local
+   * messages and chat keys are kept.
    */
   async resetEncryptionKey(): Promise<void> {
     const { people, session, identity: own } = activeUser(this.device.user.peek());
@@ -144,7 +144,7 @@ export class KeyActions {
     const keepsSecret = keyOf(identity) ? !served && isSecretOf(secret, keyOf(identity)) : secret !== undefined;
     if (keepsSecret) return own.publish(identity);
     const entropy = newEntropy(session.env.random);
-    // It is stored first: the node may announce it even if its answer is lost.
+    // Store the new secret first: the node may publish its public key even if the response is lost.
     const fresh = { secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) };
     const stored = await own.change(old => ({ ...old, next: old.next ?? fresh }));
     await own.publish(identity, stored!.next!.secret);
@@ -180,18 +180,19 @@ export class KeyActions {
     const { store } = this.device;
     const address = addressOf(unhex(key));
     const backup = readBackup(answer, this.device.base);
-    // One transaction, so that a device never has the account without waiting for the history.
+    // The account and the pending history transfer are stored atomically.
     const merged = await store.db.write(async write => {
       const merge = new Merge(store, write, address);
       await merge.change('transfer', hex(this.device.env.random(16)), () =>
         newTransfer('new', history, this.device.env.now()),
       );
-      // A lower limit would delete files as they arrive.
+      // Adopt the old device's file budget, since a lower one would evict files as they arrive.
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
       const fresh = { address, key, secret, madeHere: false, identityTs: 0, ...backup };
       const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
       if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
-      // The other page would delete a secret that this one lacks, or it is a thief's from before a key reset.
+      // If the secrets differ, the old client would delete one that is missing here, or it belongs to a thief from
+      // before a key reset.
       if (kept.secret !== secret) throw new Refusal({ code: 'other_secret' });
       return merge;
     });

@@ -37,7 +37,7 @@ import { changesOf, discard } from '../../sync/outbox';
 import { MAX_BULK_REQUESTS } from '../files/connections';
 import type { GroupParts } from './groups';
 
-/** A message on this device, or else in the outbox. */
+/** A stored message, or an unsent one in the outbox. */
 export type Target = Message | Outgoing;
 
 const isStored = (target: Target): target is Message => 'author' in target;
@@ -48,7 +48,7 @@ const editsOf = ({ author, changes = [], replacedEdits = [] }: Message): Message
   ...replacedEdits,
 ];
 
-/** For how many of those who have reacted the names are fetched. */
+/** The maximum number of reacting users whose names are fetched. */
 const NAMED = 100;
 
 export interface MessageParts extends GroupParts {
@@ -111,7 +111,7 @@ export class MessageActions {
     await this.enqueue({ type: EDIT, target: target.id, text: draft.text, ...markupOf(draft) });
   }
 
-  /** A message that no node can have is only taken out of the outbox. */
+  /** Deletes messages. One that cannot have reached a node is only removed from the outbox. */
   async delete(targets: readonly Target[]): Promise<void> {
     const { session } = this.parts;
     const send = (ids: readonly MessageId[]) => this.enqueue({ type: DELETE, targets: ids });
@@ -130,21 +130,27 @@ export class MessageActions {
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
   }
 
-  /** They are sent before the delete, which then names the ids that they got. */
+  /**
+   * Returns the edits of a message that are still in the outbox. They are sent first, and the delete then references
+   * their final ids.
+   */
   private unsentEdits(target: MessageId): string[] {
     return changesOf(this.parts.session, target).filter(
       id => this.tables.outgoing.at(id).peek()!.content.type === EDIT,
     );
   }
 
-  /** The copy has no quote, mentions, responses or unknown items. It gets each chat's timer, and new keys for its files. */
+  /**
+   * Forwards a message without its quote, mentions, responses and unknown items. Each copy gets its chat's timer, and
+   * new file keys.
+   */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
     const { files, conversationOf } = this.parts;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
     const { markdown } = content;
     const extensions = knownExtensions(content);
-    // The words under a mention were never shown to the user.
+    // Replace mentions with names, since the user has never seen the raw text behind a mention.
     const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];

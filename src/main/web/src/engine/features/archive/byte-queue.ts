@@ -1,4 +1,4 @@
-/** Bytes that are added and taken in portions of different sizes. */
+/** A FIFO byte buffer that is written and read in chunks of any size. */
 export class ByteQueue {
   private readonly portions: Uint8Array[] = [];
   length = 0;

@@ -1,4 +1,4 @@
-/** One chat as JSON or as a web page, for people and programs. */
+/** Exports one chat as JSON or HTML. */
 import type { Address, ChatId, ExportWords } from '../../../model';
 import { TEXT, type Text } from '../../protocol/content';
 import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversation/markdown';
@@ -38,10 +38,10 @@ export interface ExportParts {
   readonly successors: Successors;
 }
 
-/** The texts of a chat in pages, oldest first, without those that disappear. */
+/** Yields a chat's text messages in pages, oldest first, skipping disappearing messages. */
 async function* pagesOf(parts: ExportParts, id: ChatId): AsyncGenerator<Line[]> {
   const timeOf = (one: ChatId): number => parts.session.store.tables.chat.at(one).peek()!.time;
-  // The dialogs with earlier keys are shown as a part of this one.
+  // Include the dialogs with replaced keys, which the UI shows as part of this one.
   const earlier = [...parts.successors.earlier(id).peek()].sort((a, b) => timeOf(a) - timeOf(b));
   for (const one of [...earlier, id]) yield* storedPagesOf(parts, one);
 }

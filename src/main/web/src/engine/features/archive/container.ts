@@ -1,4 +1,7 @@
-/** The encryption of an archive: a header, and then chunks that can be neither reordered nor cut off unnoticed. */
+/**
+ * The encrypted container of an archive: a header, then authenticated chunks whose reordering or truncation is
+ * detected.
+ */
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { Refusal } from '../../../model';
@@ -14,7 +17,7 @@ const HEADER_BYTES = 71;
 const CHECKSUM_BYTES = 4;
 const CHUNK_BYTES = 65_536;
 const SEALED_BYTES = CHUNK_BYTES + 16;
-/** So many chunks are read at once, or handed to the browser, which moves large Blobs to the disk. */
+/** The batch size for reading chunks and for wrapping them in Blobs, which the browser can move to disk. */
 const CHUNKS_AT_ONCE = 16;
 
 /** The parameters of scrypt: the logarithm of N, r and p. */
@@ -77,8 +80,8 @@ export async function unlock(file: Blob, passphrase: string): Promise<Uint8Array
 }
 
 /**
- * The content of an archive. Throws {@link Malformed} at the first chunk that is not the right one.
- * @param progress gets the share of the file that was read
+ * Decrypts an archive as a stream. Throws {@link Malformed} at the first invalid chunk.
+ * @param progress receives the fraction of the file that was read
  */
 export async function* decrypt(
   file: Blob,

@@ -1,4 +1,4 @@
-/** What a device puts into an archive, read from its database page by page. */
+/** Streams the records of an archive from the device's database. */
 import type { ChatId, MessageId } from '../../../model';
 import { base64 } from '../../base/bytes';
 import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/content';
@@ -18,10 +18,10 @@ import type { DeviceMap } from '../devices/device-map';
 import type { Successors } from '../succession/successors';
 import type { ArchivedKey, ArchiveRecord } from './records';
 
-/** A record takes no further item beyond so many characters, which keeps it below its limit in bytes. */
+/** The batch size in characters, which keeps an archive record below its byte limit. */
 const BATCH_CHARS = 128 * 1024;
 
-/** A device erases messages with a timer when they are due. An archive cannot, so it gets only the lasting ones. */
+/** Which messages to export. An archive cannot erase disappearing messages, so it gets only the `lasting` ones. */
 type Which = 'lasting' | 'all';
 
 function* batches<T>(items: readonly T[]): Generator<T[]> {
@@ -37,11 +37,11 @@ function* batches<T>(items: readonly T[]): Generator<T[]> {
 
 function asMessage({ id, author, ts, hlc, encrypted, isErasure, content }: Change): Message {
   const { type, text, control } = encodeContent(content);
-  // An erasure counts for an encrypted text, as only an encrypted delete does.
+  // Export an erasure as encrypted, because only an encrypted delete applies to an encrypted text.
   return { id, author, ts, hlc, encrypted: encrypted || isErasure === true, type, text, control: base64(control) };
 }
 
-/** A device stores a delete once for each of its targets. */
+/** Merges the stored copies of a delete, one per target, back into a single message. */
 function joinDeletes(changes: readonly Change[]): Message[] {
   const byId = new Map<MessageId, Change>();
   for (const change of changes) {
@@ -83,7 +83,7 @@ export function chatOf({ session }: ArchiveParts, id: ChatId): ArchiveRecord & {
   return { ...chat, type: 'chat' };
 }
 
-/** The keys of a chat that have opened a message. The others are still in their grants. */
+/** Returns the chat keys that have decrypted a message. Unused keys can still be read from their key grants. */
 async function keysOf({ session, chatKeys }: ArchiveParts, chat: ChatId): Promise<ArchivedKey[]> {
   const [stored = [], held] = [await session.store.tables.keys.read(chat), await chatKeys.of(chat)];
   const keys: ArchivedKey[] = [];
@@ -136,7 +136,7 @@ export function accountOf(parts: ArchiveParts): ArchiveRecord {
   };
 }
 
-/** The map, and the people whom the device knows. */
+/** Yields the shared device map and the known people. */
 export async function* settingsOf(parts: ArchiveParts): AsyncGenerator<ArchiveRecord> {
   const { tables } = parts.session.store;
   for (const entries of inMessages((await parts.map()).entries()))
@@ -145,7 +145,7 @@ export async function* settingsOf(parts: ArchiveParts): AsyncGenerator<ArchiveRe
   for (const people of batches(known.filter(({ ts }) => ts > 0))) yield { type: 'people', people };
 }
 
-/** @param progress gets the share of the work that is done */
+/** @param progress receives the completed fraction */
 export async function* contentsOf(
   parts: ArchiveParts,
   progress: (share: number) => void,

@@ -56,12 +56,15 @@ async function check(records: AsyncGenerator<ArchiveRecord>): Promise<ArchivedAc
   return account;
 }
 
-/** A thief can write an archive of a former key. So nothing is taken from one that decides who can read new messages. */
+/**
+ * Filters the archive of a former key. A thief could have written it, so nothing that decides who can read new messages
+ * is imported.
+ */
 async function* historyIn(records: AsyncGenerator<ArchiveRecord>): AsyncGenerator<ArchiveRecord> {
   for await (const record of records) if (['chat', 'messages', 'piece'].includes(record.type)) yield record;
 }
 
-/** Checks a whole archive. Nothing changes before `use`. */
+/** Validates a whole archive. Nothing is imported until the result's `use` is called. */
 export async function openArchive(
   device: Host<RestoreParts>,
   file: Blob,
@@ -82,7 +85,7 @@ export async function openArchive(
       const records = decodeRecords(decrypt(file, fileKey, progress));
       const aborted = write.tx.done.catch(() => undefined);
       await merge.addAll(self === address ? records : historyIn(records)).catch(async e => {
-        // The requests of a transaction that the browser has aborted do not say why.
+        // The requests of an aborted transaction do not carry the cause, so read it from the transaction.
         if (e?.name === 'AbortError') await aborted;
         throw write.tx.error ?? e;
       });

@@ -26,7 +26,7 @@ import { merged } from '../devices/device-map';
 import { addPiece } from '../files/stored-files';
 import type { ArchivedChat, ArchivedKey, ArchiveRecord, Piece } from './records';
 
-/** How long a change waits for a message that the archive does not have. */
+/** How long an edit, reaction or other change is kept if its target is not in the archive. */
 const WAITING_MS = 31 * DAY;
 
 export class Merge {
@@ -48,7 +48,7 @@ export class Merge {
     }
   }
 
-  /** A browser commits a transaction as soon as it has no request. */
+  /** Keeps the IndexedDB transaction alive during `work`. It would auto-commit as soon as no request is pending. */
   private async keepingOpen<T>(work: Promise<T>): Promise<T> {
     let isSettled = false;
     void Promise.allSettled([work]).then(() => (isSettled = true));
@@ -63,7 +63,7 @@ export class Merge {
     return found;
   }
 
-  /** Tells all tabs about the documents, after the commit. */
+  /** Notifies all tabs of the changed documents. Call it after the commit. */
   publish(): void {
     this.changed.forEach((documents, type) => this.store.tables[type].publish(documents as never));
   }
@@ -92,7 +92,7 @@ export class Merge {
           const ids = new Set(old.ops.map(op => op.op_id));
           const ops = [...old.ops, ...record.ops.filter(op => !ids.has(op.op_id) && ids.add(op.op_id))];
           const now = this.store.env.now();
-          // Without a log, the archive is the first download.
+          // If the group has no log yet, the archive's ops count as its initial download.
           return old.log && ops.length > old.ops.length
             ? withLoggedOps(record.chat, old, ops, now, now)
             : { ...old, ops };

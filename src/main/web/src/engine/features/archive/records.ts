@@ -1,4 +1,4 @@
-/** The records of an archive, and of the history that a new device gets. Everything here is pure. */
+/** The codec for the records of an archive or a history transfer. All functions are pure. */
 import {
   type Address,
   type ChatId,
@@ -27,7 +27,7 @@ const HEAD_BYTES = 5;
 const MAX_FIELD_BYTES = 65_536;
 const MAX_FORMER = 256;
 const MAX_READINGS = 256;
-/** The index of a file's list, where the other records have that of a piece. */
+/** The reserved piece index that denotes a file's list of piece hashes. */
 const LIST_INDEX = 0xffffffff;
 
 /** A record's kind is its position here, from 1. */
@@ -40,18 +40,18 @@ export interface ArchivedAccount {
   /** The addresses that the account had before it got new keys. */
   readonly former: readonly Address[];
   readonly saved: Time;
-  /** The periods of which the device had all messages. */
+  /** The periods for which the device's message history was complete. */
   readonly covered?: readonly Period[];
 }
 
 export type ArchivedPerson = Pick<Person, 'address' | 'blob' | 'ts'>;
 
 export interface ArchivedChat extends Pick<Chat, 'id' | 'kind' | 'peer' | 'accepted' | 'position' | 'reads'> {
-  /** Only in a move: the draft. */
+  /** The chat's draft. Included only when the account moves to another origin. */
   readonly unsent?: { readonly text: string; readonly mentions: readonly DraftMention[] };
 }
 
-/** A chat key with its noted readers. */
+/** A chat key with the readers that were recorded for it. */
 export interface ArchivedKey extends StoredKey {
   readonly readers?: readonly Address[] | undefined;
 }
@@ -60,7 +60,7 @@ export interface Piece {
   readonly chat: ChatId;
   readonly message: MessageId;
   readonly file: string;
-  /** `LIST` for the list. */
+  /** The piece index, or `LIST` for the list of piece hashes. */
   readonly index: number;
   readonly bytes: Uint8Array;
 }
@@ -146,7 +146,7 @@ export async function* decodeRecords(
   require(!head && queue.length === 0, 'the last record is incomplete');
 }
 
-/** JSON whose form is not checked yet. */
+/** JSON that is not validated yet. */
 type Unchecked = { readonly [name: string]: any };
 
 const isTime = (value: unknown): value is Time =>

@@ -1,4 +1,4 @@
-/** The user's devices, as they have entered themselves in the map. */
+/** The list of the user's devices. Each device registers itself in the shared device map. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { OwnDevice } from '../../../model';
 import { hex, Malformed } from '../../base/bytes';
@@ -13,10 +13,10 @@ import { changed } from './device-map';
 import { encodeName, parse, readName, readTime, u64 } from './fields';
 import { sendEntries } from './send';
 
-/** A node that does not answer must not keep the user from logging out. */
+/** The timeout for deregistering this device, so that an unresponsive node cannot block the logout. */
 const LEAVE_MS = 3_000;
 
-/** The first match counts, since browsers also name their ancestors. */
+/** User-agent patterns. The first match wins, since a user agent also names the browsers that it derives from. */
 const BROWSERS = { Edge: /Edg/, Opera: /OPR/, Firefox: /Firefox|FxiOS/, Chrome: /Chrome|CriOS/, Safari: /Safari/ };
 const SYSTEMS = {
   iPhone: /iPhone/,
@@ -56,7 +56,7 @@ function deviceIn(entry: StoredEntry, own: ThisDevice): OwnDevice[] {
 }
 
 export class DeviceList {
-  /** This device first, then the one that was seen last. */
+  /** The user's devices: this one first, then the most recently seen. */
   readonly all: ReadonlySignal<readonly OwnDevice[]> = computed(() => {
     const { entry, device } = this.session.store.tables;
     const own = device.get('this');

@@ -1,4 +1,4 @@
-/** The map that a user's devices share, as this device stores it. */
+/** The local replica of the device map: a last-write-wins map of settings that a user's devices share. */
 import type { Time } from '../../../model';
 import { unbase64 } from '../../base/bytes';
 import type { Session } from '../../sync/session';
@@ -8,7 +8,7 @@ import { supersedes, entriesIn, type Entry, idOf, Kind, MAX_AHEAD_MS } from '../
 
 const MAX_ENTRIES = 100_000;
 
-/** @param sent the signed time of the message that has brought the entry; 0 if none has */
+/** @param sent the signed time of the message that carried the entry; 0 if it is unsent */
 export function merged(old: StoredEntry | undefined, entry: Entry, sent: Time): StoredEntry | undefined {
   if (supersedes(entry, old)) return { ...entry, sent, local: old?.local ?? '', pending: true };
   return !supersedes(old!, entry) && sent > old!.sent ? { ...old!, sent } : old;
@@ -29,7 +29,7 @@ export class DeviceMap {
     return this.session.store.tables.entry;
   }
 
-  /** All entries, also removals and those of unknown kinds. */
+  /** Returns all entries, including tombstones and unknown kinds. */
   entries(): Entry[] {
     return this.stored().map(({ kind, key, time, value }) => ({ kind, key, time, value }));
   }
@@ -39,9 +39,9 @@ export class DeviceMap {
   }
 
   /**
-   * Merges entries from an archive, another device or an earlier account, without their list of devices. Those that win
-   * are then applied to chats, people and settings, and sent to the other devices. Copy no such field yourself: that
-   * would count as a new change by the user.
+   * Merges entries from an archive, another device or an earlier account, except their device list. Winning entries are
+   * applied to chats, people and settings, and sent to the other devices. Callers must not copy those fields directly,
+   * which would count as a new change by the user.
    */
   merge(entries: readonly Entry[]): Promise<void> {
     return this.add(entries.filter(({ kind }) => kind !== Kind.device).map(entry => [entry, 0]));
@@ -58,7 +58,7 @@ export class DeviceMap {
     );
   }
 
-  /** Notes that the node has a message with these entries. */
+  /** Marks entries as sent, in a message with this signed time. */
   carried(entries: readonly Entry[], ts: Time): Promise<void> {
     return this.add(entries.map(entry => [entry, ts]));
   }

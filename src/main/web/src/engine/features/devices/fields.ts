@@ -1,4 +1,6 @@
-/** How the fields of chats, people and settings become values of entries, and back. Everything here is pure. */
+/**
+ * Codecs between the fields of chats, people and settings and the entries of the device map. All functions are pure.
+ */
 import type { Address, ChatId, Settings, Time } from '../../../model';
 import { fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
 import { isDeleted, mutedUntil } from '../../store/chat-state';
@@ -13,20 +15,20 @@ import type { Chat, Person } from '../../store/documents';
 import { type Entry, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
 
 const MAX_NAME_BYTES = 256;
-/** How many single messages the entry of a deleted chat names. */
+/** The maximum number of individual messages that a chat's deletion entry lists. */
 const MAX_SINGLES = 32;
 
 export interface Field<T> {
   readonly kind: number;
   /** The entry's key, if that is not the document's. */
   readonly key?: string;
-  /** The value in hex; undefined if the document says nothing about it now. */
+  /** Encodes the field in hex; undefined if the document currently has no value to share. */
   read(document: T, now: Time): string | undefined;
-  /** Throws {@link Malformed} if the value cannot be read. */
+  /** Applies an entry to the document. Throws {@link Malformed} if its value is invalid. */
   write(document: T, entry: Entry, now: Time): T;
   /**
-   * The time of a value that a device also finds out by itself, perhaps long after the user has changed it elsewhere.
-   * Without this, a value is a choice that the user has just made.
+   * The last-write-wins timestamp for a value that a device can also derive by itself, perhaps long after the user has
+   * changed it elsewhere. By default a value counts as a choice made just now.
    */
   time?(document: T, replaced: Entry | undefined, now: Time): Time;
 }
@@ -45,7 +47,7 @@ function readHlc(reader: Reader): string {
   return String(BigInt(`0x${hex(bytes)}`));
 }
 
-/** Reads all of a value; undefined for a removal. */
+/** Parses an entry's whole value; undefined for a tombstone. */
 export function parse<T>({ value }: Entry, read: (reader: Reader) => T): T | undefined {
   if (!value) return undefined;
   const reader = new Reader(unhex(value));
@@ -59,7 +61,7 @@ export function readName(reader: Reader): string {
   return clean(fromUtf8(reader.rest()));
 }
 
-/** A character has at most four bytes. */
+/** Encodes a name, truncated on the assumption of four UTF-8 bytes per character. */
 export const encodeName = (name: string): string => hex(utf8([...name].slice(0, MAX_NAME_BYTES / 4).join('')));
 
 const optional = (value: number | string | undefined): string => (value === undefined ? '' : u64(value));
@@ -84,7 +86,7 @@ function readDeleted(reader: Reader) {
 /** Marks messages as deleted. `deleting` makes the device erase them, also after a crash. */
 function withDeleted(chat: Chat, entry: Entry): Chat {
   const theirs = parse(entry, readDeleted);
-  // A stamp in the future would hide what others write next, and nothing undoes a deletion.
+  // Ignore a timestamp in the future: it would hide upcoming messages, and a deletion is irreversible.
   if (!theirs || timeOf(theirs.upTo) > entry.time + MAX_AHEAD_MS) return chat;
   const upTo = laterHlc(theirs.upTo, chat.deleted?.upTo ?? '0');
   const also = [...new Set([...(chat.deleted?.also ?? []), ...theirs.also])].filter(
@@ -104,7 +106,7 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
   return isKnown ? next : { ...next, deleting: { before: next, outgoing: [] } };
 }
 
-/** In the order in which they are applied. */
+/** The shared fields of a chat, in the order in which they are applied. */
 export const CHAT_FIELDS: readonly Field<Chat>[] = [
   {
     kind: Kind.accepted,
@@ -224,7 +226,7 @@ function setting<K extends keyof Settings>(
 
 const plain = <T>(...choices: T[]) => choices.map(choice => [choice, choice] as const);
 
-/** Any tag is kept, since another device may have more languages. */
+/** The language setting. Unknown language tags are kept, since another device may support them. */
 const LANGUAGE_FIELD: Field<Partial<Settings>> = {
   kind: Kind.setting,
   key: hex(utf8('language')),
@@ -249,10 +251,10 @@ export const SETTING_FIELDS: readonly Field<Partial<Settings>>[] = [
   ]),
 ];
 
-/** The address that the key of an entry names; undefined if it is none. */
+/** Parses an entry's key as an address, if it is one. */
 export const addressIn = (key: string): Address | undefined => (key.length === 40 ? `0x${key}` : undefined);
 
-/** The chat that the key of an entry names; undefined if it is none. */
+/** Returns the id of the chat that an entry's key refers to, if any. */
 export function chatIn(key: string, self: Address): ChatId | undefined {
   const peer = addressIn(key);
   return peer ? dialogId(self, peer) : key.length === 64 ? key : undefined;

@@ -1,4 +1,4 @@
-/** What a user's devices share. This module is loaded after the first screen. */
+/** The state that is synced between a user's devices. This module is loaded lazily. */
 import { DeviceList, newDevice } from './device-list';
 import { DeviceMap } from './device-map';
 import { Sharing, type SharingParts } from './sharing';
@@ -6,7 +6,7 @@ import { Sharing, type SharingParts } from './sharing';
 export interface Shared {
   readonly map: DeviceMap;
   readonly devices: DeviceList;
-  /** Exchanges entries with the other devices until `end`. */
+  /** Syncs the device map with the other devices until `end` aborts. */
   lead(end: AbortSignal): void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Keeps the documents of one type and their entries equal. Each entry remembers the value that its document had last.
- * If the document differs from that, it was changed here. Otherwise an entry from elsewhere is applied. Both steps can be
- * repeated after a crash, and the code that changes documents need not know the map.
+ * Two-way sync between the documents of one type and their entries in the device map. Each entry records its document's
+ * last known value. If the document differs from that, it was changed locally; otherwise a remote entry is applied.
+ * Both steps are idempotent, and code that changes documents need not know about the map.
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
@@ -21,11 +21,11 @@ export interface Mapping<T extends Mirrored> {
   readonly fields: readonly Field<Documents[T]>[];
   /** The key of a document's entries. */
   keyOf(document: Documents[T]): string;
-  /** The id of the document that a key names; undefined if it can name none. */
+  /** Maps an entry key to a document id; undefined if the key is invalid. */
   idOf(key: string): string | undefined;
   /** A new document for a key; undefined if its entries must wait until there is one. */
   create(key: string): Documents[T] | undefined;
-  /** Whether a document is in a state that may be undone. It is left alone until then. */
+  /** Whether a document has a change that can still be undone. Such a document is not synced yet. */
   isUnsettled?(document: Documents[T]): boolean;
 }
 
@@ -45,7 +45,7 @@ export class Mirror<T extends Mirrored> {
     return this.mapping.fields.map(field => field.read(document, this.store.env.now())).join();
   });
 
-  /** A new object whenever a shared field changes or a document appears, but not with other changes of documents. */
+  /** A signal that changes only when a shared field changes or a document is added. */
   readonly revision: ReadonlySignal<unknown> = computed(() => this.table.ids.value.map(id => this.valuesOf(id).value));
 
   constructor(
@@ -62,7 +62,7 @@ export class Mirror<T extends Mirrored> {
     const edits = new Map<string, Edit<'entry'>>();
     for (const id of this.table.ids.peek()) {
       if (this.changesOf(this.table.at(id).peek()).length === 0) continue;
-      // Read from the disk, since the notice of another tab may be older than the document.
+      // Read from disk, since another tab's change notification may be stale.
       const stored = await this.store.db.get(this.mapping.type, id);
       for (const [entry, edit] of this.changesOf(stored?.value)) edits.set(entry, edit);
     }
@@ -90,7 +90,7 @@ export class Mirror<T extends Mirrored> {
     });
   }
 
-  /** Applies entries from elsewhere to their documents. Returns the entries that were applied. */
+  /** Applies remote entries to their documents, and returns the applied ones. */
   async apply(pending: readonly StoredEntry[]): Promise<Entry[]> {
     const due = new Map<string, [Field<Documents[T]>, StoredEntry][]>();
     for (const field of this.mapping.fields) {
@@ -107,7 +107,7 @@ export class Mirror<T extends Mirrored> {
       edits.set(id, old => {
         const before = old ?? this.mapping.create(all[0]![1].key);
         if (!before || !this.isReady(before)) return old;
-        // A field that was changed here meanwhile is collected first.
+        // Skip fields that have changed locally meanwhile: they must become entries first.
         const unchanged = all.filter(
           ([field, { local }]) => (field.read(before, this.store.env.now()) ?? local) === local,
         );

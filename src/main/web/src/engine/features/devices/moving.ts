@@ -1,14 +1,16 @@
-/** The end of a move: the page deletes itself from the browser, once nothing is left that only it has. */
+/**
+ * The last step of moving an account to another origin: the old web client deletes its data once nothing would be lost.
+ */
 import { effect } from '@preact/signals';
 import type { Move, Parley } from '../../../model';
 import { allIdle } from '../../base/activity';
 import type { Store } from '../../store/store';
 import type { Host } from '../host';
 
-/** After this time the user is asked first: the other page may have lost its data since it confirmed. */
+/** After this time, deleting needs the user's confirmation: the new origin may have lost its data meanwhile. */
 const FRESH_MS = 10 * 60_000;
 
-/** The latest move that has not failed. It is reactive. */
+/** Returns the latest move to another origin that has not failed. Reactive. */
 export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: Store): Move | undefined {
   const id = transfer.ids.value.findLast(id => {
     const { movesTo, outcome = 'done', dismissed } = transfer.get(id)!;
@@ -18,7 +20,7 @@ export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: 
   if (!id || !me) return undefined;
   const step = (): Move['step'] => {
     if (transfer.ids.value.some(one => transfer.get(one)!.secret) || withdrawal.ids.value.length > 0) return 'copying';
-    // A passkey does not work at another address.
+    // A passkey is bound to its host, so it does not move with the account.
     if (me.entropy || me.secondEntropy || me.passkey?.areWordsSaved === false || me.lockOut) return 'words';
     return outgoing.ids.value.length > 0 ? 'unsent' : 'ready';
   };
@@ -35,7 +37,7 @@ export function removeWhenMoved(device: Leaving): void {
     const move = device.phase.value === 'ready' ? moveIn(device.store) : undefined;
     if (move?.step !== 'ready' || device.env.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS)
       return;
-    // The write that has led here must end first: it tells the other tabs, and may leave files to withdraw.
+    // Wait for the triggering write: it notifies the other tabs, and may queue file withdrawals.
     void allIdle(() => [device.store.db.activity]).then(async () => {
       if (moveIn(device.store)?.step === 'ready') await device.remove();
     });

@@ -11,8 +11,8 @@ import { postUnshown } from '../../sync/post';
 import type { Session } from '../../sync/session';
 
 /**
- * Sends entries in one message to the user's own dialog, and returns its signed time. It needs no outbox: the entries
- * stay unsent until the node has answered, and sending them twice does no harm.
+ * Sends entries in one message to the user's own dialog, and returns its signed time. It bypasses the outbox: entries
+ * stay marked as unsent until the node responds, and resending is idempotent.
  */
 export async function sendEntries(session: Session, entries: readonly Entry[]): Promise<Time> {
   const { env, self } = session;

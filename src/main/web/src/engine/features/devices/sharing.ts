@@ -1,4 +1,4 @@
-/** Keeps this device and the user's other devices in agreement. Only the leader tab does it. */
+/** Syncs the device map with the user's other devices. Runs only in the leader tab. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex } from '../../base/bytes';
@@ -27,11 +27,13 @@ import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from '.
 import { Mirror } from './mirror';
 import { sendEntries } from './send';
 
-/** Changes within this time share a message. */
+/** Changes within this window are batched into one message. */
 const BATCH_MS = 500;
 const CHECK_MS = 10 * 60_000;
 const MAX_BACKOFF_MS = 60_000;
-/** A message is signed after its latest entry, and nodes refuse one that is far ahead of their clock. */
+/**
+ * How far ahead a message may be signed. It must postdate its newest entry, but nodes reject times far in the future.
+ */
 const SIGN_AHEAD_MS = 2_000;
 const PAGE = 500;
 const MAX_PAGES = 20;
@@ -60,7 +62,7 @@ export class Sharing {
     const { store, self } = parts.session;
     this.mutes = new MuteUploader(parts.session, end);
     this.mirrors = [
-      // Blocks come first, so that no dialog with a blocked person is listed for a moment.
+      // Apply blocks first, so that a dialog with a blocked person never flashes in the chat list.
       new Mirror(store, {
         type: 'person',
         fields: PERSON_FIELDS,
@@ -70,7 +72,7 @@ export class Sharing {
       }),
       new Mirror(store, {
         type: 'chat',
-        // The user's own dialog carries the map, and is a chat only from its first note on.
+        // The user's own dialog carries the device map. It is listed as a chat only after the first note to self.
         fields: CHAT_FIELDS.map((field): typeof field =>
           field.kind === Kind.accepted
             ? { ...field, read: (chat, now) => (chat.peer === self && !chat.last ? undefined : field.read(chat, now)) }
@@ -99,14 +101,13 @@ export class Sharing {
     return this.parts.session.store.tables;
   }
 
-  /** Runs until `end`. */
   start(): void {
     if (this.end.aborted) return;
     const { entry, node, account } = this.tables;
     const compare = this.job(() => this.compare(), 0);
     const exchange = this.job(async () => {
       await this.exchange();
-      // An entry that replaces one from a faster clock waits for its time.
+      // An entry that supersedes one from a fast clock has a future timestamp, and is sent once that time is reached.
       if (this.map.stored().some(({ time, sent }) => sent === 0 && time > this.parts.session.env.now())) exchange();
     }, BATCH_MS);
     const entries = computed(() => entry.ids.value.map(id => entry.get(id)));
@@ -125,7 +126,7 @@ export class Sharing {
     this.stops.push(
       this.parts.session.env.every(CHECK_MS, () => exchange()),
       entries.subscribe(() => exchange()),
-      // A new device must not wait for its blocks and chats.
+      // Sync at once on connecting, so that a new device gets its blocks and chats without delay.
       connection.subscribe(() => exchange(0)),
       effect(() => {
         this.mirrors.forEach(({ revision }) => revision.value);
@@ -136,7 +137,7 @@ export class Sharing {
     this.end.addEventListener('abort', () => this.stops.forEach(stop => stop()));
   }
 
-  /** Returns a function that asks for a run of `work`. Runs never overlap, and a failed one is repeated. */
+  /** Returns a function that schedules `work`. Runs never overlap, and a failed run is retried. */
   private job(work: () => Promise<void>, delayMs: number): (ms?: number) => void {
     let cancelTimer: Cancel | undefined;
     let last = Promise.resolve();
@@ -160,7 +161,7 @@ export class Sharing {
     return ask;
   }
 
-  /** Compares documents and entries. It needs no connection, so a change that is made offline keeps its time. */
+  /** Reconciles documents and entries. This works offline, so an offline change gets its true timestamp. */
   private async compare(): Promise<void> {
     const { chats, deletions, session } = this.parts;
     for (const mirror of this.mirrors) {
@@ -190,22 +191,23 @@ export class Sharing {
     if (read?.epoch === now.epoch && read.key === key) return;
     const { id } = await chats.dialog(session.self);
     for (let pages = 0; !isComplete(session, this.tables.chat.at(id).peek()!); pages++) {
-      // A hostile node could send pages for ever. The next run goes on after a pause.
+      // Bound the pagination against a hostile node. The next run resumes after a backoff.
       require(pages < MAX_PAGES, 'a dialog of a bounded size');
       await history.fetchEarlier(id, PAGE);
     }
     await ingest.openWaiting(id);
-    // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
+    // Entries may need resending: those encrypted with a replaced secret are ignored, and an admin may have purged the
+    // user's messages.
     const isEmpty = (await inventoryOf(db, this.tables.chat.numberOf(id)!, '', LAST)).length === 0;
     if (read && (read.key !== key || isEmpty))
       await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));
     await this.tables.device.change('this', old => old && { ...old, read: now });
   }
 
-  /** Sends what is new, or everything before the nodes delete some of it. */
+  /** Sends the unsent entries, or all entries if some would soon expire on the nodes. */
   private async send(): Promise<void> {
     const now = this.parts.session.env.now();
-    // These were made while the device's clock was far ahead.
+    // Find the entries that were created while the device's clock was far ahead.
     const misdated = this.map.stored().filter(({ time, sent }) => sent === 0 && time > now + MAX_AHEAD_MS);
     await this.editAll(misdated, old => ({ ...old, time: now }));
     const all = this.map.stored().filter(({ time }) => time <= now + SIGN_AHEAD_MS);
@@ -217,7 +219,7 @@ export class Sharing {
       await this.map.carried(entries, await sendEntries(this.parts.session, entries));
   }
 
-  /** A new account has no other device, and nothing yet that a later one would need. */
+  /** Whether sending can be skipped, because the account is new and has nothing that a later device would need. */
   private isAlone(entries: readonly StoredEntry[]): boolean {
     return this.tables.account.at('me').peek()!.madeHere && entries.length === 1;
   }
@@ -227,7 +229,7 @@ export class Sharing {
     if (edits.length > 0) await this.tables.entry.changeAll(new Map(edits));
   }
 
-  /** The node's list names only the people whose messages it still has. */
+  /** Fetches missing names. The node's chat list covers only the people whose messages it still stores. */
   private async findNames(): Promise<void> {
     if (!this.tables.node.at('current').peek()?.listed) return;
     const named = this.map

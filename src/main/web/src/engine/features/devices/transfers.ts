@@ -1,24 +1,24 @@
-/** The transfers of the history, as the page sees them. The folder `transfer` does the work. */
+/** The UI's view of history transfers. The folder `transfer` implements them. */
 import { effect } from '@preact/signals';
 import type { HistoryTransfer } from '../../../model';
 import type { Store } from '../../store/store';
 import type { TransferParts } from '../transfer/side';
 
-/** It is reactive. For the old device, uploading is one half of the work. */
+/** Lists the history transfers. Reactive. On the old device, the upload counts as half of the progress. */
 export const transfersIn = ({ tables: { transfer } }: Store): HistoryTransfer[] =>
   transfer.ids.value.flatMap(id => {
     const { role, share, storedShare = 0, outcome, dismissed } = transfer.get(id)!;
     return dismissed ? [] : { id, role, outcome, share: role === 'old' ? (share + storedShare) / 2 : share };
   });
 
-/** The document stays until its files are withdrawn and the other device is told. */
+/** Ends a transfer. Its document is kept until its files are withdrawn and the other device is notified. */
 export async function endTransfer({ tables }: Store, id: string): Promise<void> {
   await tables.transfer.change(id, old =>
     old?.secret ? { ...old, outcome: old.outcome ?? 'stopped', dismissed: true } : undefined,
   );
 }
 
-/** Starts the work on each transfer, also on later ones. Returns how to stop. */
+/** Runs each current and future transfer. Returns a stop function. */
 export function watchTransfers(parts: TransferParts, end: AbortSignal): () => void {
   const started = new Set<string>();
   return effect(() => {

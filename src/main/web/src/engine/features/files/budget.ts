@@ -1,4 +1,4 @@
-/** Keeps the files on this device within the user's budget, and says how much room they take. */
+/** Evicts stored files to stay within the user's storage budget, and reports the usage. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { hasExpired } from '../../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../../model';
@@ -8,14 +8,16 @@ import type { StoredFile } from '../../store/schema';
 import type { Store } from '../../store/store';
 import type { StoredFiles } from './stored-files';
 
-/** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */
+/** How long a partial download that exceeds the whole budget is kept, so that it can resume. */
 const RESUME_MS = HOUR;
 /** In this last part of the nodes' retention period, a file is treated as one that cannot be fetched again. */
 const EXPIRING_SHARE = 1 / 12;
 
 const bytesOf = (files: readonly StoredFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
 
-/** Files that the user has never opened go first. So a flood of pictures cannot push out what the user has seen. */
+/**
+ * Evicts unopened files first, then by LRU, so that a flood of pictures cannot displace files that the user has seen.
+ */
 const byEvictionOrder = (a: StoredFile, b: StoredFile): number =>
   Number(!!a.wasOpened) - Number(!!b.wasOpened) || a.used - b.used;
 
@@ -55,7 +57,7 @@ export class Budget {
     this.deleted();
   }
 
-  /** Returns the first of these files that free so many bytes. */
+  /** Returns the shortest prefix of `files` whose eviction frees `bytes`. */
   private choose(files: readonly StoredFile[], bytes: number): StoredFile[] {
     return files.filter(file => {
       if (bytes <= 0) return false;
@@ -69,8 +71,8 @@ export class Budget {
   }
 
   /**
-   * Deletes files until the rest fits. A file that is larger than the whole budget pushes out no other.
-   * @param played the name of a file that is being played, which stays even if it is that large
+   * Evicts files until the rest fits the budget. A file larger than the whole budget displaces no other.
+   * @param played the name of the file being played, which is kept even if it is that large
    */
   async trim(played?: string): Promise<void> {
     const [all, budget] = [await this.sentFiles(), this.bytes.peek()];
@@ -78,12 +80,12 @@ export class Budget {
       bytes < size && this.store.env.now() - used < RESUME_MS;
     const tooLarge = all.filter(file => file.size > budget && !mayResume(file));
     const others = all.filter(({ size }) => size <= budget);
-    // A file in use waits for a later trim, so that no more valuable one goes in its place.
+    // A file in use is evicted by a later trim, so that no more valuable file is evicted instead.
     const going = this.notLoading([...tooLarge, ...this.choose(others, bytesOf(others) - budget)]);
     await this.delete(going.filter(({ name }) => name !== played));
   }
 
-  /** Protects a file while `load` runs, and trims afterwards if that has stored something. */
+  /** Protects a file from eviction while `load` runs, and trims afterwards if anything was stored. */
   async whileLoading<T>(name: string, load: () => Promise<T>): Promise<T> {
     const before = this.held.stored;
     this.loading.push(name);
@@ -95,7 +97,7 @@ export class Budget {
     }
   }
 
-  /** Whether a file that nobody has asked for fits, if need be in the place of older ones that nobody has opened. */
+  /** Whether a prefetched file fits the budget, if necessary by evicting older unopened files. */
   async hasSpaceFor(size: number, time: Time): Promise<boolean> {
     const budget = this.bytes.peek();
     const staying = (await this.sentFiles()).filter(

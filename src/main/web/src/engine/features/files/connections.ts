@@ -1,11 +1,14 @@
-/** Shares a browser's few connections between files, and leaves some for messages. */
+/** Limits concurrent file requests, so that some of the browser's few connections stay free for messages. */
 import { SLICE_BYTES } from '../../../file-format';
 
-/** Of whole pieces. Without HTTP/2 a browser has six connections: the event stream has one, and texts need another. */
+/**
+ * The concurrency limit for full-size pieces. Without HTTP/2 a browser has six connections, of which the event stream
+ * and text messages need two.
+ */
 const MAX_REQUESTS = 4;
-/** So a picture always finds a connection beside a large transfer. */
+/** Bulk transfers leave one connection free for pictures. */
 export const MAX_BULK_REQUESTS = 3;
-/** A small request is over after one round trip, so several take the place of one whole piece. */
+/** The concurrency limit for small requests, which is higher because each takes only one round trip. */
 export const MAX_SMALL_REQUESTS = 24;
 const SMALL_PER_PIECE = MAX_SMALL_REQUESTS / MAX_REQUESTS;
 
@@ -14,7 +17,7 @@ export const SMALL_FILE_BYTES = 8 * 1024 * 1024;
 
 interface Waiting {
   readonly bytes: number;
-  /** @param weight as how many small requests it counts */
+  /** @param weight the request's cost, in units of small requests */
   start(weight: number): void;
 }
 
@@ -23,10 +26,10 @@ export class Connections {
   private readonly bulk: Waiting[] = [];
   private running = 0;
   private runningBulk = 0;
-  /** A node holds a request for a piece that it lacks. So after a failure, no request counts as small. */
+  /** After a failure no request counts as small, since a node holds a request open while the piece is missing. */
   private hasFailed = false;
 
-  /** Runs a request when its turn has come. Of urgent ones the latest goes first: it is the one on the screen. */
+  /** Runs a request once a slot is free. Urgent requests run in LIFO order, since the latest is the one on screen. */
   async use<T>(isUrgent: boolean, bytes: number, request: () => Promise<T>): Promise<T> {
     const weight = await new Promise<number>(start => {
       (isUrgent ? this.urgent : this.bulk).push({ bytes, start });

@@ -1,4 +1,4 @@
-/** Gets the slices of files: from this device, or else from the node, each piece once. */
+/** Reads decrypted slices of files from local storage, or else from the node. Concurrent downloads are deduplicated. */
 import type { ReadonlySignal } from '@preact/signals';
 import { Refusal } from '../../../model';
 import { equal, Malformed, unhex } from '../../base/bytes';
@@ -16,11 +16,13 @@ import { type StoredFiles, nameOf, type Source } from './stored-files';
 
 /** A node may get the record of a file this much later than its message. */
 export const LATE_MS = 10 * 60_000;
-/** A player reads the same piece many times. */
+/** The size of the slice cache. A media player reads the same piece many times. */
 const CACHED_SLICES = 16;
 const CACHED_LISTS = 16;
 
-/** Why a slice cannot be had. `arriving`: the node will probably get it. `busy`: it asks for a pause. */
+/**
+ * A slice cannot be read. `arriving`: the node will probably receive it. `busy`: the node asks the client to back off.
+ */
 export class Unavailable extends ExpectedError {
   constructor(
     readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' | 'arriving' | 'busy',
@@ -30,16 +32,19 @@ export class Unavailable extends ExpectedError {
   }
 }
 
-/** Who waits for a slice: the screen, the user's download of a large file, or nobody. */
+/** The priority of a download: needed on screen, a large download by the user, or a prefetch. */
 export type Need = 'urgent' | 'bulk' | 'automatic';
 
 export interface Slice {
   readonly bytes: Uint8Array;
-  /** False if the device had no room for its piece. */
+  /** False if the piece could not be stored for lack of space. */
   readonly isKept: boolean;
 }
 
-/** Every reader has the key, so only the hash proves that the bytes are the author's. */
+/**
+ * Verifies bytes against their hash. Every reader has the file key, so decryption alone does not authenticate the
+ * author.
+ */
 function verified(bytes: Uint8Array, id: Uint8Array): Uint8Array {
   if (!equal(idOfBytes(bytes), id)) throw new Unavailable('damaged');
   return bytes;
@@ -59,13 +64,13 @@ export class Downloads {
     private readonly end: AbortSignal,
   ) {}
 
-  /** Drops what is in memory, after files were deleted from the device. */
+  /** Clears the in-memory caches, after files were deleted from the device. */
   forget(): void {
     this.slices.clear();
     this.lists.clear();
   }
 
-  /** Rejects with {@link Unavailable}, or with an error of the storage. */
+  /** Returns one decrypted slice. Rejects with {@link Unavailable} or a storage error. */
   async slice(source: Source, index: number, need: Need): Promise<Slice> {
     const key = `${nameOf(source)} ${index}`;
     const cached = this.slices.get(key);
@@ -75,7 +80,10 @@ export class Downloads {
     return slice;
   }
 
-  /** Readers in this tab share the result. Another tab waits, and then finds it on the device. */
+  /**
+   * Deduplicates a download. Callers in this tab share the promise; another tab waits, and then reads the stored
+   * result.
+   */
   private once<T>(key: string, get: () => Promise<T>): Promise<T> {
     if (!this.running.has(key)) {
       const result = this.session.store.tabs.exclusively(`piece-${key}`, get).finally(() => this.running.delete(key));
@@ -89,10 +97,10 @@ export class Downloads {
     const stored = await this.held.get(source, index);
     const known = stored && openPiece(item, source, index, stored);
     if (known) return { bytes: known, isKept: true };
-    // The browser has damaged it.
+    // The stored piece is corrupt, so delete the file.
     if (stored) await this.held.find(source).then(file => file && this.held.delete([file]));
     const fetched = this.fetch(source, `pieces/${index}`, pieceLength(item.size, index), need);
-    // The list travels beside the piece. A file of one piece needs no request for it: its list is that piece's id.
+    // Fetch the hash list in parallel with the piece. For a single-piece file, the list is just that piece's hash.
     const ended = fetched.catch(() => undefined);
     const list = await this.list(source, need, () =>
       pieceCount(item.size) === 1
@@ -137,7 +145,7 @@ export class Downloads {
     return new Unavailable(hasCode(e, 'piece_missing') || (hasCode(e, 'no_file') && mayCome) ? 'arriving' : 'gone');
   }
 
-  /** Only a file that the user wants may push others out of a full storage. */
+  /** Stores a downloaded piece. A prefetch never evicts other files from a full storage. */
   private async keep(source: Source, index: number, bytes: Uint8Array, need: Need): Promise<boolean> {
     const put = () => this.held.put(source, index, bytes, need !== 'automatic');
     try {

@@ -16,20 +16,20 @@ import { type EncryptedFile, type FileItem, fitted, storedFileName } from '../..
 import { ID_BYTES, idOfBytes, indexesOf, pieceCount, sealPiece, sliceLength } from '../../protocol/files/pieces';
 
 const ANY_ID = '00'.repeat(32);
-/** The type and two lengths. */
+/** The size of the content header: the type and two lengths. */
 const CONTENT_HEAD_BYTES = 9;
 
-/** The message was taken out of the outbox. */
+/** Thrown if the message was removed from the outbox during encryption. */
 class Discarded extends Error {}
 
-/** The item of a file that is not encrypted yet. */
+/** Creates the attachment metadata for a file that is not encrypted yet. */
 function itemOf({ blob, thumbnail, ...about }: NewFile): FileItem {
   const item = { ...fitted({ ...about, size: blob.size }), key: '', id: '' };
   const size = thumbnail?.size ?? 0;
   return size > 0 && size <= MAX_THUMBNAIL_BYTES ? { ...item, thumbnail: { key: '', id: '', size } } : item;
 }
 
-/** Refuses a message that could not be sent after its upload, with the items that it gets only then. */
+/** Rejects, before the upload, a message that would be too long once its remaining items are added. */
 function checkLength(outgoing: Outgoing): void {
   const named = <T extends EncryptedFile>(file: T): T => ({ ...file, key: ANY_ID, id: ANY_ID });
   const files = filesToSend(outgoing)!.map(file => ({
@@ -42,7 +42,7 @@ function checkLength(outgoing: Outgoing): void {
 }
 
 export class Encryptor {
-  /** The files that are not encrypted yet, by their message. They are never stored as they are. */
+  /** The files that await encryption, by message. They stay in memory, since plaintext is never stored. */
   private readonly chosen = new Map<string, readonly NewFile[]>();
   private readonly running = new Map<string, Promise<void>>();
 
@@ -73,7 +73,7 @@ export class Encryptor {
     );
   }
 
-  /** Encrypts again after a failure, if this tab still has the files. Returns whether it has. */
+  /** Retries a failed encryption. Returns false if this tab no longer has the files. */
   async retry(id: string): Promise<boolean> {
     if (this.table.at(id).peek()?.problem) await this.running.get(id);
     const chosen = this.chosen.get(id);
@@ -86,7 +86,7 @@ export class Encryptor {
     for (const id of this.chosen.keys()) if (!this.running.has(id) && !this.table.at(id).peek()) this.chosen.delete(id);
   }
 
-  /** The lock is taken before the message is stored, so that no tab takes it for abandoned. */
+  /** Acquires the lock before storing the message, so that no other tab considers the message abandoned. */
   private start(id: string, chosen: readonly NewFile[], edit: (old?: Outgoing) => Outgoing | undefined): Promise<void> {
     this.chosen.set(id, chosen);
     return new Promise((stored, failed) => {
@@ -111,7 +111,7 @@ export class Encryptor {
   async settle(id: string): Promise<void> {
     await this.running.get(id);
     await this.exclusively(id, async () => {
-      // Read from the disk, since the notice of the other tab may still be on its way.
+      // Read from disk, since the other tab's change notification may not have arrived yet.
       const found = await this.session.store.db.get('outgoing', id);
       this.table.putAll(new Map([[id, found]]));
       if (!found || found.value.problem || isEncrypted(found.value)) return;
@@ -119,7 +119,7 @@ export class Encryptor {
     });
   }
 
-  /** Each attempt has new keys, so no key encrypts two versions of a file that has changed on the disk. */
+  /** Each attempt uses fresh keys, which prevents key reuse if the file has changed on disk. */
   private async encrypt(outgoing: Outgoing, chosen: readonly NewFile[]): Promise<void> {
     const { id } = outgoing;
     try {

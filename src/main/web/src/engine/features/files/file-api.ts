@@ -6,16 +6,16 @@ import type { ChatAddress } from '../../store/documents';
 import { type Api, hasCode, Unreachable } from '../../sync/node/api';
 import type { Connections } from './connections';
 
-/** Enough for four pieces at once at 100 kbit/s. */
+/** The request timeout, which suffices for four concurrent pieces at 100 kbit/s. */
 const TIMEOUT_MS = 120_000;
 
-/** How the bytes of a request travel. */
+/** The priority and abort signal of a file request. */
 export interface Transfer {
   readonly isUrgent: boolean;
   readonly signal: AbortSignal;
 }
 
-/** What the node lacks of a file. */
+/** The parts of a file that the node does not have yet. */
 export interface MissingPieces {
   readonly list: boolean;
   piece(index: number): boolean;
@@ -39,7 +39,7 @@ export class FileApi {
     );
   }
 
-  /** Undefined if the node has no record of the file. */
+  /** Queries which parts of a file the node is missing; undefined if it has no file record. */
   async lacking(path: string): Promise<MissingPieces | undefined> {
     try {
       const { has_list, missing } = await this.api.get<{ has_list: boolean; missing: [number, number][] }>(path);
@@ -50,14 +50,14 @@ export class FileApi {
     }
   }
 
-  /** Sends a list or a piece. `id` is its hash. */
+  /** Uploads a piece or the list of piece hashes. `id` is the hash of the bytes. */
   async put(path: string, bytes: Uint8Array, id: Uint8Array, transfer: Transfer): Promise<void> {
     await this.timed(transfer, bytes.length, signal =>
       this.api.request('PUT', path, { bytes, digest: id }, { signal, priority: 'low' }),
     );
   }
 
-  /** Fetches a list or a piece. Throws {@link Malformed} unless it has this length, and reads no further. */
+  /** Downloads a piece or the list of piece hashes. Throws {@link Malformed} unless it has exactly this length. */
   get(path: string, length: number, transfer: Transfer): Promise<Uint8Array> {
     return this.timed(transfer, length, async signal => {
       const reader = (await this.api.request('GET', path, '', { signal, priority: 'low' })).body?.getReader();

@@ -1,4 +1,4 @@
-/** The files of one user: it connects the parts of this folder with each other and with the rest of the engine. */
+/** The facade for file attachments: wires up encryption, uploads, downloads and the storage budget. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId, NewFile } from '../../../model';
 import { Cache } from '../../base/cache';
@@ -27,9 +27,9 @@ import { reuploader } from './upload-files';
 import { Uploads } from './uploads';
 import { sendWithdrawals } from './withdrawals';
 
-/** Above this number, the objects of files that nobody uses are dropped. */
+/** Above this count, unused file objects are evicted from memory. */
 const KEPT_FILES = 2_000;
-/** Files that nobody watches stay in memory up to this size. */
+/** The memory limit for loaded files that have no subscribers. */
 const IDLE_BYTES = 64 * 1024 * 1024;
 /** While a file is played, the budget is checked this often. */
 const TRIM_MS = 5_000;
@@ -59,11 +59,11 @@ export class Files {
   private readonly encryptor: Encryptor;
   private readonly parts: Parts;
   private readonly known = new Map<string, MessageFile>();
-  /** The files in memory that nobody watches, the oldest first. */
+  /** The loaded files that have no subscribers, oldest first. */
   private readonly idle = new Set<MessageFile>();
-  /** The ids of sent messages, by those that they had in the outbox. */
+  /** Maps outbox ids to the final ids of sent messages. */
   private readonly sentAs = new Cache<string, MessageId>(KEPT_FILES);
-  /** How many bytes of a message in the outbox the node has. */
+  /** The uploaded bytes of each message in the outbox. */
   private readonly progress = signal<ReadonlyMap<string, number>>(new Map());
   private connections = 0;
   private cancelTrim: Cancel | undefined;
@@ -102,7 +102,7 @@ export class Files {
     return this.session.store.tables;
   }
 
-  /** Starts the work of the leader tab. Returns how to stop. */
+  /** Starts the background jobs of the leader tab. Returns a stop function. */
   lead(sealer: Sealer, isAccepted: (chat: ChatId) => boolean): () => void {
     const { session, api, held, encryptor, downloads, budget, isLive, largest } = this;
     const progress = (id: string, bytes: number): void => {
@@ -110,7 +110,7 @@ export class Files {
     };
     const fetched = (chat: ChatId, message: Message): void =>
       this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
-    // A message that was sent counts against the budget from then on.
+    // A message's files start to count against the budget once it is sent.
     const unsent = computed(
       () => this.tables.outgoing.ids.value.filter(id => filesToSend(this.tables.outgoing.get(id)!)).length,
     );
@@ -134,7 +134,7 @@ export class Files {
     return this.encryptor.retry(message);
   }
 
-  /** How many bytes of a message's files the node has. It is reactive. */
+  /** Returns the uploaded bytes of a message's files. Reactive. */
   uploaded(outgoing: Outgoing): number {
     if (outgoing.uploaded) return bytesToSend(outgoing);
     return filesToSend(outgoing) ? (this.progress.value.get(outgoing.id) ?? 0) : 0;
@@ -149,7 +149,7 @@ export class Files {
   }
 
   /**
-   * @param id the message's id on the page
+   * @param id the message's id in the UI
    * @param stored the message, if the caller has it and it is not in the outbox
    */
   file(chat: ChatId, id: MessageId, index: number, stored: Message | undefined, part?: 'thumbnail'): MessageFile {
@@ -166,14 +166,14 @@ export class Files {
     return this.known.get(key)!;
   }
 
-  /** Reads the item each time, so that nothing is served of a message that was erased. */
+  /** Looks up an attachment without caching, so that files of an erased message are never served. */
   private async locate(chat: ChatId, id: MessageId, index: number, part?: 'thumbnail'): Promise<Source | Blob> {
     const outgoing = this.tables.outgoing.at(id).peek();
     if (outgoing) {
       const item = partOf(filesToSend(outgoing)?.[index], part);
       const unencrypted = this.encryptor.blob(id, index, part);
       if (unencrypted) return unencrypted;
-      // Another tab is encrypting it.
+      // Another tab is still encrypting the file.
       if (item && !item.id) throw new Unavailable(outgoing.problem ? 'gone' : 'arriving');
       return this.sourceOf(item, { chat, author: this.session.self, time: outgoing.time });
     }
@@ -201,13 +201,13 @@ export class Files {
       for (const file of this.filesIn(chat, message)) file.stop({ state: 'failed', reason: 'gone' });
   }
 
-  /** Goes on with the downloads that a lost connection has ended. */
+  /** Resumes the downloads that a lost connection has interrupted. */
   private resume(): void {
     this.connections++;
     for (const file of this.known.values()) if (isInterrupted(file.state.peek())) file.load();
   }
 
-  /** Looks again for the files that the node no longer has: an archive or another device may have brought them. */
+  /** Rechecks the files that the node no longer has, since an import may have restored them. */
   afterImport(): void {
     for (const file of this.known.values()) {
       const state = file.state.peek();

@@ -1,4 +1,4 @@
-/** One file of a message, as the page loads and reads it. */
+/** One attachment of a message: its download state and access to its content. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { formatOf, SLICE_BYTES } from '../../../file-format';
 import { type ChatFile, type FileState, type Format, Refusal } from '../../../model';
@@ -16,9 +16,9 @@ import { type StoredFiles, nameOf, type Source } from './stored-files';
 
 /** A picture is checked in memory. A larger one can only be saved. */
 const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
-/** How often in a row a piece is asked for again after a broken connection. */
+/** The maximum number of consecutive retries for a piece after a connection failure. */
 const RECONNECTS = 4;
-/** How often a read waits for a piece that the node lacks: about a minute. */
+/** The maximum number of retries for a piece that the node does not have yet: about a minute in total. */
 const READ_WAITS = 7;
 
 export interface Parts {
@@ -30,7 +30,7 @@ export interface Parts {
   readonly end: AbortSignal;
   /** How often this tab has connected to the node. */
   connections(): number;
-  /** Called when a file is in memory and nobody watches it. */
+  /** Called when a loaded file has no subscribers. */
   idle(file: MessageFile): void;
   /** Called when a player has read from a file. */
   played(source: Source): void;
@@ -69,7 +69,7 @@ export class MessageFile implements ChatFile {
       watched: () => void (this.isWatched = true),
       unwatched: () => {
         this.isWatched = false;
-        // Later, since no signal may change here.
+        // Deferred to a microtask, since signals must not be written in this callback.
         queueMicrotask(() => this.state.peek().state === 'here' && !this.isWatched && this.parts.idle(this));
       },
     },
@@ -90,7 +90,7 @@ export class MessageFile implements ChatFile {
     return this.loading !== undefined;
   }
 
-  /** Looks whether all of the file is on the device, if it is not loaded. */
+  /** Checks whether a file that is not loaded is completely stored on this device. */
   async refresh(): Promise<void> {
     const found = await this.locate().catch(tolerate(this.parts.env));
     const held = found instanceof Blob ? undefined : found && (await this.parts.held.find(found));
@@ -132,7 +132,7 @@ export class MessageFile implements ChatFile {
     this.state.value = state;
   }
 
-  /** All of the file, without a change of its state. Rejects with a `Refusal`. */
+  /** Returns the whole file without changing `state`. Rejects with a `Refusal`. */
   async blob(): Promise<Blob> {
     const state = this.state.peek();
     return state.state === 'here' ? state.file : this.whole(this.parts.end).catch(e => refuse(this.parts.env, e));
@@ -188,8 +188,8 @@ export class MessageFile implements ChatFile {
   }
 
   /**
-   * Repeats a step after failures that may pass.
-   * @param waiting is called while the node lacks a piece. With it, the wait has no end.
+   * Retries a step after transient failures.
+   * @param waiting called while the node is missing a piece. If it is given, that wait is unbounded.
    */
   private async withRetries<T>(step: () => Promise<T>, signal: AbortSignal, waiting?: () => void): Promise<T> {
     for (let failures = 0; ; failures++) {

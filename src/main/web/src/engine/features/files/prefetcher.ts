@@ -1,6 +1,6 @@
 /**
- * Fetches the pictures and voice messages of accepted chats before they expire; of a picture or a video with a
- * thumbnail only that. Only the leader tab does it.
+ * Prefetches the pictures and voice messages of accepted chats before they expire. For media with a thumbnail, only the
+ * thumbnail is fetched. Runs only in the leader tab.
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../../model';
@@ -39,13 +39,15 @@ export class Prefetcher {
     return this.parts.session.store.tables.chat;
   }
 
-  /** Returns how to stop. */
+  /** Starts prefetching, and returns a stop function. */
   start(): () => void {
     const isDue = computed(() => this.parts.isLive.value && this.due.value.length > 0);
     return retryWhileDue(this.parts.session, isDue, signal => this.round(signal));
   }
 
-  /** Takes one message of each chat. One that must wait goes to the back. Returns whether any was finished. */
+  /**
+   * Prefetches one message per chat, round-robin, and requeues those that must wait. Returns whether any has finished.
+   */
   private async round(signal: AbortSignal): Promise<boolean> {
     let hasAdvanced = false;
     for (const chat of this.due.peek()) {
@@ -62,7 +64,7 @@ export class Prefetcher {
     return hasAdvanced;
   }
 
-  /** Returns false if it is worth another try. */
+  /** Prefetches the files of one message. Returns false if it should be retried. */
   private async fetchMessage(chat: ChatId, id: MessageId, signal: AbortSignal): Promise<boolean> {
     const { db, tables } = this.parts.session.store;
     const message = await db.message(this.chats.numberOf(chat)!, id);
@@ -86,7 +88,7 @@ export class Prefetcher {
     return isDone;
   }
 
-  /** Those of the files that the device lacks, as far as they fit into the budget together. */
+  /** Selects the files that are not stored yet, as far as they fit the budget together. */
   private async toFetch(sources: readonly Source[]): Promise<Source[]> {
     const { held, budget } = this.parts;
     const chosen: Source[] = [];

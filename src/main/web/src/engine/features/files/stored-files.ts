@@ -1,6 +1,6 @@
 /**
- * The files that this device holds. Their pieces stay encrypted as they travel, and their keys are only in the rows of
- * their messages. So erasing a message makes whatever the browser leaves behind of its files unreadable.
+ * The local file store. Pieces stay encrypted as on the wire, and their keys exist only in their message's row. Erasing
+ * a message therefore crypto-shreds whatever the browser leaves of its files.
  */
 import type { ChatId, MessageId, Time } from '../../../model';
 import type { Database } from '../../store/database';
@@ -14,7 +14,7 @@ import { recordSize } from '../../protocol/files/pieces';
 /** A file of a message that is stored, or in the outbox. */
 export interface Source extends FileContext {
   readonly item: EncryptedFile;
-  /** Absent in the outbox. */
+  /** The message's id; absent while the message is in the outbox. */
   readonly message?: MessageId;
   /** When the message was sent. */
   readonly time: Time;
@@ -43,7 +43,7 @@ export class StoredFiles {
     return this.db.read(db => db.getFromIndex('held', 'name', nameOf(source)));
   }
 
-  /** A piece, or with the index `LIST` the list. */
+  /** Reads a stored piece, or the list of piece hashes if the index is `LIST`. */
   get(source: Source, index: number): Promise<Uint8Array | undefined> {
     return this.db.read(async db => {
       const tx = db.transaction(['held', 'pieces']);
@@ -75,7 +75,7 @@ export class StoredFiles {
     });
   }
 
-  /** Notes that the user has opened a file, so that others are deleted before it. */
+  /** Marks a file as opened by the user, so that it is evicted later than others. */
   touch(source: Source): Promise<void> {
     return this.db.write(async ({ tx }) => {
       const file = await tx.objectStore('held').index('name').get(nameOf(source));
@@ -83,14 +83,14 @@ export class StoredFiles {
     });
   }
 
-  /** Deletes files, but none that is not sent yet. */
+  /** Deletes files, except those of unsent messages. */
   delete(files: readonly StoredFile[]): Promise<void> {
     return this.db.write(async ({ tx }) => {
       for (const { number, unsent } of files) if (!unsent) await deleteStoredFiles(tx, number!);
     });
   }
 
-  /** Begins a file of a message in the outbox. Returns its number; undefined if the message is no longer there. */
+  /** Creates an empty file for an outbox message, and returns its number; undefined if the message was discarded. */
   begin(outgoing: string, chat: ChatId, size: number): Promise<number | undefined> {
     return this.db.write(async ({ tx, cipher }) => {
       if (!(await tx.objectStore('documents').index('tag').getKey(cipher.tag('outgoing', outgoing)))) return undefined;
@@ -99,7 +99,9 @@ export class StoredFiles {
     });
   }
 
-  /** Adds a piece to a file that was begun, or ends it with its list and name. Returns false if it was deleted. */
+  /**
+   * Appends a piece to a new file, or completes the file with its hash list and name. Returns false if it was deleted.
+   */
   append(number: number, index: number, bytes: Uint8Array, name?: string): Promise<boolean> {
     return this.db.write(async write => {
       const file = await write.tx.objectStore('held').get(number);
@@ -108,7 +110,7 @@ export class StoredFiles {
     });
   }
 
-  /** Deletes what was encrypted of a message in the outbox. */
+  /** Deletes the encrypted files of an outbox message. */
   deleteUnsent(outgoing: string): Promise<void> {
     return this.db.write(({ tx }) => deleteUnsent(tx, outgoing));
   }

@@ -1,4 +1,4 @@
-/** Brings the records and the bytes of the user's files to the node. */
+/** Uploads file records and their pieces to the node. */
 import type { Transfer } from './file-api';
 import { type ChatId, Refusal } from '../../../model';
 import { unhex } from '../../base/bytes';
@@ -21,15 +21,15 @@ export interface UploadParts {
 }
 
 interface UploadOptions {
-  /** Whether the node may have some of it already. */
+  /** Whether an earlier attempt may have uploaded a part of the files. */
   readonly isAnnounced: boolean;
-  /** Gets the number of bytes that the node has. */
+  /** Receives the number of bytes uploaded so far. */
   readonly progress?: (bytes: number) => void;
   /** Is called after each piece. */
   readonly advanced?: () => void;
 }
 
-/** All records go first, so that an album above the quota is refused before any of its bytes travel. */
+/** Sends all file records first, so that an album over the quota is rejected before any piece is uploaded. */
 export async function uploadFiles(
   { session: { self }, api, held }: UploadParts,
   chat: ChatAddress,
@@ -85,7 +85,7 @@ export async function uploadFiles(
   });
 }
 
-/** Uploads files again that a node has lost, one after the other. */
+/** Returns a function that re-uploads files that a node has lost, sequentially. */
 export function reuploader(parts: UploadParts, end: AbortSignal): UploadAgain {
   const { session, held } = parts;
   const queued = new Set<string>();

@@ -1,4 +1,4 @@
-/** Uploads the files of the outbox, beside the messages that go on. Only the leader tab does it. */
+/** Uploads the files of outbox messages without blocking other messages. Runs only in the leader tab. */
 import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
@@ -17,7 +17,7 @@ import type { FileApi, Transfer } from './file-api';
 import type { StoredFiles } from './stored-files';
 import { uploadFiles } from './upload-files';
 
-/** How often in a row an upload begins again because the node has lost its record or its list. */
+/** The maximum number of consecutive restarts of an upload whose file record or hash list the node has lost. */
 const RESTARTS = 3;
 
 interface Parts {
@@ -25,14 +25,14 @@ interface Parts {
   readonly api: FileApi;
   readonly held: StoredFiles;
   readonly encryptor: Encryptor;
-  /** Not the one of the outbox, which remembers the keys that it has made. */
+  /** A separate instance from the outbox's `Sealer`, which remembers the chat keys that it has created. */
   readonly sealer: Sealer;
   readonly isLive: ReadonlySignal<boolean>;
   readonly largest: ReadonlySignal<number>;
   progress(message: string, bytes: number): void;
 }
 
-/** Small messages are uploaded in their order, and so are large ones. Neither kind waits for the other. */
+/** Small and large uploads have separate FIFO queues, which avoids head-of-line blocking. */
 type Lane = 'small' | 'large';
 
 const laneOf = (outgoing: Outgoing): Lane => (bytesToSend(outgoing) > SMALL_FILE_BYTES ? 'large' : 'small');
@@ -47,7 +47,7 @@ export class Uploads {
     return this.parts.session.store.tables;
   }
 
-  /** Returns how to stop. */
+  /** Starts uploading, and returns a stop function. */
   start(): () => void {
     const stop = effect(() => this.schedule());
     return () => {
@@ -73,7 +73,7 @@ export class Uploads {
     this.running.set(lane, { id: outgoing.id, stop });
     const work = this.persist(outgoing.id, { isUrgent: lane === 'small', signal: stop.signal });
     this.parts.session.loop(work);
-    // If not even a failure can be stored, the next attempt must not follow at once.
+    // Back off if even the failure cannot be stored, to avoid a busy loop.
     void work
       .catch(() => backOff(this.parts.session.env, Infinity, stop.signal))
       .then(() => {
@@ -82,7 +82,7 @@ export class Uploads {
       });
   }
 
-  /** Tries until the node has the files or refuses them. */
+  /** Retries an upload until it succeeds or the node rejects it. */
   private async persist(id: string, transfer: Transfer): Promise<void> {
     const { signal } = transfer;
     const { outgoing } = this.tables;
@@ -106,7 +106,10 @@ export class Uploads {
     }
   }
 
-  /** Like a text, a file waits for the right time, and for a node that has lost the user's join. */
+  /**
+   * Whether an upload should be retried. As for texts, that includes a wrong clock and a node that has lost the user's
+   * join.
+   */
   private isTransient(e: unknown, { code }: Problem, id: string): boolean {
     const { chat, outgoing } = this.tables;
     const isMember = chat.at(outgoing.at(id).peek()?.chat ?? '').peek()?.role !== undefined;

@@ -1,4 +1,4 @@
-/** Tells the node which of the user's files to delete. They wait on the device until it has answered. */
+/** A persistent queue of withdrawals: requests that the node delete files of the user. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { reportIfUnexpected } from '../../base/errors';
 import { retryWhileDue } from '../../base/retry';
@@ -7,7 +7,7 @@ import { isRetryable } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import type { FileApi } from './file-api';
 
-/** Returns how to stop. */
+/** Sends the queued withdrawals while connected. Returns a stop function. */
 export function sendWithdrawals(session: Session, api: FileApi, isLive: ReadonlySignal<boolean>): () => void {
   const table = session.store.tables.withdrawal;
   return retryWhileDue(
@@ -19,7 +19,7 @@ export function sendWithdrawals(session: Session, api: FileApi, isLive: Readonly
         await api.record(table.at(id).peek()!, id, 0);
       } catch (e) {
         reportIfUnexpected(session.env, e);
-        // After any other refusal, asking again would not help.
+        // Only transient errors are retried. Any other rejection is final.
         if (!(e instanceof ApiError) || isRetryable(e) || hasCode(e, 'disk_low')) return false;
       }
       await table.change(id, () => undefined);

@@ -1,4 +1,6 @@
-/** Signs what a {@link HousekeepingPlan} finds due, and notes in the chat what is left for the user to decide. */
+/**
+ * Signs the ops that a {@link HousekeepingPlan} finds due, and stores warnings for those that need the user's decision.
+ */
 import { type Address, type ChatId, Refusal, type Time } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { DAY } from '../../base/time';
@@ -26,7 +28,7 @@ export class Housekeeping {
     private readonly now: Time = parts.session.env.now(),
   ) {}
 
-  /** Sends no request unless something is due. A node that is catching up may lack joins, so nothing is signed then. */
+  /** Runs the due tasks, if any. Nothing is signed while the node is catching up, since it may be missing joins. */
   async run(): Promise<void> {
     const { api, env } = this.parts.session;
     let plan = await this.plan();
@@ -38,7 +40,7 @@ export class Housekeeping {
     await this.storeWarnings(plan);
   }
 
-  /** Does the same at the user's request, whatever the node claims. */
+  /** Runs the housekeeping at the user's request, whatever status the node reports. */
   confirm(): Promise<void> {
     return explained(this.parts.session.env, async () => {
       await this.sign(true);
@@ -46,7 +48,7 @@ export class Housekeeping {
     });
   }
 
-  /** Undefined unless the user is an admin of a group that can be resolved. */
+  /** Computes the plan; undefined unless the user is an admin and the group's ops can be resolved. */
   private async plan() {
     const { session, roster } = this.parts;
     const { ops = [] } = (await session.store.tables.group.read(this.id)) ?? {};
@@ -68,7 +70,7 @@ export class Housekeeping {
     const tried = new Set<string>();
     const keyOf = ({ change, after }: Task): string => change.target + after[0];
     while (tried.size < MAX_TASKS) {
-      // One op can finish several tasks.
+      // Plan again each time, since one op can complete several tasks.
       const plan = await this.plan();
       const task = plan?.tasks.find(one => !tried.has(keyOf(one)));
       if (!plan || !task) return;

@@ -1,7 +1,7 @@
 /**
- * Finds the dead links and departed admins of a group or roster. The group rules ignore expiry and uses, and a former
- * admin can sign ops that predate the leave. So a hostile node can admit people by either, until an admin signs a later
- * op. This reads verified ops alone, since that node would not report them.
+ * Finds the dead invite links and departed admins of a group or roster. The group rules ignore expiry and use limits,
+ * and a former admin can sign backdated ops. A hostile node can admit people through either until an admin signs a
+ * terminator. Only verified ops are used, since such a node would not report these cases.
  */
 import type { Address, Time } from '../../../model';
 import { append } from '../../base/lists';
@@ -14,12 +14,14 @@ import { authorizeLimitedOps } from '../../protocol/rules/limited';
 import { hasFlag, limitIn, Term } from '../../protocol/terms';
 import type { Change } from '../../sync/op-sender';
 
-/** Time for the last joins to arrive from other nodes, since a revocation voids late ones. */
+/**
+ * The grace period for joins to replicate from other nodes, since a revocation invalidates those that it has not seen.
+ */
 const GRACE_MS = HOUR;
 
 export interface Task {
   readonly change: Omit<Change, 'kind'>;
-  /** The ops that the change must name beside the heads. */
+  /** The ops that the new op must reference in addition to the heads. */
   readonly after: readonly string[];
   readonly dueSince: Time;
 }
@@ -27,12 +29,12 @@ export interface Task {
 export class HousekeepingPlan {
   private readonly graph: Graph;
   private readonly authorities: Authorities;
-  /** The adds of invitations that no admin has ended. */
+  /** The invitations that no admin has terminated. */
   private readonly links: Grant[];
   /** The authorized joins of each link, the earliest first. */
   private readonly joins = new Map<string, Grant[]>();
   private readonly named: ReadonlySet<string>;
-  /** The adds of present and former admins by which ops can still be authorized, the most senior first. */
+  /** The adds of current and former admins that can still authorize ops, the most senior first. */
   private readonly authorizingAdds: Grant[];
 
   /** @param isOut whether a key is out of the network */
@@ -54,7 +56,7 @@ export class HousekeepingPlan {
     this.authorizingAdds = state.grants.filter(one => one.role === 'admin' && !this.hasTerminator(one));
   }
 
-  /** A former admin whose power no present admin can end. Only a new group helps. */
+  /** A former admin whose authority no current admin is senior enough to terminate. The only remedy is a new group. */
   get departedSenior(): Address | undefined {
     const senior = this.authorizingAdds[0];
     return senior?.endedBy && senior.user;
@@ -99,7 +101,7 @@ export class HousekeepingPlan {
     return links.flatMap(link => this.joins.get(link.add) ?? []).flatMap(({ add }) => (this.named.has(add) ? [] : add));
   }
 
-  /** A revocation ends all adds of a key, so none of them may be live. */
+  /** Plans the revocation of dead links. A revocation terminates all adds of a key, so it waits until none is valid. */
   private linkTasks(): Task[] {
     const byKey = new Map<Address, Grant[]>();
     this.links.forEach(link => append(byKey, link.user, link));
@@ -134,7 +136,8 @@ export class HousekeepingPlan {
     const dueSince = this.clampedTime(until!);
     if (this.state.complete.has(leave.op_id))
       return [{ change: { op: 'configure', target: self, role: 'member' }, after: [leave.op_id], dueSince }];
-    // No op can follow a leave with missing ancestors. A removal or demotion also ends the admin's links.
+    // No op can descend from a leave whose ancestors are missing. A removal or demotion also terminates the admin's
+    // links.
     const role = roleOf(this.state, user);
     const after = this.unreferencedJoins(this.links.filter(({ signer }) => signer === user));
     return role === 'admin'

@@ -7,15 +7,15 @@ import type { HousekeepingParts } from './housekeeping';
 const PERIOD_MS = 15 * MINUTE;
 
 /**
- * Runs the housekeeping wherever the user is an admin, on each connection and then regularly. A connection is live only
- * after the ops that the node lacks were uploaded again. Returns how to stop.
+ * Runs the housekeeping wherever the user is an admin, on each connection and then periodically. A connection is live
+ * only after the node's missing ops were re-uploaded. Returns a stop function.
  */
 export function watchHousekeeping(parts: HousekeepingParts & { readonly status: ReadonlySignal<Status> }): () => void {
   const { session, status } = parts;
   const { chat, network } = session.store.tables;
   const queue = new Queue();
   const runAll = async (): Promise<void> => {
-    // A listed group is left to its node.
+    // Skip listed groups, which their node maintains.
     const groups = chat.ids
       .peek()
       .map(id => chat.at(id).peek()!)

@@ -4,7 +4,7 @@ import { hex, uint } from '../../base/bytes';
 
 export const CODE_BYTES = 16;
 
-/** It has no I, L and O, which look like digits, and no U. */
+/** Crockford's alphabet, which omits U and the digit-like I, L and O. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 26;
 /** 26 characters hold 130 bits, so the first one is at most 7. */
@@ -17,7 +17,7 @@ function encode(code: Uint8Array): string {
   return Array.from(digits, digit => ALPHABET[parseInt(digit, 32)]).join('');
 }
 
-/** The code in groups of four. */
+/** Formats a device code in groups of four characters. */
 export const showCode = (code: Uint8Array): string => encode(code).replace(/(.{4})(?=.)/g, '$1 ');
 
 /** The link that opens the page at `base` with the code. */

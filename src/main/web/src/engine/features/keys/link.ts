@@ -25,18 +25,20 @@ const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
 /** The limit of conversations, and of messages in each, that a device reads. */
 const PAGE = 10;
-/** Tells a new device that it gets no keys. */
+/** The response by which the old device declines to send the keys. */
 const DECLINED = Uint8Array.of(0);
 
 const NONE = new Uint8Array();
 
-/** The code is a hash of a seed that only the old device knows, so that the new device can tell who answers. */
+/**
+ * The code is a hash of a seed that only the old device knows, so that the new device can authenticate the response.
+ */
 const codeOf = (seed: Uint8Array): Uint8Array => derive(NONE, seed, 'device code', [], CODE_BYTES);
 /** The key of the address that the new device writes to; both devices derive it from the code. */
 const rendezvousKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
 const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array =>
   derive(NONE, code, 'device proof', [newKey, unhex(from)], 32);
-/** 20 digits. With fewer, somebody could search for another key that gives the same ones. */
+/** The 20 digits that the user compares on both screens. With fewer, an attacker could brute-force a matching key. */
 const digitsOf = (code: Uint8Array, newKey: Uint8Array): string =>
   digitGroups(derive(NONE, code, 'device digits', [newKey], 20)).join(' ');
 
@@ -95,12 +97,12 @@ function refuse(env: Environment, e: unknown): never {
   throw new Refusal(problemOf(env, e));
 }
 
-/** A private node serves the throwaway users only if a member asks for that. */
+/** Opens a mailbox for a throwaway address. A private node serves such an address only at a member's request. */
 async function openMailbox(owner: Api, address: Address): Promise<void> {
   if ((await owner.node(true)).access === 'private') await owner.post('/guests', { address });
 }
 
-/** For the new device: a private node has no mailbox for a code that is wrong or old. */
+/** Translates an error on the new device. On a private node, a missing mailbox means a wrong or expired code. */
 function refuseCode(env: Environment, e: unknown): never {
   if (hasCode(e, 'not_invited')) throw new Refusal({ code: 'code_expired' });
   refuse(env, e);
@@ -112,7 +114,7 @@ interface Requester {
   readonly key: Uint8Array;
 }
 
-/** The old device's side. */
+/** The old device's side of the linking protocol. */
 export class Offer implements DeviceOffer {
   private readonly seed: Uint8Array;
   private readonly secret: Uint8Array;
@@ -145,8 +147,8 @@ export class Offer implements DeviceOffer {
   }
 
   /**
-   * Fails if the node does not answer: a code would be useless then.
-   * @param keys is called when the user has agreed
+   * Starts the offer. Fails if the node is unreachable, since the code would be useless.
+   * @param keys called once the user has confirmed
    */
   static async start(base: URL, owner: Api, purpose: 'link' | 'move', keys: () => Promise<string>): Promise<Offer> {
     const offer = new Offer(owner.env, base, purpose, keys);
@@ -256,7 +258,7 @@ export async function join(
   throw new Refusal({ code: 'code_expired' });
 }
 
-/** Decrypts an answer; undefined if it is not from the device that made the code. */
+/** Decrypts a response; undefined if it is not from the device that created the code. */
 async function keysIn(answer: Uint8Array, code: Uint8Array, privateKey: Uint8Array): Promise<string | undefined> {
   const content = await openBox(privateKey, code, answer);
   if (!content || !equal(codeOf(content.subarray(0, SEED_BYTES)), code)) return undefined;

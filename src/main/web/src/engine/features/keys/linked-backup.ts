@@ -1,4 +1,7 @@
-/** What a linked device is told about the recovery words. The old device may be lost before they are written down. */
+/**
+ * The state of the recovery words that a newly linked device receives, in case the old device is lost before they are
+ * written down.
+ */
 import type { Account } from '../../store/documents';
 
 type Backup = Pick<Account, 'entropy' | 'secondEntropy' | 'passkey'>;
@@ -10,7 +13,7 @@ interface WireBackup {
 }
 
 const ENTROPY = /^[0-9a-f]{32}$/;
-/** WebAuthn allows 1023 bytes. */
+/** A credential id in base64. WebAuthn allows up to 1023 bytes. */
 const PASSKEY_ID = /^[A-Za-z0-9+/=]{4,1364}$/;
 
 const matching = (pattern: RegExp, value: unknown): string | undefined =>

@@ -1,4 +1,4 @@
-/** Stores the first keys of this browser. */
+/** Creates or imports the account of this browser. */
 import { Refusal, type UnlockedPasskey } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
 import { requireValidPicture } from '../../protocol/profile-picture';
@@ -34,7 +34,7 @@ export async function createAccount(device: Host, name: string): Promise<void> {
   await beginAccount(device, keys, { ...backupOf(entropy, passkey), madeHere: true, name, picture });
 }
 
-/** What an account keeps of its words. It needs none if a passkey has them, and outlives this device. */
+/** Returns the recovery data to store. The words are omitted if a passkey that outlives this device can derive them. */
 export function backupOf(entropy: Uint8Array, passkey: JoinAttempt['passkey']): Pick<Account, 'entropy' | 'passkey'> {
   return {
     ...(!passkey?.isBackedUp && { entropy: hex(entropy) }),
@@ -42,7 +42,7 @@ export function backupOf(entropy: Uint8Array, passkey: JoinAttempt['passkey']): 
   };
 }
 
-/** Stores the keys and starts their user, unless another tab was faster. */
+/** Stores the keys and starts the session, unless another tab has won the race. */
 export async function beginAccount(device: Host, { key, secret }: Keys, about: Partial<Account> = {}): Promise<void> {
   const address = addressOf(key);
   const account: Account = {
@@ -56,7 +56,7 @@ export async function beginAccount(device: Host, { key, secret }: Keys, about: P
   };
   const kept = await device.store.tables.account.change('me', old => old ?? account);
   if (kept!.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user', address: kept!.address });
-  // No words may stay behind in what was prepared.
+  // Remove the recovery words from the stored join attempt.
   await device.store.tables.joining.change('current', old => old && { link: old.link, offer: old.offer });
   await startAndPersist(device);
 }

@@ -21,7 +21,7 @@ export async function requireAccount(env: Environment, base: URL, key: Uint8Arra
   });
 }
 
-/** Undefined for a member of a private network who has published none. */
+/** Fetches the user's identity; undefined for a member of a private network who has published none. */
 async function ownIdentity(api: Api, source: Source): Promise<WireIdentity | undefined> {
   const { address } = api.signer;
   try {

@@ -24,7 +24,7 @@ export const entropyOfPasskey = (secret: Uint8Array): Uint8Array =>
 
 export const wordsOf = (entropy: Uint8Array): string => entropyToMnemonic(entropy, wordlist);
 
-/** The bytes that twelve words stand for. Case, numbers and punctuation don't matter. */
+/** Decodes twelve recovery words to their entropy, ignoring case, numbers and punctuation. */
 export function entropyOf(text: string): Uint8Array {
   const words = wordsIn(text);
   const wrong = words.findIndex(word => !isWord(word));

@@ -1,4 +1,4 @@
-/** What the user does with listed groups. */
+/** The user's actions on listed groups. */
 import { type ChatId, Refusal } from '../../../model';
 import type { ListedGroup, ListedGroups } from '../../../network';
 import { hex, uint, unhex } from '../../base/bytes';
@@ -64,7 +64,10 @@ export class ListedActions implements ListedGroups {
     });
   }
 
-  /** After a failure the user is in the network all the same, and the leader tab joins the groups later. */
+  /**
+   * Joins a newcomer's default groups. If that fails, the user is still in the network, and the leader tab retries
+   * later.
+   */
   async arrive(): Promise<ChatId | undefined> {
     const { env, store } = this.session;
     const [changes] = await Promise.all([
@@ -77,7 +80,7 @@ export class ListedActions implements ListedGroups {
     const joined = (changes?.groupsForEveryone ?? [])
       .flatMap(id => store.tables.chat.at(id).peek() ?? [])
       .filter(({ role }) => role);
-    // A newcomer can say hello only in an ordinary group.
+    // Prefer a group to a channel, in which a newcomer cannot post.
     return (joined.find(({ kind }) => kind === 'group') ?? joined[0])?.id;
   }
 }

@@ -32,7 +32,7 @@ function checked({ chat_id: id, kind, title, members, admins, everyone, state }:
   return { id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, admins, forEveryone: everyone, state };
 }
 
-/** The listed groups by the node's word. */
+/** Fetches the listed groups as the node reports them, unverified. */
 export async function listedGroups({ api }: Session): Promise<ListedGroup[]> {
   const all: ListedGroup[] = [];
   for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
@@ -47,7 +47,7 @@ export async function listedGroups({ api }: Session): Promise<ListedGroup[]> {
   return all;
 }
 
-/** Asks the node to sign the user's join. It changes nothing for a member. */
+/** Requests that the node sign the user's join. Idempotent. */
 export async function postListedJoin({ api }: Session, id: ChatId): Promise<void> {
   await postOps(api, `/network/groups/${id}/join`, {});
 }
@@ -61,14 +61,14 @@ export async function joinListed(parts: ListingParts, id: ChatId): Promise<void>
   await acceptChat(parts, id, chat.joined);
 }
 
-/** A node that was restored from a backup may have forgotten that the user has left. */
+/** Checks locally whether the user has left a group, since a node restored from a backup may have lost the leave. */
 async function hasLeft({ self, store }: Session, id: ChatId): Promise<boolean> {
   const { ops = [] } = (await store.tables.group.read(id)) ?? {};
   const state = resolved(ops);
   return state !== undefined && lastLeave(state, ops, self) !== undefined;
 }
 
-/** Joins the groups in which the user belongs. It fails only if another attempt may do better. */
+/** Auto-joins the listed groups that the user should be in. Rejects only on retryable errors. */
 export async function joinDueGroups(parts: ListingParts): Promise<void> {
   const { session } = parts;
   let failure: unknown;

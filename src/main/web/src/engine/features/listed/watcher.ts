@@ -1,4 +1,4 @@
-/** Keeps the user in the listed groups in which she belongs. Only the leader tab does it. */
+/** Auto-joins the listed groups that the user should be in. Runs only in the leader tab. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { retryWhileDue } from '../../base/retry';
 import type { Status } from '../../store/status';
@@ -10,7 +10,10 @@ interface Parts extends ListingParts {
   readonly roster: Roster;
 }
 
-/** Asks on each connection, after a change of the network's settings, and after a removal. Returns how to stop. */
+/**
+ * Checks for groups to join on each connection, after a change of the network's settings, and after a removal. Returns
+ * a stop function.
+ */
 export function watchDueGroups(parts: Parts): () => void {
   const { session, status, roster } = parts;
   const { chat, network } = session.store.tables;

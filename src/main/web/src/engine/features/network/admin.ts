@@ -1,4 +1,4 @@
-/** What the admins of a private network do. The node checks the permissions. */
+/** The admin actions of a private network. The node checks the permissions. */
 import { type Address, type ChatId, type MessageId, Refusal, type Role } from '../../../model';
 import type {
   Admin,
@@ -46,26 +46,29 @@ import { LinkActions, type LinkParts } from './links';
 import { unusedGroupsOf } from './unused-groups';
 
 const MAX_OUTSIDERS = 100;
-/** The most people whose names are verified for a list of those whom somebody has let in. */
+/** The maximum number of invitees whose names are verified for one list. */
 const MAX_NAMES = 256;
-/** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
+/** The warning threshold for data stored by strangers. A few records of a newcomer may arrive before the join. */
 const STRANGERS_MATTER_BYTES = 100_000;
-/** The first look at a large roster takes longer than the admin's page should wait. */
+/** The timeout for verifying the roster, whose first download can be too slow for the admin page. */
 const ROSTER_WAIT_MS = 3_000;
-/** What a node counts for a join. */
+/** The bytes that a node charges for a join op. */
 const JOIN_BYTES = 544;
 const MAX_ROUNDS = 3;
-/** The type and the length of a term. */
+/** The size of a term's header: its type and length. */
 const TERM_HEAD_BYTES = 3;
 
 type RosterChange = Omit<Change, 'kind'>;
 
 const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
 
-/** Whether a node has published its identity, and no way to reach it. */
+/** Whether a node only makes outbound connections: its published identity has no addresses. */
 const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
 
-/** The key of a member's link signs the joins of her group, but is not in the roster. It signs nothing else. */
+/**
+ * Guesses whether a stranger is really the key of a group's invite link, which signs only joins and is not in the
+ * roster.
+ */
 const isLink = ({ standing, person, stored }: Outsider): boolean =>
   standing === 'stranger' && !person.name && stored % JOIN_BYTES === 0 && stored < STRANGERS_MATTER_BYTES;
 
@@ -117,7 +120,7 @@ export class AdminActions implements Admin {
     return this.write(() => changeAsAdmin(this.session, this.roster, changes, options));
   }
 
-  /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
+  /** Runs a write and then refreshes the view, even after a partial failure. */
   private write<T>(work: () => Promise<T>): Promise<T> {
     return explained(this.session.env, work).finally(() => {
       Directory.of(this.parts).forget();
@@ -125,7 +128,10 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** Undefined if the ops cannot be read. Whoever has flooded the roster must still be removable. */
+  /**
+   * Returns undefined instead of failing if the roster's ops cannot be read, so that whoever flooded it can still be
+   * removed.
+   */
   private verifiedRoster(): Promise<KeyChanges | undefined> {
     return this.parts.roster.verify().catch(tolerate(this.session.env));
   }
@@ -176,7 +182,7 @@ export class AdminActions implements Admin {
       await this.change([this.own('configure', { terms: writeTerms(Object.fromEntries(values)) })]);
   }
 
-  /** Leaves out who is in already: an add as member would demote an admin. */
+  /** Adds people to the network. Existing members are skipped, since adding an admin as a member would demote them. */
   add(people: readonly Address[]): Promise<void> {
     return this.write(async () => {
       const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
@@ -195,7 +201,7 @@ export class AdminActions implements Admin {
     return this.answer(people, target => removal(target));
   }
 
-  /** Leaves out those whom another admin has answered meanwhile. */
+  /** Approves or declines join requests, skipping those that another admin has handled meanwhile. */
   private answer(people: readonly Address[], changeOf: (person: Address) => RosterChange): Promise<void> {
     return this.write(async () => {
       const verified = await this.parts.roster.verify();
@@ -210,7 +216,7 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** The node would refuse too, but only after other steps, such as the revocation of links. */
+  /** Fails early for a senior admin. The node would reject the removal too, but only after links had been revoked. */
   private async requireNotSenior(person: Address): Promise<void> {
     const members = await Directory.of(this.parts).members();
     const [own, other] = [this.session.self, person].map(key => members.find(({ address }) => address === key)?.rank);
@@ -229,7 +235,10 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** Each step is skipped if it is done. The user steps down last, and so can repeat an interrupted hand-over. */
+  /**
+   * Hands the admin role over. Each step is idempotent, and the user steps down last, so an interrupted run can be
+   * repeated.
+   */
   handOver(person: Address, groups: readonly ChatId[]): Promise<void> {
     return this.write(async () => {
       const { session, roster } = this;
@@ -246,7 +255,7 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** Makes admins of the newcomers to whom the user's links have promised that. */
+  /** Promotes the newcomers who have joined through the user's admin invite links. */
   async promoteNewcomers(): Promise<void> {
     const promised = (await this.parts.roster.verify()).promisedBy(this.session.self);
     if (promised.length > 0) await this.change(promised.map(target => ({ op: 'add', target, role: 'admin' })));
@@ -267,7 +276,9 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** The signed ops say who came by whom. Without them, the node's lists have to do. */
+  /**
+   * Finds the invitees, links and nodes of a key: from the verified ops if available, otherwise from the node's lists.
+   */
   private async findLeftovers(key: Address) {
     const { session } = this;
     const directory = Directory.of(this.parts);
@@ -286,13 +297,14 @@ export class AdminActions implements Admin {
     const isUsed = ({ address, joined }: Invitation): boolean =>
       used.includes(address) || joined.some(one => one === key || verified?.followersOf(one).includes(key));
     const isNode = !members.some(({ address }) => address === key);
-    // A link with approval lets nobody back in by itself.
+    // Ignore links that need approval, since a removed user cannot rejoin through them alone.
     const others = invitations.filter(one => !own.has(one.address) && !one.approval);
     return {
       invitees: invitees.map(({ address }) => address).filter(one => one !== key),
       // A node can sign joins with the key of its link until that is revoked, also if it is used up.
       usedLinks: others.filter(one => isUsed(one) && (one.state === 'live' || one.for_nodes)),
-      // A link for several people gets around. A node can read any link that is opened in its page.
+      // A multi-use link may have leaked. A node can also read any link that is opened in the web client that it
+      // serves.
       links: others.filter(one => one.state === 'live' && !isUsed(one) && (isNode || one.uses !== 1)),
       nodes,
       followers: verified?.followersOf(key, session.self) ?? [],
@@ -316,15 +328,15 @@ export class AdminActions implements Admin {
     return explained(this.session.env, () => describeLost(this.parts, person));
   }
 
-  /** The lost key stays in the groups, so that their admins can put the new one in its place. */
+  /** Replaces a lost account. The lost key stays in its groups, so that their admins can substitute the new one. */
   replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
     return this.write(async () => {
       const { session, roster } = this;
       await this.requireNotSenior(person);
       const { returnsAsAdmin } = await describeLost(this.parts, person);
-      // The lost device has the link by which it joined.
+      // Revoke the invite link by which the lost device joined, since that device still has it.
       await this.revokeAll((await this.findLeftovers(person)).usedLinks, confirmed);
-      // A thief can name another successor meanwhile.
+      // Repeat, since a thief can appoint another successor concurrently.
       for (let round = 0; round < MAX_ROUNDS; round++) {
         const { followers } = await describeLost(this.parts, person);
         const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
@@ -354,8 +366,8 @@ export class AdminActions implements Admin {
       const before = await this.findLeftovers(target);
       const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
       await this.revokeAll(links, confirmed);
-      // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
-      // one by one instead, since only that keeps them from joining again.
+      // One op that descends from none of the joins invalidates any number of them. A few invitees are removed
+      // individually instead, since only that bans them from rejoining.
       const isFlood = withInvitees && before.invitees.length > MAX_UNCONFIRMED_JOINS;
       await changeAsAdmin(
         session,
@@ -365,11 +377,11 @@ export class AdminActions implements Admin {
       ).catch(async e => {
         if (isFlood && hasCode(e, 'stale_prev')) return;
         if (!hasCode(e, 'not_found')) throw e;
-        // If the node has only lost the person's join, she is in again as soon as a device hands it back.
+        // If the node has merely lost the person's join, a re-upload would make them a member again.
         if ((await this.verifiedRoster())?.isMember(target))
           throw new Refusal({ code: 'node_withholds', chat: roster.id });
       });
-      // Until now, the key could let in more.
+      // Look again, since the key could admit more people until its removal.
       const { invitees, nodes, followers } = await this.findLeftovers(target);
       const others = withInvitees ? [...before.invitees, ...invitees] : [];
       const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
@@ -385,7 +397,10 @@ export class AdminActions implements Admin {
     });
   }
 
-  /** Omits requests, which an op of the user would accept, and listed groups, whose node follows the roster. */
+  /**
+   * Lists the groups that the user administers. Omits chat requests, which an op would accept, and listed groups, whose
+   * node follows the roster.
+   */
   private administeredGroups(): Chat[] {
     const { chat } = this.session.store.tables;
     return chat.ids
@@ -396,7 +411,7 @@ export class AdminActions implements Admin {
       );
   }
 
-  /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */
+  /** Removes people from the groups that the user administers. Returns the titles of the groups in which any remain. */
   private async removeFromGroups(people: readonly Address[]): Promise<string[]> {
     const { groups } = this.parts;
     const actions = new GroupActions(() => this.parts);
@@ -416,7 +431,7 @@ export class AdminActions implements Admin {
     return this.write(async () => changeAsAdmin(this.session, this.roster, await this.purges(what)));
   }
 
-  /** The files of a message on this device, or of an unencrypted one at the node. Others cannot be known. */
+  /** Returns a message's file ids. They are known only if the message is stored locally or is unencrypted. */
   private async fileIdsOf(message: MessageId): Promise<string[]> {
     const { store, api } = this.session;
     const fetched = async () => {
@@ -429,7 +444,7 @@ export class AdminActions implements Admin {
     return found ? encryptedFiles(filesOf(found)).map(({ id }) => filePurgeId(found.author, id)) : [];
   }
 
-  /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */
+  /** Builds the purge ops, splitting long lists. An author's groups that nobody else uses are purged too. */
   private async purges({ messages = [], chats = [], authors = [], strangers }: Purge): Promise<RosterChange[]> {
     require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
     const unused = await unusedGroupsOf(this.session, authors);

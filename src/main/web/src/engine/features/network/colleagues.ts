@@ -13,14 +13,14 @@ import { acceptDialog, type AcceptParts } from '../actions/accept';
 import { Directory, type DirectoryParts, type Listing } from './directory';
 import { explained } from './invitations';
 
-/** While the user types, the list is not fetched again. */
+/** The cache lifetime of the member list during a search, so that typing does not refetch it. */
 const SEARCH_FRESH_MS = 60_000;
-/** Otherwise a long list is used for this long for each page after its first. */
+/** The cache lifetime of the member list outside a search, per page beyond the first. */
 const PAGE_FRESH_MS = 3_000;
-/** The most admins who get a report, the most senior ones. */
+/** The maximum number of admins who receive a report, chosen by seniority. */
 const MAX_REPORTED_TO = 10;
 const QUOTED_CHARS = 200;
-/** The most people with the same names who are listed, and the most groups in which their activity is looked up. */
+/** Limits on the listed people with duplicate names, and on the groups in which their activity is looked up. */
 const MAX_NAMESAKES = 50;
 const MAX_GROUPS_ASKED = 16;
 
@@ -34,7 +34,7 @@ export interface WireStorage {
   }[];
 }
 
-/** The bytes of each author. It is as fresh as the listing that it belongs to. */
+/** Caches the stored bytes per author for the lifetime of a member listing. */
 const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 
 interface ColleagueParts extends DirectoryParts, AcceptParts {
@@ -51,7 +51,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
         words.length > 0 ? SEARCH_FRESH_MS : (pages - 1) * PAGE_FRESH_MS,
       );
       const isAdmin = this.parts.network.roster?.role === 'admin';
-      // People can be found without the sizes.
+      // Storage sizes are optional, unless the list is sorted by them.
       const stored = isAdmin
         ? await this.storage(listing).catch(e =>
             order === 'stored' ? Promise.reject(e) : reportIfUnexpected(this.parts.session.env, e),
@@ -95,7 +95,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
     });
   }
 
-  /** No node records when somebody was connected. Read positions come closest. */
+  /** Fetches read positions as an estimate of people's last activity, which nodes do not record. */
   private readingsInListedGroups(): Promise<ReadonlyMap<Address, WireReading>[]> {
     const { chat } = this.parts.session.store.tables;
     const groups = chat.ids.peek().filter(id => chat.at(id).peek()!.listed && chat.at(id).peek()!.role);
@@ -149,7 +149,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
       if (admins.length === 0) throw new Refusal({ code: 'refused', detail: 'the network has no other admin' });
       const reported = await store.db.message(store.tables.chat.numberOf(chat)!, message);
       const quote = [...(reported?.text ?? '')].slice(0, QUOTED_CHARS).join('');
-      // It has no words of its own, since the admins' language is not known.
+      // The report has no fixed wording, since the admins' language is unknown.
       const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
       for (const { address } of admins) {
         const dialog = await acceptDialog(this.parts, address);

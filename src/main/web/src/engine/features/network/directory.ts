@@ -1,6 +1,6 @@
 /**
- * The people of a private network with their names, in memory. Verifying a name takes a millisecond or more, so these
- * names are only searched and sorted. Whoever shows one verifies it first.
+ * An in-memory directory of a private network's members. Signature checks are slow, so its names are unverified, and
+ * serve only for searching and sorting. Callers must verify a name before displaying it.
  */
 import { fold } from '../../../fold';
 import type { Address } from '../../../model';
@@ -18,13 +18,13 @@ const NAMES_FRESH_MS = 600_000;
 
 export interface Name {
   readonly identity: WireIdentity;
-  /** For sorting and searching. */
+  /** The normalized name, for sorting and searching. */
   readonly folded: string;
   readonly skeleton: string;
 }
 
 export interface Listing {
-  /** Without the root key. */
+  /** The members, excluding the root key. */
   readonly members: readonly WireColleague[];
   readonly names: ReadonlyMap<Address, Name>;
 }
@@ -51,7 +51,7 @@ export class Directory {
     return directories.get(parts.session)!;
   }
 
-  /** The people and their names. They are fetched again if they are older than `maxAge` gives for their pages. */
+  /** Returns the cached members and names. `maxAge` gives the cache lifetime for the listing's number of pages. */
   list(maxAge: (pages: number) => number): Promise<Listing> {
     if (this.listed !== undefined && Math.abs(this.parts.session.env.now() - this.listed) >= maxAge(this.pages))
       this.forget();
@@ -64,12 +64,12 @@ export class Directory {
     return (this.listing = listing);
   }
 
-  /** Makes the next `list` ask the node. */
+  /** Invalidates the cached listing. */
   forget(): void {
     this.listing = this.listed = undefined;
   }
 
-  /** Asks the node for all people. */
+  /** Fetches all members from the node. */
   async members(): Promise<WireColleague[]> {
     const { roster } = this.parts.network;
     const all: WireColleague[] = [];
@@ -82,7 +82,7 @@ export class Directory {
     return all;
   }
 
-  /** These people without those whom the user cannot remove: the user, senior admins, and who is not in the network. */
+  /** Filters out the people whom the user cannot remove: the user, senior admins and non-members. */
   async removable(people: readonly Address[]): Promise<WireColleague[]> {
     const members = await this.members();
     const own = members.find(({ address }) => address === this.parts.session.self);
@@ -92,7 +92,7 @@ export class Directory {
 
   private async fetch(): Promise<Listing> {
     const members = await this.members();
-    // Few names are cheap, so they are always fresh.
+    // Always refetch the names if they fit into one request.
     if (members.length <= BATCH || Math.abs(this.parts.session.env.now() - this.named) > NAMES_FRESH_MS) {
       this.names = new Map();
       this.named = this.parts.session.env.now();

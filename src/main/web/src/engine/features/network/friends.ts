@@ -23,14 +23,14 @@ export async function awaitFriend(session: Session, link: Address): Promise<void
 /** Lists the roster's links, and opens the dialogs of the personal ones that have been used. */
 export async function checkLinks(parts: FriendParts, roster: ChatId): Promise<Invitation[]> {
   const { network } = parts.session.store.tables;
-  // Read first: a link that is made during the request may be missing in the answer.
+  // Read the awaited links first: one that is created during the request may be missing from the response.
   const awaited = network.at('current').peek()?.friendLinks ?? [];
   const links = await invitationsOf(parts.session, roster);
   const listed = new Map(links.map(link => [link.address, link]));
   const ended = awaited.filter(link => listed.get(link)?.state !== 'live');
   if (ended.length === 0) return links;
 
-  // An admin's client revokes a used link after an hour. Then only the list of members says who came by it.
+  // An admin's client revokes a used link after an hour. After that, only the member list shows who joined through it.
   const members = ended.every(link => listed.has(link)) ? [] : await Directory.of(parts).members();
   for (const link of ended) {
     const friend = listed.get(link)?.joined[0] ?? members.find(({ added_by: by }) => by === link)?.address;

@@ -12,7 +12,10 @@ import type { Session } from '../../sync/session';
 
 /** The node lists up to 100 links on a page. */
 const MAX_PAGES = 50;
-/** The most ops of links and nodes that the user's ops name in a day without asking. What is named stays for good. */
+/**
+ * How many limited ops (joins by links or nodes) the user's ops may reference per day without confirmation. Referenced
+ * ops are kept permanently.
+ */
 export const MAX_UNCONFIRMED_JOINS = 200;
 
 /** A group, a channel or the roster. */
@@ -47,13 +50,13 @@ interface Page {
   readonly next: Address | null;
 }
 
-/** Runs work, and converts its failure to a problem that the page can show. */
+/** Runs work, and converts its failure to a problem that the UI can display. */
 export const explained = <T>(env: Environment, work: () => Promise<T>): Promise<T> =>
   work().catch(e => Promise.reject(new Refusal(problemOf(env, e))));
 
 const firstPage = ({ api }: Session, chat: ChatId) => api.get<Page>(`/groups/${chat}/invitations?limit=1`);
 
-/** The links that have no end: all of them for an admin, otherwise the user's own. */
+/** Fetches the unterminated invite links: all of them for an admin, otherwise the user's own. */
 export async function invitationsOf({ api }: Session, chat: ChatId): Promise<Invitation[]> {
   const all: Invitation[] = [];
   for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
@@ -68,7 +71,7 @@ export async function invitationsOf({ api }: Session, chat: ChatId): Promise<Inv
   );
 }
 
-/** Sends an admin's changes after the heads that the node reports; once more if somebody else was faster. */
+/** Sends an admin's ops on top of the heads that the node reports, and retries after a concurrent change. */
 export async function changeAsAdmin(
   session: Session,
   { id, kind }: GroupRef,
@@ -87,7 +90,9 @@ export async function changeAsAdmin(
   }
 }
 
-/** Counts the ops of links and nodes that the user names, and fails with `many_joins` if the user must be asked. */
+/**
+ * Send options that count the limited ops being referenced, and fail with `many_joins` if the user must confirm them.
+ */
 export const withJoinConfirmation = ({ store }: Session, confirmed = false): SendOptions => ({
   async beforeReferencing(more) {
     const now = store.env.now();
@@ -102,7 +107,7 @@ export const withJoinConfirmation = ({ store }: Session, confirmed = false): Sen
 
 const removal = (link: Address) => ({ op: 'remove', target: link, role: 'invitation' }) as const;
 
-/** Ends a link, and keeps all who came by it. */
+/** Terminates an invite link. Its invitees stay members. */
 export const terminateLink = (
   session: Session,
   groupRef: GroupRef,
@@ -110,7 +115,7 @@ export const terminateLink = (
   confirmed?: boolean,
 ): Promise<void> => changeAsAdmin(session, groupRef, [removal(link)], withJoinConfirmation(session, confirmed));
 
-/** Ends a link with an op that is after none of its joins, which makes them void. */
+/** Terminates an invite link with an op that descends from none of its joins, which makes them unauthorized. */
 export async function revokeLinkAndJoins(
   session: Session,
   { id, kind }: GroupRef,

@@ -1,4 +1,4 @@
-/** Looks at a link, and joins by it. */
+/** Previews an invite link, and joins through it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
 import type { LinkPreview } from '../../../network';
@@ -112,7 +112,7 @@ export class Joiner {
     }
   }
 
-  /** Joins. With a lock, two tabs cannot spend one link on two new keys. */
+  /** Joins through an invite link. A lock keeps two tabs from spending one link on two new keys. */
   async join(code: string, name = '', networkName = ''): Promise<ChatId | undefined> {
     const link = JoinLink.parse(code);
     const asLink = this.apiOf(link);
@@ -146,19 +146,22 @@ export class Joiner {
     return chat;
   }
 
-  /** A link that has ended may have been used by a join of this device whose answer was lost. */
+  /** Gets a link's offer. A used-up link may have been used by this device, in a join whose response was lost. */
   private async offerFor(link: JoinLink, asLink: Api): Promise<Offer> {
     const attempt = this.device.phase.peek() === 'locked' ? undefined : await this.tables.joining.read('current');
     const earlier = attempt?.link === link.address ? attempt.offer : undefined;
     return fetchOffer(asLink, link).catch(e => (earlier && hasEnded(e) ? earlier : Promise.reject(e)));
   }
 
-  /** A node could claim that of any link, so it counts only for a user whom the node refuses. */
+  /**
+   * Whether a link replaces the user's key. A node could claim that of any link, so it applies only to a user who is
+   * denied access.
+   */
   private replacesUser(old: string | undefined): boolean {
     return this.user !== undefined && old === this.user.session.self && this.user.isOutside.peek();
   }
 
-  /** Asks the node, since a page that has just been opened has not heard of a removal yet. */
+  /** Queries the node, since a newly opened tab does not know of a removal yet. */
   private async isRemoved(): Promise<boolean> {
     try {
       await this.user?.network.refresh();
@@ -192,7 +195,7 @@ export class Joiner {
       const isKeyRemoved = hasEnded(e) && e.members['reason'] === 'removed';
       if (lockOut && isReturn && isKeyRemoved && !isRetry && (await lockOut.discardPlan(user.session)))
         return this.enter(asLink, offer, name, true);
-      // The key stays for the next link: the roster may have taken it before the group refused it.
+      // Keep the new key for the next link: the roster may have accepted it before the group rejected it.
       if (hasEnded(e) || isUnknown(e))
         await tables.joining.change('current', old => ({ ...old, link: undefined, offer: undefined }));
       throw e;
@@ -205,7 +208,7 @@ export class Joiner {
     if (!user) await createAccount(this.device, clean(name));
   }
 
-  /** Accepts the group or the dialog that the link leads to. One to the network leads to the groups for everyone. */
+  /** Accepts the group or dialog that the link leads to. A network link leads to the groups for everyone. */
   private async acceptDestination(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
     await Promise.all([user.network.update().then(() => user.reconnect()), group && user.groups.refresh(group)]);
@@ -225,19 +228,19 @@ export class Joiner {
     return (await api.node()).access === 'private';
   }
 
-  /** The link's destination, if the user is there already. */
+  /** Returns the link's destination if the user has already joined it. */
   private async previewIfJoined(link: JoinLink): Promise<LinkPreview | undefined> {
     const known = this.storedDestination(link);
     const network = this.user?.network;
     if (!known || !network?.roster) return known;
-    // A page that has just been opened has not heard of a removal yet.
+    // Check with the node, since a newly opened tab does not know of a removal yet.
     return network.refresh().then(
       () => known,
       e => (isUnknown(e) ? undefined : tolerate(this.device.env, known)(e)),
     );
   }
 
-  /** What this device has stored about the link's destination, if the user was there when it last heard. */
+  /** Returns the link's destination from local data, if that shows the user as a member. */
   private storedDestination({ form, lead }: JoinLink): LinkPreview | undefined {
     const { user, tables } = this;
     if (!user || user.isOutside.peek()) return undefined;

@@ -4,7 +4,7 @@ import { base64, concat, hex, uint, unbase64, unhex } from '../../base/bytes';
 import { hash } from '../../protocol/records';
 import { keySigner, type Signer } from '../../protocol/signing';
 
-/** Where a link leads. Its number in the code is its index plus one. */
+/** The destination types of an invite link. Each is encoded as its index plus one. */
 const FORMS = ['person', 'group', 'network'] as const;
 export type Form = (typeof FORMS)[number];
 
@@ -13,7 +13,7 @@ const leadBytes = (form: Form): number => (form === 'person' ? 20 : 16);
 
 export class JoinLink {
   readonly form: Form;
-  /** In hex: the maker's address, or the start of the id of the group or the network. */
+  /** The destination in hex: the inviter's address, or a prefix of the id of the group or network. */
   readonly lead: string;
   /** The link's key. */
   readonly signer: Signer;
@@ -33,7 +33,7 @@ export class JoinLink {
     return new JoinLink(bytes);
   }
 
-  /** A link that each device of its maker can compute again. */
+  /** Derives a link deterministically, so that each of its creator's devices can recompute it. */
   static derive(privateKey: Uint8Array, form: Form, to: Address | ChatId, expires: Time): JoinLink {
     const number = uint(FORMS.indexOf(form) + 1, 1);
     const lead = unhex(to).subarray(0, leadBytes(form));
@@ -41,7 +41,7 @@ export class JoinLink {
     return new JoinLink(concat(number, secret.subarray(0, RANDOM_BYTES), lead));
   }
 
-  /** A link with approval, which every member of the network can compute. */
+  /** Derives a poster: an invite link that needs approval, which every member of the network can compute. */
   static poster(network: ChatId, expires: Time): JoinLink {
     const random = hash('parley/poster/1', unhex(network), uint(expires, 8)).subarray(0, RANDOM_BYTES);
     const lead = unhex(network).subarray(0, leadBytes('network'));

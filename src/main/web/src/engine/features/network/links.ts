@@ -1,4 +1,4 @@
-/** Makes, lists and revokes links. */
+/** Creates, lists and revokes invite links. */
 import { type Address, type ChatId, Refusal, type Time } from '../../../model';
 import type { Link, LinkOptions, Links } from '../../../network';
 import { uint, unhex } from '../../base/bytes';
@@ -24,17 +24,17 @@ import {
 } from './invitations';
 import { type Form, JoinLink } from './link';
 
-/** The defaults. */
+/** The default lifetime and use limit of an invite link. */
 const DAYS = 7;
 const GROUP_USES = 100;
 /** A poster never expires. Its date only makes its key unique. */
 const POSTER_DAYS = 3_650;
 /** A link without a time limit still has a date, since that makes its key unique. */
 const NEVER_DAYS = 36_500;
-/** The most people whose names are verified for one list of links. */
+/** The maximum number of names that are verified for one list of links. */
 const MAX_NAMES = 500;
 
-/** The expiry of the newest link that this page has made. */
+/** The expiry of the newest link that this tab has created. */
 let lastExpires = 0;
 
 interface Plan {
@@ -73,13 +73,15 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return JoinLink.derive(unhex(this.session.store.tables.account.at('me').peek()!.key), form, to, expires);
   }
 
-  /** The roster with the user's present role; undefined if the node is not private. */
+  /** Fetches the roster with the user's current role; undefined if the node is not private. */
   private async freshRoster(): Promise<ListedRoster | undefined> {
     await this.parts.network.update();
     return this.parts.network.roster;
   }
 
-  /** The roster, if the user is one of its admins. Nobody else makes links into the network. */
+  /**
+   * Returns the roster, or fails unless the user is a network admin. Only admins create invite links to the network.
+   */
   private async requireRoster(): Promise<GroupRef> {
     const roster = await this.freshRoster();
     if (roster?.role !== 'admin') throw new Refusal({ code: 'not_admin' });
@@ -108,7 +110,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     });
   }
 
-  /** A link for the owner of a lost key. */
+  /** Creates an invite link that replaces a lost key. */
   async replacing(old: Address, admin: boolean): Promise<Link> {
     const roster = await this.requireRoster();
     for (const earlier of (await this.parts.roster.verify()).unusedLinksFor(old))
@@ -134,7 +136,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     );
   }
 
-  /** Undefined if another client has made the link in its own way. */
+  /** Recomputes a poster's link; undefined if another client has derived it differently. */
   private posterAt(address: Address, expires: Time | null): JoinLink | undefined {
     const { id } = this.parts.roster;
     const link = id && Number.isSafeInteger(expires) && expires! >= 0 ? JoinLink.poster(id, expires!) : undefined;
@@ -153,7 +155,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     });
   }
 
-  /** A link ends when its maker is no admin any more. The poster still hangs, so another admin adds its link again. */
+  /** Adds a poster's link again after its creator has ceased to be an admin, so that printed copies keep working. */
   async renewPoster(): Promise<void> {
     const { roster } = this.parts;
     const orphanIn = (changes: KeyChanges | undefined) => {
@@ -199,7 +201,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       try {
         if (roster?.role === 'admin') await this.add({ id: roster.id, kind: 'network' }, plan);
       } catch (e) {
-        // Otherwise the group would list a link that lets no new people in.
+        // Roll back, since the group would otherwise list a link that cannot admit new people.
         await terminateLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
         throw e;
       }
@@ -235,7 +237,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       const roster = this.parts.network.roster ?? (await this.freshRoster());
       if (!roster) return [];
       const listed = await checkLinks(this.parts, roster.id);
-      // An older or hostile node may omit `replaces`, so the signed ops come first.
+      // An older or hostile node may omit `replaces`, so the verified ops take precedence.
       await this.parts.roster.refresh();
       const { changes } = await this.parts.roster.stored();
       return this.showAll(
@@ -244,9 +246,9 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     });
   }
 
-  /** Newest first. */
+  /** Converts invitations to the UI's links, newest first. */
   async showAll(invitations: readonly Invitation[]): Promise<Link[]> {
-    // Several admins may renew a poster at the same time.
+    // Deduplicate posters, which several admins may renew concurrently.
     const all = invitations
       .filter(one => !one.approval || one === invitations.find(({ address }) => address === one.address))
       .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
@@ -277,7 +279,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     };
   }
 
-  /** Computes a link again; undefined if the user has not made it. */
+  /** Recomputes an invite link; undefined if the user has not created it. */
   private ownLink(invitation: Pick<Invitation, 'address' | 'maker' | 'expires' | 'group'>): JoinLink | undefined {
     const { address, maker, expires, group } = invitation;
     if (maker !== this.session.self || !Number.isSafeInteger(expires) || expires! < 0) return undefined;
@@ -287,7 +289,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       .find(link => link.address === address);
   }
 
-  /** @param removeInvitees removes those who came by a link from the network; without it they stay everywhere */
+  /** @param removeInvitees removes a link's invitees from the network; without it they keep all memberships */
   revoke(link: Link, confirmed?: boolean, removeInvitees?: (link: Address) => Promise<unknown>): Promise<void> {
     return explained(this.session.env, async () => {
       const { session } = this;
@@ -301,7 +303,8 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       for (const place of places) {
         const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
         if (!invitation) continue;
-        // A void join would not keep its key from joining the network again. But a flood is too large to be named.
+        // Remove invitees individually, since an invalidated join does not ban its key. A flood has too many joins for
+        // that.
         const removesEach =
           place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_UNCONFIRMED_JOINS;
         if (removeInvitees && !removesEach) await revokeLinkAndJoins(session, place, invitation);

@@ -17,8 +17,8 @@ const INITIAL_BACKOFF_MS = 2_000;
 const MAX_BACKOFF_MS = 10 * MINUTE;
 
 /**
- * Tries to get the user back in, with growing pauses. Returns how to stop.
- * @param admitted is called when she is in the network again
+ * Tries to rejoin with backoff. Returns a stop function.
+ * @param admitted called when the user is a member of the network again
  */
 export function watchLostJoins(
   session: Session,
@@ -57,7 +57,7 @@ export function watchLostJoins(
         return (pauseMs = Math.min(MAX_BACKOFF_MS, 2 * pauseMs));
       },
     ),
-    // Somebody who was removed must not come back because a later restore has forgotten that.
+    // Forget the invite link after a removal, so that the user does not rejoin if a restored node loses that removal.
     effect(() => {
       const { roster, joinedBy = {} } = network.get('current') ?? {};
       const isOut = (id: ChatId): boolean =>

@@ -1,4 +1,6 @@
-/** Asks a node about a link. The answer is checked against the link, so that no node can lead its holder elsewhere. */
+/**
+ * Fetches what an invite link offers. The response is verified against the link, so a node cannot redirect the invitee.
+ */
 import { Refusal, type Time } from '../../../model';
 import { isExpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
@@ -37,7 +39,9 @@ function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Des
   return { chat_id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, op_id, ...flags };
 }
 
-/** The link's maker, unless the link names another one. An identity that the maker has not signed is left out. */
+/**
+ * Validates the inviter that the node claims against the link. An identity that the inviter has not signed is dropped.
+ */
 export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inviter | undefined {
   const { address, identity } = (claimed ?? {}) as Partial<Inviter>;
   if (!isAddress(address) || (link.form === 'person' && address !== `0x${link.lead}`)) return undefined;
@@ -51,7 +55,7 @@ export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inv
   }
 }
 
-/** Adds the user of `api` to what a link offers. */
+/** Posts the joins that add the user of `api` to the link's destinations. */
 export async function postJoin(api: Api, asLink: Api, offer: Offer): Promise<void> {
   const ops = [];
   for (const { chat_id, kind, op_id } of [offer.network ?? [], offer.group ?? []].flat()) {

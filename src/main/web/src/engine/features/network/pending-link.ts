@@ -1,7 +1,7 @@
 /** The link that the page was opened with. */
 import { type Signal, signal } from '@preact/signals';
 
-/** The code of a link in a text. A damaged code is one too: the user is told about it later. */
+/** Extracts the code of an invite link from a text. A malformed code is returned too, and reported later. */
 export const codeIn = (text: string): string | undefined => text.match(/#join=([\w-]{1,100})/)?.[1];
 
 export class PendingLink {
@@ -10,10 +10,10 @@ export class PendingLink {
   constructor() {
     if (!globalThis.document) return;
     this.code.value = codeIn(location.href);
-    // Back may lead to an entry of the history that still has a used link. Only a newly opened entry has no state.
+    // The Back button may lead to a history entry with a used link. Only a newly opened entry has no state.
     let isNew = true;
     addEventListener('popstate', ({ state }) => (isNew = state === null));
-    // The router may have changed the address already, when the browser reported the new entry of its history.
+    // Use the event's URL, since the router may have changed the location already.
     addEventListener('hashchange', ({ newURL }) => {
       if (isNew) this.code.value = codeIn(newURL) ?? this.code.peek();
     });

@@ -1,4 +1,4 @@
-/** Gets the user back into a network or a group whose node has lost her join, as after a restore from a backup. */
+/** Rejoins a network or group whose node has lost the user's join, for example in a restore from a backup. */
 import type { ChatId } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { forgetLink } from '../../sync/network';
@@ -9,9 +9,9 @@ import { JoinLink } from './link';
 import { fetchOffer, postJoin } from './offer';
 
 /**
- * Tries the link again by which the user has joined, which may be valid still. Returns whether she is in again. If not, the
- * device of an admin can hand her join back. A listed group needs no link.
- * @param id of the group or the roster
+ * Retries the invite link by which the user joined, and returns whether that worked. If not, an admin's device can
+ * re-upload the join. A listed group needs no link.
+ * @param id the id of the group or roster
  */
 export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
   const { api, store } = session;
@@ -23,11 +23,11 @@ export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
     const link = JoinLink.parse(code);
     const asLink = api.signedBy(link.signer);
     const { group, ...offer } = await fetchOffer(asLink, link);
-    // She may have left the group by whose link she came into the network.
+    // The user may since have left the group whose link led into the network, and must not rejoin it.
     await postJoin(api, asLink, { ...offer, ...(group && joinedBy[group.chat_id] && { group }) });
     return true;
   } catch (e) {
-    // The link may be lost too, and come back with the ops that the members hand back.
+    // Keep a link that the node does not know: it may have been lost too, and return when members re-upload their ops.
     if (hasCode(e, 'invitation_ended')) await forgetLink(session, id);
     reportIfUnexpected(session.env, e);
     return false;

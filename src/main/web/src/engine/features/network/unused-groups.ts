@@ -1,12 +1,12 @@
-/** Finds the groups that a purge of their creator should take too. */
+/** Finds the groups that should be purged together with their creator. */
 import type { Address, ChatId } from '../../../model';
 import { groupId, type GroupKind } from '../../protocol/records';
 import type { Session } from '../../sync/session';
 import { isHash, require } from '../../protocol/wire';
 
-/** An op names 18 chats, and stays in the roster for good. */
+/** Limits a purge, since each op lists only 18 chats and stays in the roster permanently. */
 const MAX_GROUPS = 9_000;
-/** A hostile node could send pages forever. */
+/** Bounds the pagination, since a hostile node could send pages forever. */
 const MAX_PAGES = 400;
 const PAGE = 500;
 
@@ -15,7 +15,10 @@ interface Page {
   next: string | null;
 }
 
-/** The ids are computed here, so a node can name only groups that these keys have created. */
+/**
+ * Lists the unused groups of some creators. The ids are derived locally, so a node cannot slip in other people's
+ * groups.
+ */
 export async function unusedGroupsOf({ api }: Session, creators: readonly Address[]): Promise<ChatId[]> {
   const found: ChatId[] = [];
   for (const creator of creators) {

@@ -1,4 +1,4 @@
-/** What the leader tab does about links and the network without the user. Each function returns how to stop it. */
+/** The leader tab's background jobs for invite links and the network. Each function returns a stop function. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import { needsUpload } from '../../store/messages/outgoing';
 import type { Status } from '../../store/status';
@@ -8,7 +8,7 @@ interface Parts extends AdminParts {
   readonly status: ReadonlySignal<Status>;
 }
 
-/** Sets the name that the first admin has typed, once the node has made the user an admin. */
+/** Sets the network name that the first admin has entered, once the node has made the user an admin. */
 export function watchNetworkName(parts: Parts): () => void {
   const { session, status } = parts;
   const { network } = session.store.tables;
@@ -23,7 +23,7 @@ export function watchNetworkName(parts: Parts): () => void {
   });
 }
 
-/** Asks how much of the quota is used whenever the node has answered all uploads and withdrawals of files. */
+/** Refreshes the quota usage whenever all file uploads and withdrawals have completed. */
 export function watchQuota({ session, status, network }: Parts): () => void {
   const { outgoing, withdrawal } = session.store.tables;
   const isUploading = (id: string): boolean => needsUpload(outgoing.get(id)!) && !outgoing.get(id)!.problem;
@@ -36,8 +36,8 @@ export function watchQuota({ session, status, network }: Parts): () => void {
 }
 
 /**
- * Looks who has used the user's links, on each connection and when the number of people changes. Renews the poster if
- * it has lost its maker.
+ * Checks who has used the user's invite links, on each connection and when the member count changes. Renews the poster
+ * if its creator is no longer an admin.
  */
 export function watchJoins(parts: Parts): () => void {
   const { session, status } = parts;

@@ -13,9 +13,11 @@ import { postUnshown } from '../../sync/post';
 import type { Session } from '../../sync/session';
 
 const PAGE = 50;
-/** A hostile node could send pages for ever. Within the default quota, no member can bury a pin under so many. */
+/**
+ * Bounds the pagination against a hostile node. Within the default quota, no member can bury a pin under so many pages.
+ */
 const MAX_PAGES = 50_000;
-/** The most that is kept of one pin's renewals. Only the records of its author count towards this. */
+/** The memory limit for one pin's renewals. Only records by the pinned text's author count towards it. */
 const MAX_BYTES = 16_000_000;
 const RECORD_BYTES = 512;
 
@@ -25,7 +27,9 @@ export interface Copy {
   readonly posted: Time;
 }
 
-/** Nobody has the key of this address. It only makes a node list the renewals of one pin apart from all else. */
+/**
+ * A pseudo-recipient derived from a pin, by which a node can filter that pin's renewals. Nobody has its private key.
+ */
 const addressOf = (pin: MessageId): Address => `0x${pin.slice(0, 40)}`;
 
 export class Renewals {
@@ -35,8 +39,8 @@ export class Renewals {
   ) {}
 
   /**
-   * Returns the renewed text of a pin, and the renewed changes by its author. Which of those are edits is encrypted.
-   * @param author if the device has the text
+   * Returns the renewed text of a pin and its author's renewed changes. Encryption hides which of those are edits.
+   * @param author the text's author, if known locally
    */
   async of(pin: MessageId, author: Address | undefined): Promise<Copy[]> {
     author ??= await this.authorOf(pin);
@@ -61,7 +65,7 @@ export class Renewals {
   /** The verified records in the renewals of a pin, the newest copy first. */
   private async *copiesFor(pin: MessageId): AsyncGenerator<Copy> {
     const { env, self } = this.session;
-    // A renewal from before the cutoff could have outlived the delete of its text.
+    // Skip renewals from before the retention cutoff, which could have outlived the delete of their text.
     for await (const page of this.pages(`to=${addressOf(pin)}&from_ts=${cutoffOf(this.session)}`)) {
       const copies: Copy[] = [];
       await keepValid(env, page, renewal => {
@@ -74,7 +78,7 @@ export class Renewals {
     }
   }
 
-  /** Fetches a record from its own place in the chat, since devices store no signatures of others. */
+  /** Fetches the original signed record from the node, since devices do not store other users' signatures. */
   async original({ id, ts }: Pick<Message, 'id' | 'ts'>): Promise<Copy | undefined> {
     for await (const page of this.pages(`from_ts=${Math.max(0, ts - IN_TRANSIT_MS)}&to_ts=${ts + IN_TRANSIT_MS}`)) {
       const record = page.find(({ msg_id }) => msg_id === id);

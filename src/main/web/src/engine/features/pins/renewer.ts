@@ -15,13 +15,13 @@ import { GroupWriter } from '../../sync/group-writer';
 import type { JobContext } from '../feature';
 import { type Copy, Renewals } from './renewals';
 
-/** Five pins need ten. Only junk renewals reach this limit. */
+/** Five pins need ten ids, for their texts and edits. Only junk renewals reach this limit. */
 const MAX_RENEWED_IDS = 256;
 
 export class PinRenewer {
   private readonly renewals: Renewals;
 
-  /** @param dueBefore copies and checks from before this time are repeated */
+  /** @param dueBefore renewals and checks older than this are due again */
   constructor(
     private readonly parts: JobContext,
     private readonly chat: Chat,
@@ -30,7 +30,7 @@ export class PinRenewer {
     this.renewals = new Renewals(parts.session, chat);
   }
 
-  /** Sends no request unless a check is due. An interrupted run can be repeated. */
+  /** Renews the pins that are due, and sends no request otherwise. Safe to repeat after an interruption. */
   async run(pins: readonly Pin[]): Promise<void> {
     const { session, ingest } = this.parts;
     const { id, pinCheck: last } = this.chat;
@@ -105,7 +105,10 @@ export class PinRenewer {
     return mayRespond(messages.facts(this.chat.id), session.self, NOW);
   }
 
-  /** Grants expire too. With a recent one, the user's next device needs no other member to be online. */
+  /**
+   * Grants the records' chat keys to the user again. Key grants expire too, and with a recent one a new device needs no
+   * other member online.
+   */
   private async grantToSelf(records: readonly WireMessage[]): Promise<void> {
     const { session, chatKeys, audiences, grantWriter } = this.parts;
     const held = await chatKeys.of(this.chat.id);
@@ -115,7 +118,10 @@ export class PinRenewer {
       await grantWriter.grant(this.chat, keys, [session.self], await audiences.of(this.chat), () => true);
   }
 
-  /** A delete expires too. While the pin stays, a hostile member could then renew the deleted text. */
+  /**
+   * Unpins deleted texts. Once the delete has expired, a hostile member could otherwise renew a text that is still
+   * pinned.
+   */
   private async unpinErased(pins: readonly Pin[]): Promise<void> {
     const { session, groups } = this.parts;
     const erased = new Set<MessageId>();

@@ -4,7 +4,7 @@ import { GroupWriter } from '../../sync/group-writer';
 import { problemOf } from '../../sync/node/problems';
 import type { ChatContext } from '../feature';
 
-/** Also drops the pins of messages that are gone: nobody sees them, so nobody could unpin them. */
+/** Pins or unpins a message. Also drops the pins of messages that are gone, which nobody could see or unpin. */
 export async function setPin(context: ChatContext, target: MessageId, isPinned: boolean): Promise<void> {
   const { id: chat, session, groups } = context;
   const { message } = (await context.find(target)) ?? {};

@@ -7,12 +7,12 @@ import { ChatJobs } from '../../sync/chat-jobs';
 import { isComplete } from '../../sync/history-state';
 import type { JobContext } from '../feature';
 
-/** How often pins are checked, and from which age on they are renewed, as a share of the retention. */
+/** The check interval and renewal age of pins, as a fraction of the retention. */
 const RENEWAL_SHARE = 1 / 4;
-/** The retention is assumed to be no longer, since it may have been shorter when a pinned text expired. */
+/** A cap on the assumed retention, which may have been shorter when a pinned text expired. */
 const MAX_DAYS = 365;
 
-/** Fetches and renews the old pinned texts of each group that is in sync with the node. Returns how to stop. */
+/** Fetches and renews the old pinned texts of each group that is in sync with the node. Returns a stop function. */
 export function watchPins(parts: JobContext, end: AbortSignal): () => void {
   const { session, status, groups, isAccepted } = parts;
   const { store, env } = session;

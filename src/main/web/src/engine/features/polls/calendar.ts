@@ -4,13 +4,13 @@ import { utf8 } from '../../base/bytes';
 import { clean } from '../../protocol/names';
 import type { PollEvent } from './format';
 
-/** The length of a line, without its line break. */
+/** The maximum length of an iCalendar line, excluding the line break. */
 const LINE_BYTES = 75;
 
 // oxlint-disable-next-line no-restricted-globals -- it formats a time, and reads no clock
 const utc = (time: Time): string => new Date(time).toISOString().replace(/[-:]|\.\d+/g, '');
 
-/** A title must not be able to end its line, and add properties such as an alarm or an attachment. */
+/** Escapes a text value, so that a title cannot inject properties such as an alarm or an attachment. */
 const escape = (text: string): string => clean(text).replace(/[\\;,]/g, '\\$&');
 
 /** Breaks a long line between two characters. The space at the start of a part says that it continues a line. */
@@ -24,7 +24,7 @@ function fold(line: string): string {
 }
 
 /**
- * @param id of the message, so that a calendar that gets the file twice has the event once
+ * @param id the message's id, which lets a calendar deduplicate the event
  * @param written when the message was written
  */
 export function calendarOf(id: MessageId, written: Time, title: string, { start, minutes }: PollEvent): string {

@@ -1,4 +1,4 @@
-/** The form of a poll: a text with a question and numbered options, and one or two items. */
+/** The wire format of a poll: a text with the question and numbered options, and one or two items. */
 import type { Answer, Time } from '../../../model';
 import { base64, concat, hex, Reader, uint, unbase64, utf8 } from '../../base/bytes';
 import type { TextFormat } from '../../protocol/format';
@@ -12,18 +12,18 @@ declare module '../../../model/features' {
 }
 
 export interface Poll {
-  /** Like each option, it is one line of 1 to 600 bytes. */
+  /** The question. Like each option, it is one line of 1 to 600 bytes. */
   readonly question: string;
-  /** 2 to 12. Those of an event stand for yes, maybe and no, whatever their words are. */
+  /** The 2 to 12 options. For an event they mean yes, maybe and no, whatever their text. */
   readonly options: readonly string[];
-  /** Whether a vote may choose more than one. */
+  /** Whether the poll is multiple-choice. */
   readonly several: boolean;
   readonly event?: PollEvent;
 }
 
 export interface PollEvent {
   readonly start: Time;
-  /** 0 if it has no end. */
+  /** The event's duration; 0 if it is open-ended. */
   readonly minutes: number;
 }
 
@@ -33,22 +33,22 @@ const VOTE = 0;
 const MASK_BYTES = 2;
 
 export const MAX_OPTIONS = 12;
-/** Of the question, and of each option. */
+/** The maximum length of the question and of each option. */
 const MAX_LINE_BYTES = 600;
-/** A year. */
+/** The maximum duration of an event: one year. */
 export const MAX_EVENT_MINUTES = 525_600;
-/** Yes, maybe and no. */
+/** An event's options are yes, maybe and no. */
 const EVENT_OPTIONS = 3;
 
 const numberOf = (option: number): string => `${option + 1}. `;
 
-/** The text of a poll. A client that knows no polls shows this. */
+/** Renders a poll as text, which is also the fallback for clients without poll support. */
 export const pollText = ({ question, options }: Poll): string =>
   [question, ...options.map((option, index) => numberOf(index) + option)].join('\n');
 
 const encodeEvent = ({ start, minutes }: PollEvent): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
 
-/** The hash of all that a poll says. A vote counts only with this. */
+/** Hashes a poll's content. A vote is valid only if it carries this hash. */
 export function hashOfPoll(poll: Poll): string {
   const form = poll.event ? concat(uint(2, 1), encodeEvent(poll.event)) : uint(Number(poll.several), 1);
   return hex(hash('parley/poll/1', form, utf8(pollText(poll))));
@@ -57,7 +57,7 @@ export function hashOfPoll(poll: Poll): string {
 const encodePoll = ({ several, event }: Poll): Uint8Array =>
   concat(encodeItem(Item.poll, uint(Number(several), 1)), event ? encodeItem(Item.event, encodeEvent(event)) : NOTHING);
 
-/** Undefined if the text is no poll, or a malformed one. */
+/** Decodes a poll; undefined if the message is not a well-formed poll. */
 function decodePoll(text: string, control: Uint8Array): Poll | undefined {
   const several = findItem(control, Item.poll, 1)?.[0];
   if (several !== 0 && several !== 1) return undefined;
@@ -104,7 +104,7 @@ export const pollFormat: TextFormat<Poll> = {
     extensions && !files?.length ? decodePoll(text, unbase64(extensions)) : undefined,
   encode: poll => ({ text: pollText(poll), extensions: base64(encodePoll(poll)) }),
   preview: ({ question, event }) => `${event ? '📅' : '📊'} ${question}`,
-  // An edit could change what people have voted for.
+  // Polls are not editable, since an edit could change what people have voted for.
   isEditable: false,
   responses: { kind: VOTE, name: 'vote', hash: hashOfPoll, allows },
 };

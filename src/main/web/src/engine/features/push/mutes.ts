@@ -1,4 +1,7 @@
-/** Tells nodes which chats and people must cause no push. Every device does it, for the user's devices that are closed. */
+/**
+ * Uploads the muted chats and blocked people, for which nodes must send no push. Every device does so on behalf of the
+ * user's offline devices.
+ */
 import type { Address, Time } from '../../../model';
 import type { Cancel } from '../../base/environment';
 import { reportIfUnexpected } from '../../base/errors';
@@ -8,7 +11,7 @@ import { othersIn } from '../../sync/node/failover';
 import type { Session } from '../../sync/session';
 import { addressIn, chatIn } from '../devices/fields';
 
-/** The most muted chats, and the most blocked people, that a node takes. */
+/** A node's limit on muted chats, and on blocked people. */
 const MAX = 500;
 const RETRY_MS = 30_000;
 
@@ -28,21 +31,21 @@ export function mutesIn(entries: readonly Entry[], self: Address, now: Time): st
   return JSON.stringify({ muted: muted.slice(0, MAX), blocked: blocked.slice(0, MAX) });
 }
 
-/** A node at which the user has no subscription learns nothing. */
+/** Uploads the mute list. For privacy, it skips a node at which the user has no push subscription. */
 async function uploadMutes(api: Api, body: string): Promise<void> {
   try {
     const { subscriptions } = await api.get<{ subscriptions: unknown[] }>('/push');
     if (subscriptions.length > 0) await api.request('PUT', '/push', body);
   } catch (e) {
-    // A node that sends no pushes at all says so.
+    // A node without push support responds with `unavailable`.
     if (!hasCode(e, 'unavailable')) throw e;
   }
 }
 
-/** The other devices of the user may have subscribed at any node. */
+/** Uploads the mute list to all nodes, since the user's other devices may have subscribed at any of them. */
 export class MuteUploader {
   private body = '';
-  /** What each node was told last, by its URL. */
+  /** The mute list last uploaded to each node, by URL. */
   private readonly uploaded = new Map<string, string>();
   private readonly busy = new Set<string>();
   private cancelRetry: Cancel | undefined;

@@ -26,7 +26,7 @@ async function subscription(base: string, applicationServerKey: Uint8Array<Array
 /** Subscribes. This is idempotent: the node returns the same id for the same subscription. */
 async function subscribe({ api, store, self }: Session): Promise<string> {
   const { key, subscriptions } = await api.get<{ key: string; subscriptions: { id: string }[] }>('/push');
-  // Each change of the node leaves a dead subscription behind, and a user may have only a few.
+  // Each switch of nodes leaves a dead subscription behind, and a user may have only a few.
   const { push: last, formerPushes = [] } = store.tables.account.at('me').peek() ?? {};
   for (const { id } of subscriptions.filter(one => formerPushes.includes(one.id))) await remove(api, id);
   const { endpoint } = await subscription(
@@ -41,7 +41,7 @@ async function subscribe({ api, store, self }: Session): Promise<string> {
     self,
     api.env.now(),
   );
-  // Without the list the node sends more pushes, which the service worker keeps silent.
+  // The mute list is best-effort: without it the node sends more pushes, which the service worker silences.
   if (mutes) await api.request('PUT', '/push', mutes).catch(tolerate(store.env));
   return id;
 }
@@ -80,7 +80,7 @@ export async function renew(session: Session): Promise<boolean> {
   try {
     const id = await store.tabs.exclusively('push', () => subscribe(session));
     const account = await store.tables.account.change('me', old => renewed(old, id));
-    // The user has switched it off meanwhile, perhaps in another tab.
+    // The user has disabled push meanwhile, perhaps in another tab.
     if (!account?.push) await end(api, id);
     return true;
   } catch (e) {

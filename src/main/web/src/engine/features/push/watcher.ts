@@ -1,7 +1,10 @@
 import { effect, type ReadonlySignal } from '@preact/signals';
 import type { Session } from '../../sync/session';
 
-/** Renews the push subscription once in an epoch. After a failure the next connection tries again. Returns how to stop. */
+/**
+ * Renews the push subscription once per sync epoch, and retries on the next connection after a failure. Returns a stop
+ * function.
+ */
 export function watchPush(session: Session, isLive: ReadonlySignal<boolean>): () => void {
   const { epoch, tables } = session.store;
   let renewedIn: string | undefined;

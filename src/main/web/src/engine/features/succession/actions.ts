@@ -1,4 +1,4 @@
-/** What the user does about a lost device, or about the new key of somebody else. */
+/** The user's actions for a lost device, and for another person's successor key. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type ChatId, type Conversation, Refusal } from '../../../model';
 import type { LockedOut, LostDevice, Replacement } from '../../../succession';
@@ -72,13 +72,13 @@ export class LostDeviceActions implements LostDevice {
         .map((target): Change => ({ op: 'remove', target, role: 'member', kind }));
       return [{ op: 'add', target: vacancy.next, role: vacancy.role, kind }, ...removals];
     };
-    // An op after the leave of an admin makes void whatever that key signs beside it.
+    // Reference the old key's leave too. That terminates its admin authority, so its concurrent ops are unauthorized.
     const namesOf = (state: GroupState): string[] => [
       ...state.heads,
       ...[lastLeave(state, opsOf(), before.address)?.op_id ?? []].flat().filter(id => state.complete.has(id)),
     ];
     return explained(session.env, async () => {
-      // An admin of the network may have outranked this key meanwhile.
+      // A network admin may have overridden this successor meanwhile.
       await this.user.roster.verify();
       await new GroupWriter(session, groups).change(chat, changesOf, namesOf);
     });

@@ -1,4 +1,4 @@
-/** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
+/** Finds the people whom the user's former keys have added or promoted. A lock-out removes none of them. */
 import type { Address, Conversation } from '../../../model';
 import type { Added } from '../../../succession';
 import { tolerate } from '../../base/errors';
@@ -11,10 +11,10 @@ import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
 import type { Successors } from './successors';
 
-/** The most people whose names are fetched. */
+/** The maximum number of people whose names are fetched. */
 const MAX_NAMED = 256;
 
-/** The grants of some keys to others who are still in: the last one for each, with the present role. */
+/** Returns the latest add by any of these keys for each current member, with the member's current role. */
 function grantsBy(state: GroupState, keys: readonly Address[], self: Address): Grant[] {
   const grants = state.grants
     .filter(({ user, addedBy }) => keys.includes(addedBy) && user !== self && !keys.includes(user))
@@ -37,7 +37,7 @@ export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conve
   const { session, groups, network, people, successors } = parts;
   const roster = network.roster?.id;
   if (!roster) return [];
-  // Without a connection, the ops on this device are the best that it has.
+  // Fall back to the local ops when offline.
   await groups.fetchRoster(roster).catch(tolerate(session.env));
   const found = [];
   for (const chat of [undefined, ...chats]) {

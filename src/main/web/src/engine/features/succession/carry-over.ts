@@ -1,4 +1,4 @@
-/** Changes this device from the user's old key to the new one, and keeps all else. */
+/** Migrates this device's data from the user's old key to its successor. */
 import type { Address, ChatId } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
@@ -16,7 +16,7 @@ import { secretOf, signingKey } from '../keys/words';
 import { continueDialogs } from './dialogs';
 import { Successors } from './successors';
 
-/** Stores the new key, once the node has let it in. The device then starts its user again. */
+/** Stores the new key once the node has admitted it. The device then restarts the session. */
 export async function useNewKey(
   { tables }: Store,
   { entropy }: Pick<LockOutPlan, 'entropy'>,
@@ -44,14 +44,14 @@ export async function useNewKey(
   });
 }
 
-/** Makes the other documents follow the account. No user runs meanwhile, and each step can be repeated after a crash. */
+/** Migrates the other documents to the new key. No session runs meanwhile, and each step is idempotent. */
 export function carryOver(store: Store, env: Environment): Promise<void> {
   return store.tabs.exclusively('carry-over', async () => {
     const { tables, db } = store;
     const account = (await db.get('account', 'me'))?.value;
     if (account?.carryOver) {
       await follow(store, account.address, account.carryOver);
-      // Else the user could open a dialog of the old key, to which the new one cannot write.
+      // Continue the dialogs now, or the user could open one of the old key, to which the new key cannot write.
       await continueDialogs({ store, env }, new Successors({ store, self: account.address }));
     }
     await tables.account.change('me', old => old && (old.carryOver ? { ...old, carryOver: undefined } : old));
@@ -74,7 +74,8 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
     const peer = tables.chat.at(id).peek()?.peer;
     return peer ? dialogId(self, peer === from ? self : peer) : id;
   };
-  // Only the author of a message can change it, and files are encrypted for their author and chat.
+  // Only texts stay in the outbox, since changes need the original author. Earlier uploads are invalid, since files are
+  // encrypted for their author and chat.
   await editAll('outgoing', one =>
     one.content.type === TEXT
       ? {
@@ -93,7 +94,7 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
   await editAll('entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));
   await editAll('device', device => ({ ...device, read: undefined }));
   await editAll('node', () => undefined);
-  // Only their author can hand messages back.
+  // Drop the signed copies, since only the old key could re-upload them.
   await expireSigned(db, Infinity);
   await editAll('network', old => ({ ...old, friendLinks: undefined, joinedBy: undefined }));
 }

@@ -1,4 +1,4 @@
-/** Begins the dialogs that continue those of replaced keys. */
+/** Creates the dialogs that continue those of replaced keys. */
 import type { Address, ChatId } from '../../../model';
 import { dialogId } from '../../protocol/records';
 import type { Edit } from '../../store/database';
@@ -8,7 +8,7 @@ import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
 import type { Successors } from './successors';
 
-/** A dialog with the user's choices for the one that it continues. */
+/** Copies the user's chat settings from an old dialog to the one that continues it. */
 const continuing = (chat: Chat, old: Chat): Chat => ({
   ...chat,
   accepted: chat.accepted || old.accepted,

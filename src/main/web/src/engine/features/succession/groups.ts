@@ -1,11 +1,11 @@
-/** Where a new key can take the place of an old one in a group. Only an admin's tap puts it there. */
+/** Finds the groups in which a successor key can replace an old key. An admin must confirm each replacement. */
 import type { Address, Role } from '../../../model';
 import { DAY } from '../../base/time';
 import { type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
 import { isLimited, timeOf } from '../../protocol/records';
 import type { Successors } from './successors';
 
-/** A key that has left a group this long before it left the network is taken to have left it for its successor. */
+/** A key that left a group at most this long before leaving the network is assumed to have left for its successor. */
 export const HANDOVER_MS = 7 * DAY;
 
 export interface Vacancy {
@@ -13,7 +13,7 @@ export interface Vacancy {
   readonly next: Address;
   /** The old key's last role. */
   readonly role: Role;
-  /** Only if an admin of the network has confirmed each step from `old` to `next`. */
+  /** The confirming network admin. Set only if each succession from `old` to `next` was confirmed. */
   readonly confirmedBy: Address | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * "I lost a device": the old key hands its groups to a new one, and leaves the network. The plan is stored first, and
- * each step looks at what is left to do, so the work goes on after the page was closed.
+ * The lock-out after a lost device: the old key hands its groups over to a new key, and leaves the network. The plan is
+ * stored first and each step is idempotent, so the work resumes after the tab was closed.
  */
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
@@ -33,7 +33,7 @@ import { HANDOVER_MS, lastLeave } from './groups';
 
 export { useNewKey };
 
-/** The thief stays in while the dialogs are fetched, so that gets little time. */
+/** The timeout for fetching dialogs. It is short, since the thief keeps access meanwhile. */
 const FETCH_MS = 10_000;
 /** The deadline for all groups together. A thief can create any number of them, and can make their ops fail. */
 export const GROUPS_MS = 30_000;
@@ -83,7 +83,7 @@ export function lockOut(parts: LockOutParts): Promise<void> {
   });
 }
 
-/** Nothing is changed if the node would refuse the last step. */
+/** Fails before any change if the node would reject the last step of the lock-out. */
 async function requireAllowed(parts: LockOutParts): Promise<void> {
   const { api, self } = parts.session;
   await parts.network.update();
@@ -98,7 +98,7 @@ async function requireAllowed(parts: LockOutParts): Promise<void> {
 
 const running = new WeakMap<Session, Promise<void>>();
 
-/** Does what is left of a stored plan. */
+/** Resumes a stored lock-out plan. */
 export function resume(parts: LockOutParts): Promise<void> {
   if (!running.has(parts.session))
     running.set(
@@ -119,14 +119,14 @@ function executePlan(parts: LockOutParts): Promise<void> {
       await within(env, GROUPS_MS, handOverAll(parts, next.address));
       await withRetries(env, () => leaveRoster(parts, next));
     } catch (e) {
-      // The leave may have been stored although its answer was lost.
+      // The leave may have been committed although its response was lost.
       if (!isRefused(e) && !hasCode(e, 'not_member')) throw e;
     }
     try {
       await withRetries(env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
     } catch (e) {
       if (!isRefused(e)) throw e;
-      // Somebody else was first. The new key is kept for an admin's link.
+      // Somebody else has retired the old key first. Keep the new key for an admin's replacement link.
       await plan(parts.session, true);
       throw new Refusal({ code: 'not_invited', replaced: true });
     }
@@ -134,7 +134,7 @@ function executePlan(parts: LockOutParts): Promise<void> {
   });
 }
 
-/** Many requests in a row can reach the node's rate limit. */
+/** Retries `work`, since a burst of requests can hit the node's rate limit. */
 async function withRetries(env: Environment, work: () => Promise<unknown>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -146,7 +146,9 @@ async function withRetries(env: Environment, work: () => Promise<unknown>): Prom
   }
 }
 
-/** Nodes serve a dialog only to its two keys. The latest pages of all dialogs come first. */
+/**
+ * Downloads the dialogs, newest pages first, while the old key still works. Nodes serve a dialog only to its two keys.
+ */
 async function fetchDialogs({ session, history }: LockOutParts): Promise<void> {
   const { chat } = session.store.tables;
   const until = session.env.now() + FETCH_MS;
@@ -179,7 +181,7 @@ async function groupsOf(session: Session): Promise<ChatId[]> {
   return ids;
 }
 
-/** The groups that the user has led for the longest time come first: no other admin may be there to help. */
+/** Hands over all groups, starting with those that the user has administered longest, which may have no other admin. */
 async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
   const { chat } = parts.session.store.tables;
   const led = chat.ids
@@ -207,7 +209,7 @@ async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
 async function handOver({ session, groups }: LockOutParts, id: ChatId, next: Address): Promise<void> {
   const writer = new GroupWriter(session, groups);
   const state = groups.require(id, (await groups.refresh(id)).ops);
-  // Its node removes the old key. A leave would tell the new key not to return.
+  // A listed group's node removes the old key. A leave would keep the new key from rejoining.
   if (state.listed) return;
   const isAdmin = state.admins.includes(session.self);
   if (isAdmin && roleOf(state, next) !== 'admin')
@@ -232,7 +234,7 @@ async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
   const { heads, own_adds: adds } = await session.api.get<{ heads: string[]; own_adds: string[] }>(
     `/groups/${id}/invitations?limit=1`,
   );
-  // Only an admin can name more than one op holds, with a chain of ops.
+  // Only an admin can reference more ancestors than fit into one op, by signing a chain of ops.
   const names = role === 'admin' ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
   await sendAndStoreOps(
     session,
@@ -242,7 +244,10 @@ async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
   );
 }
 
-/** Stores the new key that an admin's link brings in, and the groups that a thief has left in the user's name. */
+/**
+ * Stores the plan for an admin's replacement link: the new key, and the groups that a thief has left in the user's
+ * name.
+ */
 export async function planByLink(session: Session): Promise<LockOutPlan> {
   const stored = await plan(session, true);
   const { chat, group } = session.store.tables;

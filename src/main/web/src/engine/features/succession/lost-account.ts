@@ -1,4 +1,4 @@
-/** What an admin looks at before replacing a lost account, and how a thief's work is undone. */
+/** Summarizes a lost account for the admin who replaces it, and reverts a thief's ops. */
 import type { Address, Time } from '../../../model';
 import type { LostAccount } from '../../../succession';
 import { tolerate } from '../../base/errors';
@@ -9,7 +9,7 @@ import type { Roster } from '../../sync/roster';
 import { Directory, type DirectoryParts } from '../network/directory';
 import { planUndo } from '../undo';
 
-/** The most people whose names are verified. */
+/** The maximum number of people whose names are verified. */
 const MAX_NAMES = 256;
 
 export interface LostAccountParts extends DirectoryParts {
@@ -42,7 +42,7 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
   };
 }
 
-/** Makes void what a key and its followers have done as admins of the network. They must be removed already. */
+/** Invalidates the ops that a key and its successors have signed as network admins. They must be removed already. */
 export async function undoLost(parts: LostAccountParts, key: Address, since: Time): Promise<void> {
   const { session, groups } = parts;
   const { id } = parts.network.roster!;

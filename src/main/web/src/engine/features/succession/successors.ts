@@ -1,6 +1,6 @@
 /**
- * Who continues whom after a key was replaced. A dialog belongs to two keys, so each change begins a new one. The stored
- * dialogs stay apart and are only shown as one: an admin can still outrank a successor that the user has accepted.
+ * Tracks the successors of replaced keys. A dialog belongs to two keys, so each key change starts a new one. These are
+ * stored separately and only displayed as one, since an admin can still override an accepted successor.
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId } from '../../../model';
@@ -45,7 +45,7 @@ export class Successors {
     return all;
   });
 
-  /** The dialog in whose row a dialog is shown, if that is another one. */
+  /** The newer dialog under which a dialog is shown in the chat list, if any. */
   readonly continuedIn = computedFor((old): ChatId | undefined => {
     const id = this.continuations.value.get(old)?.id;
     return id && this.peerOf(id).value && id;
@@ -57,7 +57,7 @@ export class Successors {
     return now.join() === old.join() ? old : now;
   });
 
-  /** The key that a key has replaced. */
+  /** The predecessor of a key. */
   readonly before = computedFor(address => this.replaced.value.find(old => this.of(old)?.next === address));
 
   constructor(private readonly session: Pick<Session, 'self' | 'store'>) {}
@@ -75,7 +75,7 @@ export class Successors {
     return this.former.value.includes(old) || (next !== undefined && this.tables.person.get(old)!.continuedAs === next);
   }
 
-  /** A key and the keys that have followed it, whether the user has accepted them or not. */
+  /** Returns a key and its chain of successors, whether or not the user has accepted them. */
   chain(address: Address): Address[] {
     const chain = [address];
     for (let next; chain.length < MAX_CHAIN && (next = this.of(chain.at(-1)!)?.next) && !chain.includes(next);)

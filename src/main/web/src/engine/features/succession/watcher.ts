@@ -1,4 +1,4 @@
-/** What the leader tab does about replaced keys without the user. */
+/** The leader tab's background job for replaced keys. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Status } from '../../store/status';
 import type { LockOutParts } from './lock-out';
@@ -10,7 +10,7 @@ interface Parts extends LockOutParts {
   readonly successors: Successors;
 }
 
-/** Creates the dialogs that continue those of replaced keys, and completes a lock-out. Returns how to stop. */
+/** Creates the dialogs that continue those of replaced keys, and completes a lock-out. Returns a stop function. */
 export function watchSuccessions(parts: Parts): () => void {
   const { session, status, isOutside, successors } = parts;
   const { continuations, continuedIn } = successors;

@@ -1,10 +1,10 @@
-/** The records that a new device gets: those of an archive, and what only a device may keep. */
+/** The records of a history transfer: those of an archive, plus data that only a device may store. */
 import { orderOf } from '../../protocol/cursors';
 import type { Transfer, TransferCursor } from '../../store/documents';
 import { accountOf, type ArchiveParts, chatOf, historyOf, messagesOf, piecesOf, settingsOf } from '../archive/contents';
 import type { ArchiveRecord } from '../archive/records';
 
-/** About what a short message takes in a record. */
+/** The approximate encoded size of a short message. */
 const MESSAGE_BYTES = 320;
 
 /** The rough size of all records, for the progress. */
@@ -15,8 +15,8 @@ export const estimateBytes = ({ session }: ArchiveParts): Promise<number> =>
   });
 
 /**
- * The records from a transfer's cursor on, all messages before all files. Starting again at the cursor of a record
- * repeats some earlier ones, which does no harm, and skips no later one.
+ * Streams the records from a transfer's cursor on, messages before files. Resuming at a cursor is at-least-once: it may
+ * repeat records, but skips none.
  */
 export async function* recordsFrom(
   parts: ArchiveParts,
@@ -48,6 +48,6 @@ export async function* recordsFrom(
     const { draft: text, draftMentions: mentions = [] } = tables.chat.at(id).peek()!;
     if (text) yield { record: { ...chatOf(parts, id), unsent: { text, mentions } }, cursor };
   }
-  // It comes last, since it says of which periods the device has all messages.
+  // The account record comes last, since it declares for which periods the history is complete.
   yield { record: accountOf(parts), cursor };
 }

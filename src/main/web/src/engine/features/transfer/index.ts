@@ -5,11 +5,11 @@ import { Receiver } from './receiver';
 import { Sender } from './sender';
 import type { TransferParts } from './side';
 
-/** The pause between two looks at the other device's notes doubles each time. */
+/** The exponential backoff for polling the other device's notes. */
 const INITIAL_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 4_000;
 
-/** Works on a transfer whenever the device is connected and has room, until it is over or until `end`. */
+/** Runs a transfer while the device is connected and has free space, until it completes or `end` aborts. */
 export function runTransfer(parts: TransferParts, id: string, end: AbortSignal): void {
   const transfer = parts.session.store.tables.transfer.at(id);
   if (end.aborted || !transfer.peek()) return;

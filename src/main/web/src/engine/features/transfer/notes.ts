@@ -16,11 +16,11 @@ const SALT_BYTES = 16;
 const FIRST_PAGE = 8;
 const PAGE = 200;
 const MAX_PAGES = 50;
-/** Covers the lifetime of the code, and the difference between two clocks. */
+/** How far before a transfer's start its notes are searched: the lifetime of the device code, plus clock skew. */
 const EARLIER_MS = 15 * 60_000;
 
 export interface Note {
-  /** How many parts its author has sent or stored. */
+  /** How many parts the note's author has sent or stored. */
   readonly count: number;
   readonly time: Time;
   /** From the old device: the part with the number `count`. */
@@ -51,7 +51,7 @@ export class Notes {
     await api.write(await api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', content));
   }
 
-  /** The other device's notes, the newest first, at least back to the one with this count. */
+  /** Fetches the other device's notes, newest first, at least back to the one with this count. */
   async since(count: number): Promise<Note[]> {
     const { api, self } = this.session;
     const path = `${pathOf(ownDialog(self))}/messages?from_ts=${this.transfer.began - EARLIER_MS}`;
@@ -65,7 +65,10 @@ export class Notes {
     return notes;
   }
 
-  /** The signature would prove less than the cipher does, since all of the user's devices can sign. */
+  /**
+   * Decrypts a note. Its signature is not checked: all of the user's devices can sign, but only two have the transfer
+   * key.
+   */
   private open({ msg_type: type, control = '' }: WireMessage): Note | undefined {
     if (type !== LINKING) return undefined;
     try {

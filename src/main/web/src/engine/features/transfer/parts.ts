@@ -1,4 +1,6 @@
-/** A part of the history travels as files in the user's own dialog. A device has one part in memory at a time. */
+/**
+ * The history is transferred in parts, each as files in the user's own dialog. Only one part is in memory at a time.
+ */
 import type { Files } from '../files/files';
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address } from '../../../model';
@@ -71,7 +73,7 @@ export async function upload(parts: Carrier, { file, list, pieces }: SealedFile,
   );
 }
 
-/** The content of a part, in slices. No third device has the keys, so the cipher's tags prove the author. */
+/** Downloads and decrypts a part. No third device has the keys, so the AEAD tags authenticate the sender. */
 export async function download(parts: Carrier, { files }: Part, signal: AbortSignal): Promise<Uint8Array[]> {
   const pieces = files.flatMap(file => indexesOf(file.size).map(index => ({ file, index })));
   const slices: Uint8Array[] = [];
@@ -85,7 +87,7 @@ export async function download(parts: Carrier, { files }: Part, signal: AbortSig
   return slices;
 }
 
-/** Notes that files must be withdrawn. The device does that as soon as a node answers. */
+/** Queues files for deletion from the nodes. */
 export async function withdraw({ session: { store, self } }: Carrier, ids: readonly string[]): Promise<void> {
   if (ids.length > 0) await store.tables.withdrawal.changeAll(new Map(ids.map(id => [id, () => ownDialog(self)])));
 }

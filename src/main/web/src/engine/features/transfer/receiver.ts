@@ -1,4 +1,7 @@
-/** The new device stores the parts in their order, each in one transaction. It is in use meanwhile. */
+/**
+ * The receiving side of a history transfer. It stores the parts in order, one transaction each, while the device stays
+ * usable.
+ */
 import { Malformed } from '../../base/bytes';
 import { require } from '../../protocol/wire';
 import type { Part } from '../../store/documents';
@@ -13,7 +16,7 @@ import { Side } from './side';
 export class Receiver extends Side {
   private known: readonly Note[] = [];
   private confirmed = 0;
-  /** The next part. It is kept while the browser has no room for it. */
+  /** The next downloaded part, which stays in memory while the browser's storage is full. */
   private content: Uint8Array[] | undefined;
 
   protected async filesLeft(): Promise<readonly string[]> {
@@ -58,7 +61,7 @@ export class Receiver extends Side {
       const merge = new Merge(store, write, self, one => written.push(one));
       for (const record of records)
         await merge.add(record).catch(e => {
-          // The storage limit may have deleted the file's list since the part before.
+          // The file's hash list may have been evicted since the previous part.
           if (record.type !== 'piece' || !(e instanceof Malformed)) throw e;
         });
       for (const id of fileIds([part])) await merge.change('withdrawal', id, () => ownDialog(self));

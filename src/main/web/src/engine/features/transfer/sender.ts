@@ -1,4 +1,6 @@
-/** The old device uploads its history. It does not wait for the new one, since a phone runs only one page at a time. */
+/**
+ * The sending side of a history transfer. It does not wait for the receiver, since a phone runs only one tab at a time.
+ */
 import { concat } from '../../base/bytes';
 import type { TransferCursor } from '../../store/documents';
 import { hasCode } from '../../sync/node/api';
@@ -7,7 +9,7 @@ import { estimateBytes, recordsFrom } from './contents';
 import { fileIds, MAX_PART_FILES, PART_BYTES, sealFiles, upload, withdraw } from './parts';
 import { Side } from './side';
 
-/** So many parts may wait on the nodes. */
+/** The send window: the maximum number of unacknowledged parts on the nodes. */
 const MAX_WAITING_PARTS = 256;
 
 interface Queued {
@@ -21,7 +23,7 @@ export class Sender extends Side {
   private queue: Queued[] = [];
   private estimate: number | undefined;
   private announced = 0;
-  /** Both shrink when the node has no room. */
+  /** The part size and the send window shrink when the node is out of space. */
   private partBytes = PART_BYTES;
   private window = MAX_WAITING_PARTS;
 
@@ -60,7 +62,7 @@ export class Sender extends Side {
   }
 
   private async sendPart(signal: AbortSignal): Promise<boolean> {
-    // Withdrawals make room, so they go first.
+    // Wait for pending file withdrawals, which free space on the node.
     if (this.window < MAX_WAITING_PARTS && this.tables.withdrawal.ids.peek().length > 0) return false;
     const largest = (await this.parts.session.api.node(true)).largest_file || PART_BYTES;
     const taken = await this.nextRecords(Math.min(this.partBytes, largest));
@@ -85,7 +87,7 @@ export class Sender extends Side {
     return true;
   }
 
-  /** First fewer parts wait at a time, and then they get smaller. It gives up if not even one record fits. */
+  /** Shrinks the send window first, and then the part size. Gives up if not even one record fits. */
   private async reduceStorageUse(records: number, bytes: number): Promise<true> {
     const { parts = [] } = this.state;
     if (this.window > 1) this.window = Math.max(1, parts.length);
@@ -94,7 +96,10 @@ export class Sender extends Side {
     return true;
   }
 
-  /** The next records up to a size, but at least one. The queue then has a further one, unless these are the last. */
+  /**
+   * Returns the next records up to a size, but at least one. It reads one ahead, so that the last part can be
+   * recognized.
+   */
   private async nextRecords(limit: number): Promise<Queued[]> {
     for (let count = 0, size = 0; ; count++) {
       if (count === this.queue.length && !(await this.readRecord())) return [...this.queue];
@@ -109,7 +114,7 @@ export class Sender extends Side {
       if (!done) this.queue.push({ bytes: encodeRecord(value.record), cursor: value.cursor });
       return !done;
     } catch (e) {
-      // A generator that has failed would look like one that has ended.
+      // Discard the generator, which after a failure would look exhausted.
       [this.records, this.queue] = [undefined, []];
       throw e;
     }

@@ -10,7 +10,7 @@ import type { Files } from '../files/files';
 import { Notes } from './notes';
 import { withdraw } from './parts';
 
-/** A transfer ends after so long without progress, so that its files do not stay. */
+/** The inactivity timeout of a transfer, so that its files do not stay on the nodes. */
 const TIMEOUT_MS = 7 * DAY;
 
 const OUTCOMES: readonly TransferOutcome[] = ['done', 'stopped', 'no_space', 'damaged', 'expired'];
@@ -22,7 +22,7 @@ export interface TransferParts extends ArchiveParts {
   readonly files: Files;
 }
 
-/** What both devices of a transfer do. Each step can be repeated after a failure or a crash. */
+/** The base class of a transfer's sender and receiver. Each step can be retried after a failure or a crash. */
 export abstract class Side {
   protected readonly notes: Notes;
 
@@ -51,14 +51,14 @@ export abstract class Side {
     await this.tables.transfer.change(this.id, old => old && { ...old, ...fields });
   }
 
-  /** The first outcome stays: the user may have stopped the transfer meanwhile. */
+  /** Ends the transfer. The first outcome wins, since the user may have stopped it meanwhile. */
   protected async end(said: TransferOutcome, active = this.parts.session.env.now()): Promise<true> {
     const outcome = OUTCOMES.includes(said) ? said : 'damaged';
     await this.tables.transfer.change(this.id, old => (old && !old.outcome ? { ...old, outcome, active } : old));
     return true;
   }
 
-  /** Returns false if there is nothing to do right now. */
+  /** Performs the next step of the transfer. Returns false if it is idle. */
   async step(signal: AbortSignal): Promise<boolean> {
     if (this.state.outcome) return this.cleanUp();
     if (await this.advance(signal)) return true;

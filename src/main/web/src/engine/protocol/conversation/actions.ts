@@ -1,4 +1,4 @@
-/** What the reader can do with a message, so that other readers accept it. */
+/** Decides which actions on a message the user may take, by the rules that other clients apply. */
 import { TEXT } from '../content';
 import { isEditable } from '../extensions';
 import { type ChatFacts, isAdminSince, mayRespond, mayWrite, NOW } from './chat-facts';
@@ -6,7 +6,7 @@ import type { MessageView } from './message-view';
 import type { Posted } from './posted';
 
 export interface Actions {
-  /** Also whether the reader may respond. */
+  /** Whether the user may react, or respond, for example with a vote. */
   readonly react: boolean;
   readonly edit: boolean;
   readonly delete: boolean;

@@ -1,27 +1,27 @@
-/** What the rules need to know about a chat and its reader. */
+/** The inputs of the conversation rules: the chat's membership and the local user. */
 import type { Address } from '../../../model';
 import { type GroupState, mayRespond as mayRespondIn, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
 
 export interface ChatFacts {
-  /** The reader. */
+  /** The local user. */
   readonly self: Address;
   /** The other user of a dialog. */
   readonly peer?: Address | undefined;
-  /** Absent in a dialog, and while the group's ops are unknown: then nobody is an admin. */
+  /** The group's state. Absent in a dialog, and while the ops are unknown: then nobody is an admin. */
   readonly group?: GroupState | undefined;
   /** Whether the reader has blocked a user. */
   readonly blocked: (user: Address) => boolean;
 }
 
-/** A stamp after all others. */
+/** An HLC timestamp greater than all real ones. */
 export const NOW = String(2n ** 63n);
 
 const isInDialog = ({ self, peer }: ChatFacts, user: Address): boolean =>
   peer !== undefined && (user === self || user === peer);
 
 /**
- * Whether a user is an admin now, and has been one since a stamp. A former admin could backdate a stamp, and a new
- * admin's earlier deletes must not begin to count.
+ * Whether a user has been an admin from an HLC timestamp until now. A former admin could backdate a message, and a new
+ * admin's earlier deletes must not take effect retroactively.
  */
 export const isAdminSince = ({ group }: ChatFacts, user: Address, hlc: string): boolean =>
   group !== undefined &&
@@ -29,26 +29,28 @@ export const isAdminSince = ({ group }: ChatFacts, user: Address, hlc: string): 
     ({ role, from, until }) => role === 'admin' && until === undefined && from <= BigInt(hlc),
   );
 
-/** Whether a user is a member now, or was one at a stamp if that is given. */
+/** Whether a user is a member now, or was one at the given HLC timestamp. */
 export const isMember = (facts: ChatFacts, user: Address, hlc?: string): boolean =>
   facts.group
     ? roleOf(facts.group, user, hlc === undefined ? undefined : BigInt(hlc)) !== undefined
     : isInDialog(facts, user);
 
-/** Whether a user may write now, or might at a stamp. */
+/** Whether a user may post now, or was allowed to at an HLC timestamp. */
 export const mayWrite = (facts: ChatFacts, user: Address, hlc: string): boolean =>
   facts.group ? mayWriteIn(facts.group, user, hlc) : facts.peer === undefined || isInDialog(facts, user);
 
-/** Whether a user may react now, or might at a stamp. */
+/** Whether a user may react now, or was allowed to at an HLC timestamp. */
 export const mayRespond = (facts: ChatFacts, user: Address, hlc: string): boolean =>
   facts.group ? mayRespondIn(facts.group, user, hlc) : mayWrite(facts, user, hlc);
 
-/** Whether a message is undecrypted because it was written while the reader was no member, and not for later ones. */
+/**
+ * Whether a message is undecryptable by design: it was sent while the user was not a member, and its key is not shared.
+ */
 export const isForOthers = (facts: ChatFacts, message: { hlc: string; closed?: unknown; shared?: unknown }): boolean =>
   Boolean(message.closed) &&
   facts.group !== undefined &&
   !(message.shared && facts.group.history) &&
   !isMember(facts, facts.self, message.hlc);
 
-/** Blocking hides what a user writes in groups. A dialog keeps what it has. */
+/** Whether a user's messages are hidden by a block. That applies in groups; a dialog keeps its existing messages. */
 export const isHidden = (facts: ChatFacts, user: Address): boolean => facts.peer === undefined && facts.blocked(user);

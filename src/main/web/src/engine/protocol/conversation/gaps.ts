@@ -1,4 +1,4 @@
-/** Finds messages that the reader should have, and does not. */
+/** Detects missing messages: each text references its author's previous one. */
 import type { MessageId, Time } from '../../../model';
 import { TEXT } from '../content';
 import type { Previous } from '../items';
@@ -8,9 +8,8 @@ import { deletesOf, type MessageView } from './message-view';
 import type { Posted } from './posted';
 
 /**
- * The text that is missing before a message. A client tries to fetch it before it says so.
- *
- * @param has whether the device has a message of this chat, also an unreadable or erased one
+ * Returns the missing predecessor of a message, if any. Clients try to fetch it before reporting a gap.
+ * @param has whether a message of this chat is stored, even if undecryptable or erased
  * @param changes the changes that target a message
  */
 export function gapBefore(

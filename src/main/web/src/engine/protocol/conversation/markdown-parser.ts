@@ -15,7 +15,7 @@ export interface Block<M> {
 /** Text in one style. It may contain line breaks. */
 export interface Run<M> {
   text: string;
-  /** The sum of BOLD, ITALIC, STRIKE and CODE, as far as they apply. */
+  /** A bit mask of BOLD, ITALIC, STRIKE and CODE. */
   readonly styles: number;
   /** The mention that covers exactly this text. */
   readonly mention: M | undefined;
@@ -37,7 +37,7 @@ const SPACES = ' \t\r\n\u00a0\u3000';
 const MARKERS = '*_~`';
 const BEFORE_WORD = `${MARKERS}([{"'“”„‘’‚«»¿¡`;
 const AFTER_WORD = `${MARKERS})]}"'“”‘’«».,:;!?…。、，！？`;
-/** A single marker before these is part of a file pattern, a comment or a smiley. */
+/** A single emphasis marker before one of these characters is literal: part of a glob, a comment or a smiley. */
 const NOT_AFTER_SINGLE = '/.,:;)]}';
 const DIGITS = '0123456789';
 const LANGUAGE = `abcdefghijklmnopqrstuvwxyz+#-${DIGITS}`;
@@ -52,7 +52,7 @@ const FENCE_LENGTH = 3;
  * which is why they cannot disguise a URL.
  */
 export class MarkdownParser<M extends Range> {
-  /** How often a character was read or flagged. */
+  /** Counts character reads and writes, as a measure of the parser's running time. */
   steps = 0;
   private readonly mentionAt: (M | undefined)[];
   private readonly flags: Uint8Array;
@@ -248,7 +248,7 @@ export class MarkdownParser<M extends Range> {
     return characters.includes(this.at(index));
   }
 
-  /** A mention reads as capital letters, and all outside the text as line breaks. */
+  /** Returns the character at an index. A mention reads as `X`, and positions outside the text as line breaks. */
   private at(index: number): string {
     this.steps++;
     return this.mentionAt[index] ? 'X' : (this.text[index] ?? '\n');

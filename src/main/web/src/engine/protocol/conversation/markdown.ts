@@ -1,7 +1,7 @@
 /**
- * The small Markdown of messages. Its grammar is in docs/protocol/conversation.md.
+ * The Markdown subset of messages. Its grammar is in docs/protocol/conversation.md.
  *
- * The result is flat: a list of blocks, each a list of runs. It has no links: a client finds URLs in the text of a run,
+ * The result is flat: a list of blocks, each a list of runs. There is no link syntax: clients detect URLs in the text,
  * so a link always shows its target.
  */
 import { type Block, MarkdownParser, type Range, STRIKE } from './markdown-parser';
@@ -40,8 +40,8 @@ export const isUsedIn = (text: string): boolean =>
 export const endsInCodeBlock = (text: string): boolean => new MarkdownParser(text, []).endsInCodeBlock();
 
 /**
- * The text without markers, for previews, quotes, notifications and search. With `label` it is for people to read: that
- * replaces the mentions, and what is struck out keeps its tildes, since the text would mean something else.
+ * Strips the Markdown markers, for previews, quotes, notifications and search. With `label` the result is for display:
+ * mentions are replaced, and strikethrough keeps its tildes so that the meaning is preserved.
  */
 export function plain<M extends Range>(marked: MarkedText<M>, label?: (mention: M) => string): string {
   if (!marked.markdown && !(label && marked.mentions?.length)) return marked.text;

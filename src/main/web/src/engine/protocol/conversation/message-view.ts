@@ -1,4 +1,4 @@
-/** What is shown of one message, after its changes. */
+/** Computes how a message is displayed after applying its edits, deletes, reactions and responses. */
 import type { Address, CountedResponse, Time } from '../../../model';
 import { DAY } from '../../base/time';
 import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
@@ -14,32 +14,31 @@ export const ADMIN_DELAY_MS = 7 * DAY;
 
 export interface MessageView {
   /**
-   * `hidden`: an admin has deleted it. It looks deleted, but returns if the admin loses the role. `deleted`: a line says
-   * that there was a message. `disappeared`: nothing is shown.
+   * `hidden`: deleted by an admin, and restored if that admin loses the role. `deleted`: a placeholder is shown.
+   * `disappeared`: nothing is shown.
    */
   readonly state: 'shown' | 'hidden' | 'deleted' | 'disappeared';
-  /** After edits, and with the mentions that count. Absent unless it is shown and readable. */
+  /** The content after edits, with only the valid mentions. Absent unless the message is shown and readable. */
   readonly content?: Content | undefined;
-  /** The admin who hid or deleted it. */
+  /** The admin who has hidden or deleted the message. */
   readonly admin?: Address | undefined;
-  /** The signed time of the edit that counts. */
+  /** The signed time of the effective edit. */
   readonly editedAt?: Time | undefined;
   readonly reactions: Reactions;
-  /** Set for a text that is shown and takes responses. */
+  /** The valid responses, such as votes. Set only for a shown text that accepts responses. */
   readonly responses?: readonly CountedResponse[] | undefined;
-  /** Whether it is by somebody else and mentions the reader. */
+  /** Whether the message is by somebody else and mentions the user. */
   readonly mentionsUser: boolean;
-  /** When its timer runs out. */
+  /** When the message's timer expires. */
   readonly disappearsAt?: Time | undefined;
-  /** When this view ends by itself: ask again then, and erase. */
+  /** When this view expires. The caller must then recompute it, and erase the message if that is due. */
   readonly eraseAt?: Time | undefined;
 }
 
 const BARE = { reactions: NO_REACTIONS, mentionsUser: false };
 
 /**
- * Applies the rules, in time linear in the number of changes. These are messages of the same chat, in any order; those
- * that do not target the message are ignored.
+ * Applies changes to a message, in linear time. They may be in any order, and those with another target are ignored.
  */
 export function messageView(message: Posted, changes: readonly Posted[], facts: ChatFacts, now: Time): MessageView {
   const { content, erased, author } = message;
@@ -64,13 +63,13 @@ export function messageView(message: Posted, changes: readonly Posted[], facts: 
   return { ...deleted, state: 'hidden', admin, eraseAt: eraseAt === Infinity ? undefined : eraseAt };
 }
 
-/** What to keep of a message once it must be erased, with its edits and reactions; else undefined. */
+/** Returns the tombstone data if the message must now be erased with its edits and reactions; otherwise undefined. */
 export function erasedOf({ state, admin, disappearsAt }: MessageView): Erased | undefined {
   if (state === 'disappeared') return { hasDisappeared: true };
   return state === 'deleted' ? { ...(admin && { admin }), ...(disappearsAt && { disappearsAt }) } : undefined;
 }
 
-/** The deletes that count for a text. */
+/** Returns the authorized deletes of a text. */
 export function deletesOf(
   text: Pick<Posted, 'id' | 'author' | 'encrypted'>,
   changes: readonly Posted[],

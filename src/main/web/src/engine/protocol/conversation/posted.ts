@@ -1,33 +1,36 @@
-/** A verified message that a device has, as the rules see it. */
+/** A verified, locally stored message, as input to the conversation rules. */
 import type { Address, MessageId, Time } from '../../../model';
 import type { Content } from '../content';
 
-/** What a device keeps of an erased text, beside its id, author and times. */
+/** The tombstone of an erased text, which is kept with its id, author and times. */
 export interface Erased {
-  /** Whether its timer ran out; otherwise it was deleted. */
+  /** True if the text's timer has expired; otherwise the text was deleted. */
   readonly hasDisappeared?: true | undefined;
-  /** The admin who deleted it; absent if its author did. */
+  /** The admin who has deleted the text; absent if its author did. */
   readonly admin?: Address | undefined;
-  /** When the line that says "deleted" goes too. */
+  /** When the "deleted" placeholder disappears too. */
   readonly disappearsAt?: Time | undefined;
 }
 
 export interface Posted {
   readonly id: MessageId;
   readonly author: Address;
-  /** The time that its author signed. */
+  /** The signed time. */
   readonly ts: Time;
   readonly hlc: string;
-  /** The inner type, or the outer one while it is unreadable. */
+  /** The decrypted message type, or the outer type while the message is undecryptable. */
   readonly type: number;
   readonly encrypted: boolean;
-  /** It is a delete by the signed field `erases`: it needs no key, and counts only for its author's own messages. */
+  /**
+   * Whether this is a delete by the signed directive `erases`, which needs no chat key and applies only to its author's
+   * messages.
+   */
   readonly isErasure?: boolean | undefined;
-  /** The time at which its author has asked nodes and devices to erase it. */
+  /** The signed expiry time, at which nodes and devices erase the message. */
   readonly until?: Time | undefined;
-  /** Absent if it is unreadable, malformed, erased or of another type. */
+  /** Absent if the message is undecryptable, malformed or erased, or its type has no `Content`. */
   readonly content?: Content | undefined;
-  /** When this device got it. Without it, an admin's delete hides and never erases. */
+  /** When this device received the message. Without this time, an admin's delete only hides and never erases. */
   readonly receivedAt?: Time | undefined;
   readonly erased?: Erased | undefined;
 }
@@ -36,9 +39,9 @@ type Signed = Pick<Posted, 'ts' | 'id'>;
 
 export const compareIds = (a: MessageId, b: MessageId): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** Of two changes, the later one in this order wins. */
+/** The last-write-wins order of changes: by signed time, then by id. */
 export const bySignedTime = (a: Signed, b: Signed): number => a.ts - b.ts || compareIds(a.id, b.id);
 
-/** A plain change counts only for a plain text: else the result would look as if it were secret. */
+/** An unencrypted change applies only to an unencrypted text. Otherwise plaintext would be displayed as encrypted. */
 export const mayChange = (change: Posted, text: Pick<Posted, 'encrypted'>): boolean =>
   change.encrypted || !text.encrypted;

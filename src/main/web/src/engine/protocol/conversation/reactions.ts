@@ -11,7 +11,7 @@ export const MAX_EMOJI = 20;
 export interface Count {
   readonly emoji: string;
   readonly count: number;
-  /** Whether the reader is one of those who react with it. */
+  /** Whether the user has reacted with this emoji. */
   readonly own: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface Reactor {
 }
 
 export interface Reactions {
-  /** The most used emoji first; of two with one count, the one that was used first. */
+  /** The count per emoji, most used first. Ties go to the emoji that was used first. */
   readonly counts: readonly Count[];
   /** Who reacts with what, oldest first. */
   readonly reactors: readonly Reactor[];
@@ -55,7 +55,7 @@ function count(reactors: readonly Reactor[], self: Address): Count[] {
     byEmoji.set(key, { emoji: before.emoji, count: before.count + 1, own: before.own || user === self });
   }
   const counts = [...byEmoji.values()].sort((a, b) => b.count - a.count);
-  // The reader must see their own reaction, to be able to take it back.
+  // The user's own reaction must stay visible, so that it can be removed.
   const own = counts.findIndex(one => one.own);
   if (own >= MAX_EMOJI) counts[MAX_EMOJI - 1] = counts[own]!;
   return counts.slice(0, MAX_EMOJI);

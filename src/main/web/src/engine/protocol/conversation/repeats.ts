@@ -1,6 +1,6 @@
 /**
- * A text that had to be signed again is a repeat. It names its first attempt, which a node may have stored too, so that
- * readers show only one of them.
+ * Deduplicates retries. A text that had to be signed again is a repeat, and references its first attempt, which a node
+ * may have stored too. Clients show only one of them.
  */
 import type { Address, MessageId } from '../../../model';
 import { unhex } from '../../base/bytes';
@@ -13,20 +13,26 @@ export const MAX_ATTEMPTS = 8;
 
 type Stored = Parameters<typeof contentIn>[0] & { readonly id: MessageId; readonly author: Address };
 
-/** The id of a repeat's first attempt. It derives from the author, so nobody can name the message of another. */
+/**
+ * Returns the id of a repeat's first attempt. It is derived from the author, so nobody can claim another user's
+ * message.
+ */
 export function firstAttemptOf(message: Stored): MessageId | undefined {
   const content = message.type === TEXT && message.control ? contentIn(message) : undefined;
   const first = content?.type === TEXT ? content.repeats : undefined;
   return first && messageIdOf(message.author, first.ts, unhex(first.digest));
 }
 
-/** The timer and the previous text can change between two attempts. Unknown items are ignored. */
+/**
+ * The comparable content of an attempt. It omits unknown items, and the timer and predecessor, which can differ between
+ * attempts.
+ */
 function wordsOf(message: Stored): string {
   const content = contentIn(message);
   const extensions = content?.type === TEXT ? knownExtensions(content) : undefined;
   return JSON.stringify({ ...content, extensions, timer: undefined, previous: undefined, repeats: undefined });
 }
 
-/** Whether two readable texts are attempts of one. A repeat is never the first attempt of another. */
+/** Whether two readable texts are attempts to send the same message. A repeat is never the first attempt of another. */
 export const areDuplicates = (one: Stored, other: Stored): boolean =>
   (firstAttemptOf(one) ?? one.id) === (firstAttemptOf(other) ?? other.id) && wordsOf(one) === wordsOf(other);

@@ -6,16 +6,17 @@ import type { Question } from '../extensions';
 import { type ChatFacts, isHidden, isMember, mayRespond, NOW } from './chat-facts';
 import { bySignedTime, mayChange, type Posted } from './posted';
 
-/** For each author and target. Weekly answers reach it after more than nine years. */
+/** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
 export const MAX_RESPONSES = 512;
 
 /** An author's responses to one target replace each other if they have the same slot. */
 export const slotOf = ({ kind, subKey }: Response): string => `${kind} ${subKey}`;
 
 /**
- * Drops each author's oldest responses beyond the limit. The result does not depend on the order of arrival: whatever a
- * dropped response has replaced is older still. Plain responses have their own limit, since they may not count.
- * @param changes of one target, without those that later ones have replaced
+ * Drops each author's oldest responses beyond the limit. The result is independent of arrival order, since whatever a
+ * dropped response has superseded is older still. Unencrypted responses have a separate limit, since they may be
+ * invalid.
+ * @param changes the changes of one target, without superseded ones
  */
 export function withinResponseLimit<T extends Posted>(changes: readonly T[]): readonly T[] {
   if (changes.length <= MAX_RESPONSES) return changes;
@@ -26,8 +27,8 @@ export function withinResponseLimit<T extends Posted>(changes: readonly T[]): re
 }
 
 /**
- * Returns the responses that count, oldest first. An invalid response still replaces the earlier one, so that a device
- * can drop replaced responses before it has their target.
+ * Returns the valid responses, oldest first. An invalid response still supersedes the earlier one, so that a device can
+ * drop superseded responses before it has their target.
  */
 export function responsesTo(
   text: Posted,
@@ -46,7 +47,7 @@ export function responsesTo(
   return [...latest.values()].sort(bySignedTime).flatMap(({ author, content }) => {
     const { kind, subKey, payload, hash } = content as Response;
     const response = { kind, subKey, payload, author, own: author === facts.self };
-    // The target's id is not enough: with a false repeat, its author can give that id to another text.
+    // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
     return hash === question.hash && question.allows(response) && isCounted(facts, author) ? response : [];
   });
 }

@@ -1,34 +1,34 @@
-/** Who reads a chat now, and the hash of that to which a chat key is bound. Everything here is pure. */
+/** Computes a chat's audience, and the membership hash to which a chat key is bound. All functions are pure. */
 import type { Address } from '../../../model';
 import { concat, hex, sized, unhex } from '../../base/bytes';
 import { type GroupState, membersOf } from '../group';
 import { hash, isLimited } from '../records';
 import type { KeyChanges } from '../rules/key-changes';
 
-/** Nodes and clients let nobody into a group of this size. */
+/** The group size at which nodes and clients admit no more members. */
 export const MAX_MEMBERS = 1_000;
-/** Joins at different nodes can be concurrent, so a group can grow somewhat larger. */
+/** The hard limit on readers. Concurrent joins at different nodes can push a group beyond `MAX_MEMBERS`. */
 export const MAX_READERS = 1_200;
 
 export interface Audience {
-  /** In ascending order. Nobody who is out of the network is among them. */
+  /** The users who may read new messages, sorted. Members who are no longer in the network are excluded. */
   readonly readers: ReadonlySet<Address>;
-  /** Set in a channel. */
+  /** The admins; set only in a channel. */
   readonly admins?: readonly Address[] | undefined;
-  /** The ids of the ops that may have shut somebody out, the heads first. */
+  /** The ids of the ops that may have removed a reader, the heads first. */
   readonly removals: readonly string[];
   /** Whether new members see earlier messages. */
   readonly history: boolean;
-  /** The state that a key must have to be written with. A dialog has none for shared keys. */
+  /** The membership hashes that a current chat key must have. A dialog has none for shared keys. */
   readonly states: { readonly unshared?: string; readonly shared?: string };
-  /** Whether this device has an op with all that came before it. */
+  /** Whether this device has an op and all its ancestors. */
   knows(op: string): boolean;
 }
 
 const stateOf = (kind: number, ...parts: Uint8Array[]): string =>
   hex(hash('parley/state/1', Uint8Array.of(kind), ...parts));
 
-/** @param publicKeys of both users; no key fits while one of them has none */
+/** @param publicKeys both users' encryption keys; no chat key is current while one is missing */
 export function dialogAudience(publicKeys: ReadonlyMap<Address, Uint8Array | undefined>): Audience {
   const readers = [...publicKeys.keys()].sort();
   const parts = readers.flatMap(reader => [unhex(reader), publicKeys.get(reader)]);
@@ -37,8 +37,8 @@ export function dialogAudience(publicKeys: ReadonlyMap<Address, Uint8Array | und
 }
 
 /**
- * The heads cover all that admins have done. No head need follow a leave, a step down or an op of the roster, so
- * those are named one by one, the newest first.
+ * The heads cover all ops of admins. Leaves, resignations and roster ops need not be ancestors of a head, so they are
+ * listed individually, newest first.
  */
 function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[] {
   const leaves = group.grants.flatMap(({ role, endedBy }) =>
@@ -48,7 +48,7 @@ function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[]
   return [...new Set([...group.heads, ...ops.map(({ op_id }) => op_id)])];
 }
 
-/** The members of a listed group who are no people of the network, although no op of the roster has shut them out. */
+/** Returns the members of a listed group who are not in the network, although no roster op has removed them. */
 function strangersIn(group: GroupState, roster: KeyChanges | undefined): Address[] {
   if (!group.listed || !roster) return [];
   return [...membersOf(group).keys()].filter(
@@ -64,7 +64,7 @@ export function groupAudience(
 ): Audience {
   const gone = new Set([...others, ...strangersIn(group, roster)]);
   const readers = [...membersOf(group).keys()].filter(one => !roster?.isOut(one) && !gone.has(one)).sort();
-  // No op says that they are gone, but no key that they have may fit any longer.
+  // No op records these departures, so hash the addresses instead, which forces a key rotation.
   const removals = [...removalsOf(group, roster), ...[...gone].map(one => one.slice(2).padStart(64, '0')).sort()];
   const named = new Set(removals);
   const removalBytes = sized(unhex(removals.join('')));

@@ -11,10 +11,10 @@ const EMPTY = new Uint8Array();
 export interface ChatKey {
   /** All 73 bytes: `state[32] || u64 made || u8 shared || random[32]`. */
   readonly bytes: Uint8Array;
-  /** In hex: the hash of the membership for which it was made. */
+  /** The hash of the membership for which the key was created, in hex. */
   readonly state: string;
   readonly made: Time;
-  /** Whether people who join later may get it. */
+  /** Whether later members may receive the key. */
   readonly shared: boolean;
 }
 
@@ -25,7 +25,7 @@ export const newKey = (state: string, made: Time, shared: boolean, random: Uint8
   shared,
 });
 
-/** Undefined if the bytes are no valid key. */
+/** Parses a chat key; undefined if it is malformed. */
 export function parseKey(bytes: Uint8Array): ChatKey | undefined {
   if (bytes.length !== KEY_BYTES) return undefined;
   const reader = new Reader(bytes);
@@ -33,7 +33,7 @@ export function parseKey(bytes: Uint8Array): ChatKey | undefined {
   return high > 0 || made > LATEST || shared > 1 ? undefined : { bytes, state, made, shared: shared === 1 };
 }
 
-/** How messages and key requests name a key. In another chat it has another id. */
+/** The id by which messages and key requests reference a chat key. It is bound to the chat. */
 export const keyId = ({ bytes }: ChatKey, chat: ChatId): string => hex(derive(EMPTY, bytes, 'id', [unhex(chat)], 32));
 
 /** The key of the user's own dialog. It needs no grant. */

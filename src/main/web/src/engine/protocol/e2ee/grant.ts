@@ -1,4 +1,6 @@
-/** The format of a grant: a message that brings chat keys to its addressees, in one box for each. */
+/**
+ * The wire format of a key grant: a message that distributes chat keys, with one HPKE ciphertext (box) per recipient.
+ */
 import type { Address } from '../../../model';
 import { concat, hex, Malformed, Reader, sized, uint, unhex } from '../../base/bytes';
 import { hash } from '../records';
@@ -7,19 +9,22 @@ import { BOX_OVERHEAD, openBox } from './hpke';
 import { type Context, contextBytes } from './sealed';
 
 export const MAX_SEEN = 128;
-/** The most keys in one box. */
+/** The maximum number of chat keys for one recipient of a key grant. */
 export const MAX_GRANTED_KEYS = 256;
 
 export interface Grant {
-  /** The first of the removals that its author knew. */
+  /** A prefix of the removal ops that the grant's author knew: see `Audience.removals`. */
   readonly seen: readonly string[];
-  /** In the order of the addressees. */
+  /** One ciphertext per recipient, in the order of the message's `to`. */
   readonly boxes: readonly Uint8Array[];
 }
 
 const encodeSeen = (seen: readonly string[]): Uint8Array => concat(uint(seen.length, 1), ...seen.map(unhex));
 
-/** Binds a box to its grant, so that nobody can post it again under another name or with other `seen` ops. */
+/**
+ * The HPKE `info`, which binds a ciphertext to its grant, so that it cannot be replayed by another author or with other
+ * `seen` ops.
+ */
 export const grantInfo = (context: Context, reader: Address, seen: readonly string[]): Uint8Array =>
   hash('parley/grant/1', contextBytes(context), unhex(reader), encodeSeen(seen));
 
@@ -35,7 +40,7 @@ export function parseGrant(control: Uint8Array, addressees: number): Grant {
   return { seen, boxes };
 }
 
-/** The valid keys in a reader's box; none if it does not open. */
+/** Decrypts a reader's part of a key grant, and returns the valid keys; none if decryption fails. */
 export async function openGrant(
   { seen, boxes }: Grant,
   context: Context,

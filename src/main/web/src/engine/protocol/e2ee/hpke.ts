@@ -7,7 +7,7 @@ import type { BoxToSeal } from '../../base/environment';
 import { decapsulate, encapsulate } from './x-wing';
 
 const ENCAPSULATION_BYTES = 1_120;
-/** How much longer a box is than its content. */
+/** The size of an HPKE ciphertext minus that of its plaintext. */
 export const BOX_OVERHEAD = ENCAPSULATION_BYTES + 16;
 
 interface RawKey extends Key {
@@ -42,7 +42,7 @@ export async function sealBox({ publicKey, info, content }: BoxToSeal): Promise<
   return concat(encapsulatedSecret, ciphertext);
 }
 
-/** Undefined if the box is for another key or another `info`, or was altered. */
+/** Decrypts an HPKE ciphertext; undefined if the key or `info` is wrong, or it was tampered with. */
 export async function openBox(
   privateKey: Uint8Array,
   info: Uint8Array,

@@ -1,4 +1,4 @@
-/** The format of a key request: a message that names the chat keys that its author lacks. It is not encrypted. */
+/** The wire format of a key request: an unencrypted message that lists the chat keys that its author is missing. */
 import { concat, hex, uint, unhex } from '../../base/bytes';
 
 export const MAX_REQUESTED_KEYS = 64;
@@ -13,7 +13,7 @@ export interface KeyRequest {
 export const encodeKeyRequest = ({ answers, keyIds }: KeyRequest): Uint8Array =>
   concat(uint(answers, 1), ...keyIds.map(unhex));
 
-/** Undefined if it is malformed. */
+/** Parses a key request; undefined if it is malformed. */
 export function parseKeyRequest(control: Uint8Array): KeyRequest | undefined {
   const count = (control.length - 1) / 32;
   if (!Number.isInteger(count) || count > MAX_REQUESTED_KEYS) return undefined;

@@ -1,4 +1,4 @@
-/** Which chat key a device writes with, and whom it may give one. Everything here is pure. */
+/** The rules for which chat key may encrypt new messages, and who may be granted a key. All functions are pure. */
 import type { Address, MessageId, Time } from '../../../model';
 import { DAY } from '../../base/time';
 import type { Audience } from './audience';
@@ -6,18 +6,23 @@ import type { ChatKey } from './chat-key';
 
 const MAX_AHEAD_MS = 2 * 60_000;
 export const MAX_AGE_DAYS = 30;
-/** At an open node, a grant expires before the last message of its key by up to this share of the retention. */
+/**
+ * The maximum age of a chat key as a fraction of the retention. On an open node, a key grant expires up to this much
+ * earlier than the key's last message.
+ */
 const AGE_SHARE = 1 / 12;
 
-/** A chat key. */
 export interface StoredKey {
   readonly id: string;
   readonly key: string;
-  /** The grant that has brought it, or the last one that the user posted for it. Without one it is not written with. */
+  /**
+   * The key grant that delivered the key, or the user's latest grant of it. A key without a grant is not used for
+   * sending.
+   */
   readonly grant?: MessageId | undefined;
-  /** The authors of the messages that it has opened, and the user who has made it or written with it. Never empty. */
+  /** The authors of the messages that the key has decrypted, and the user if they created or used it. Never empty. */
   readonly writers?: readonly Address[] | undefined;
-  /** The ops that its grant names and this device did not know. Absent if they were many. */
+  /** The ops that the key's grant references and this device did not have. Absent if there were too many. */
   readonly awaits?: readonly string[] | undefined;
 }
 
@@ -26,17 +31,20 @@ export interface HeldKey extends ChatKey, Omit<StoredKey, 'key'> {}
 
 export interface Writer {
   readonly self: Address;
-  /** By the node's clock. */
+  /** The current time by the node's clock. */
   readonly now: Time;
-  /** For how long nodes keep messages. It may be infinite. */
+  /** The message retention in days, which may be infinite. */
   readonly messageDays: number;
 }
 
-/** Whether a key was made for the membership as it is now. */
+/** Whether a chat key was created for the current membership. */
 export const isCurrentKey = ({ state, shared }: ChatKey, { states }: Audience): boolean =>
   state === (shared ? states.shared : states.unshared);
 
-/** Anybody can grant a key, so only a message shows that a reader trusts it. A channel's admin trusts only admins. */
+/**
+ * Anybody can send a key grant, so a key is trusted only once a reader has encrypted with it. A channel's admin trusts
+ * only admins.
+ */
 function isTrusted({ writers = [] }: HeldKey, { readers, admins }: Audience, self: Address): boolean {
   return writers.some(one => readers.has(one) && (!admins?.includes(self) || admins.includes(one)));
 }
@@ -47,13 +55,16 @@ export function mayWriteWith(key: HeldKey, audience: Audience, { self, now, mess
   return isFresh && key.grant !== undefined && isCurrentKey(key, audience) && isTrusted(key, audience, self);
 }
 
-/** The newest key that may be written with. */
+/** Returns the newest chat key that may encrypt new messages. */
 export function chooseKey(keys: Iterable<HeldKey>, shared: boolean, audience: Audience, writer: Writer) {
   const usable = [...keys].filter(key => key.shared === shared && mayWriteWith(key, audience, writer));
   return usable.sort((a, b) => b.made - a.made || (a.id < b.id ? 1 : -1)).at(0);
 }
 
-/** @param noted the readers that this device has seen while the key did fit; undefined if it never did */
+/**
+ * Whether a chat key may be granted to a user.
+ * @param noted the readers recorded while the key was current; undefined if it never was on this device
+ */
 export function mayShare(
   key: HeldKey,
   noted: readonly Address[] | undefined,
@@ -62,7 +73,7 @@ export function mayShare(
 ): boolean {
   if (!audience.readers.has(to) || !key.writers?.length) return false;
   if (noted?.includes(to)) return true;
-  // A device that knows less than the key's writers could give it to somebody whose removal it has missed.
+  // A device with fewer ops than the key's users could grant it to somebody whose removal it has missed.
   const knowsEnough = noted !== undefined || key.awaits?.every(op => audience.knows(op)) === true;
   return key.shared && audience.history && knowsEnough;
 }

@@ -1,4 +1,4 @@
-/** What derives from a user's secret, and which public keys can be used. */
+/** Key derivation from a user's secret, and validation of public keys. */
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concat, hex, utf8 } from '../../base/bytes';

@@ -36,7 +36,7 @@ async function agreeInWebCrypto(privateKey: Uint8Array, peer: Uint8Array): Promi
 
 /** Throws if the peer's key has low order. */
 async function agree(privateKey: Uint8Array, peer: Uint8Array): Promise<Agreement> {
-  // Browsers differ in how they treat such keys, so only the library rejects one.
+  // Browsers differ in how they treat low-order keys, so any WebCrypto failure is left to the library to decide.
   const native = await agreeInWebCrypto(privateKey, peer).catch(() => undefined);
   if (native?.secret.some(byte => byte !== 0)) return native;
   return { publicKey: x25519.getPublicKey(privateKey), secret: x25519.getSharedSecret(privateKey, peer) };

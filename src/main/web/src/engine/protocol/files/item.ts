@@ -1,4 +1,4 @@
-/** The items by which a message names a file. Unlike the rest of this folder, the first screen needs them. */
+/** The message items that reference attachments. Unlike the rest of this folder, they are in the initial bundle. */
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address, Attachment, ChatId } from '../../../model';
 import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
@@ -11,13 +11,13 @@ const MAX_PREVIEW_BYTES = 32;
 const MAX_NAME_BYTES = 146;
 const THUMBNAIL_ITEM_BYTES = 98;
 
-/** What it takes to fetch and decrypt a file or a thumbnail. */
+/** The data needed to download and decrypt a file or a thumbnail. */
 export interface EncryptedFile {
-  /** In hex, like the id. Both are empty in the outbox until the file is encrypted. */
+  /** The file key in hex. The key and the id are empty in the outbox until the file is encrypted. */
   readonly key: string;
-  /** The hash of the list of its pieces. */
+  /** The file id: the hash of the list of piece hashes. */
   readonly id: string;
-  /** Before encryption. */
+  /** The plaintext size in bytes. */
   readonly size: number;
 }
 
@@ -31,11 +31,15 @@ export interface FileContext {
   readonly author: Address;
 }
 
-/** All that nodes and devices store for these items. Whatever keeps, sends or deletes files goes by it. */
+/**
+ * Lists the files and thumbnails of some attachments. All code that stores, uploads or deletes files uses this list.
+ */
 export const encryptedFiles = (items: readonly FileItem[]): EncryptedFile[] =>
   items.flatMap(item => (item.thumbnail ? [item, item.thumbnail] : [item]));
 
-/** What a device stores a file under. It includes the key, so it cannot be linked to a message that was erased. */
+/**
+ * The local storage name of a file. It is derived from the file key too, so it cannot be linked to an erased message.
+ */
 export const storedFileName = ({ chat, author }: FileContext, { key, id, size }: EncryptedFile): string =>
   hex(hash('parley/held-file/1', unhex(key), unhex(id), uint(size, 4), unhex(chat), unhex(author)));
 
@@ -73,7 +77,7 @@ const within = (value: number, largest: number): number => Math.max(0, Math.min(
 
 type Description = Omit<Attachment, 'thumbnail'>;
 
-/** Makes a description fit into an item. */
+/** Limits a file's metadata to what an item can encode. */
 export const fitted = ({ name, size, width, height, milliseconds, preview }: Description): Description => ({
   name: shortened(fileName(name)),
   size,
@@ -102,7 +106,7 @@ export function encodeFileItem(file: FileItem): Uint8Array {
 export const encodeThumbnailItem = (file: FileItem, { key, id, size }: EncryptedFile): Uint8Array =>
   concat(unhex(file.id), unhex(key), unhex(id), uint(size, 2));
 
-/** Gives each file the thumbnail of the first valid item that names it. */
+/** Attaches to each file the first valid thumbnail item that references it. */
 export function withThumbnails(files: readonly FileItem[], values: readonly Uint8Array[]): FileItem[] {
   const thumbnails = new Map<string, EncryptedFile>();
   for (const value of values.filter(({ length }) => length === THUMBNAIL_ITEM_BYTES)) {

@@ -1,4 +1,4 @@
-/** How a file is cut into pieces and encrypted. Everything here is pure. */
+/** Splits files into pieces and encrypts them. All functions are pure. */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { SLICE_BYTES } from '../../../file-format';
 import { uint, unhex } from '../../base/bytes';
@@ -10,7 +10,7 @@ export const ID_BYTES = 32;
 const TAG_BYTES = 16;
 const PADDING_BYTES = 1024;
 
-/** The id of a piece, or of the file if the bytes are its list. */
+/** Computes the id of a piece from its bytes, or the id of a file from its list of piece hashes. */
 export const idOfBytes = (bytes: Uint8Array): Uint8Array => blake3(bytes);
 
 export const idInList = (list: Uint8Array, index: number): Uint8Array =>

@@ -1,4 +1,4 @@
-/** Which ops count because an admin signed them. Links and nodes play no part here. */
+/** Decides which ops are authorized by an admin's signature. `limited.ts` handles invitations and nodes. */
 import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
@@ -10,17 +10,20 @@ export const isAdd = (op: Op, role: OpRole): boolean => op.op === 'add' && op.ro
 /** Whether an op removes an admin or a member, or makes its target a plain member. */
 export const removesOrDemotes = (op: Op): boolean => (op.op === 'remove' && !isLimited(op.role)) || isAdd(op, 'member');
 
-/** For each op the oldest add of its author by which it counts: -1 for the create, undefined if there is none. */
+/**
+ * For each op, the index of the oldest add that authorizes its author: -1 for the create, undefined if it is
+ * unauthorized.
+ */
 export type Authorities = readonly (number | undefined)[];
 
 /**
- * Whether an op counts by an add depends only on older adds, so one pass is enough. For each add it looks only at the
- * ops by and about that admin, unless an op is concurrent with the admin's own resignation.
+ * Authorizes the admins' ops in one pass, since an add's authority depends only on older adds. For each add it examines
+ * only the ops by and about that admin, unless an op is concurrent with the admin's resignation.
  */
 export function authorizeAdminOps(graph: Graph): Authorities {
   const { ops } = graph;
   const authorizedBy: (number | undefined)[] = ops.map((_, i) => (i === 0 ? -1 : undefined));
-  /** The ops that don't count yet, by author. */
+  /** The ops that are not authorized yet, by author. */
   const undecided = new Map<Address, number[]>();
   const lowering = new Map<Address, number[]>();
   ops.forEach((op, i) => {
@@ -34,7 +37,7 @@ export function authorizeAdminOps(graph: Graph): Authorities {
     const about = (lowering.get(op.target) ?? []).filter(i => graph.isAfter(i, add));
     const removals = about.filter(isAuthorizedByOlder);
     const resignations = about.filter(i => ops[i]!.author === op.target);
-    /** Whether all ends that follow a resignation are after an op. */
+    /** Whether an op is an ancestor of all terminators that follow a resignation. */
     const precedesEnds = (i: number, resignation: number): boolean =>
       i === resignation ||
       graph.isAfter(resignation, i) ||

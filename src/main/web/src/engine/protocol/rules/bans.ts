@@ -1,4 +1,4 @@
-/** Which removals also revoke joins that they have not seen, so that nobody returns by an old link. */
+/** Finds bans: removals that also revoke concurrent joins, so that nobody returns through an old invite link. */
 import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
@@ -23,7 +23,7 @@ export function findBans(graph: Graph, authorities: Authorities): (removal: numb
     if (op.op === 'add' && !isLimited(op.role)) append(adminsAdds, op.target, i);
     if (removesAnother(op)) bans.add(i);
   });
-  // A join names only its link, so it is after a ban exactly if its link is.
+  // A join references only its invitation, so it descends from a ban exactly if the invitation does.
   if (!hasFlag(create, Term.listed)) return (removal, join) => bans.has(removal) && !graph.isAfter(join, removal);
 
   // The link of a listed group is public, so only an admin's later add lifts a ban. The node itself bans nobody.

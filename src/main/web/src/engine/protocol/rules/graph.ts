@@ -1,8 +1,8 @@
-/** The ops of a group as a graph: which op is older, and which is after which. */
+/** The DAG of a group's ops, with a total order and ancestry queries. */
 import { append } from '../../base/lists';
 import type { Op } from '../group';
 
-/** The most checks of ancestry for one group. Only a crafted history needs more than a few for each op. */
+/** A DoS limit on the ancestry checks for one group. Only a crafted history needs more than a few per op. */
 const MAX_CHECKS = 5_000_000;
 
 export class TooComplex extends Error {}
@@ -50,7 +50,7 @@ export class Graph {
     });
   }
 
-  /** The ops of the graph that an op names. */
+  /** Returns the indexes of an op's parents that are in the graph. */
   named({ prev = [] }: Op): number[] {
     return prev.flatMap(id => this.indexOf.get(id) ?? []);
   }

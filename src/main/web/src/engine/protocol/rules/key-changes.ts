@@ -1,6 +1,6 @@
 /**
- * Which keys are out of a private network, who has let them in, and which key follows which. A pure function of the
- * roster's signed ops.
+ * Derives from the roster's signed ops which keys have left a private network, who invited them, and their successors.
+ * All of it is pure.
  */
 import type { Address, ChatId, Time } from '../../../model';
 import { hex } from '../../base/bytes';
@@ -13,27 +13,27 @@ import { removesAnother } from './bans';
 import { resolved } from './resolve';
 
 export interface Succession {
-  /** Absent if no claim is believed. */
+  /** The successor key; absent if no claim is accepted. */
   readonly next?: Address | undefined;
-  /** The admin who says so. Otherwise it is only the word of the old key. */
+  /** The admin who has confirmed the successor. Without one, only the old key vouches for it. */
   readonly confirmedBy?: Address | undefined;
-  /** The other keys that have claimed the place, and their successors. */
+  /** The other keys that have claimed to be the successor, and their own successors. */
   readonly rivals: readonly Address[];
-  /** When the old key went out of the roster. */
+  /** When the old key left the roster. */
   readonly time: Time;
 }
 
 interface ApprovalLink {
   readonly address: Address;
   readonly expires: Time;
-  /** False if its maker is no admin any more. */
+  /** False if the link's creator is no longer an admin. */
   readonly isLive: boolean;
 }
 
 const SIGNATURE_BYTES = 65;
 const ID_BYTES = 32;
 
-/** What a new key signs to agree that it follows an old one. */
+/** The text that a new key signs to consent to succeeding an old one. */
 export const consentText = (network: ChatId, old: Address, next: Address): string =>
   `parley/successor/1 ${network} ${old} ${next}`;
 
@@ -44,18 +44,18 @@ export const successorIn = (op: Op): Address | undefined =>
 export class KeyChanges {
   /** The leaves with a successor, by author. */
   private readonly leaves = new Map<Address, Op[]>();
-  /** The invitations that count and replace a key, oldest first. Those of admins have no `byLink`. */
+  /** The authorized invitations that replace a key, oldest first. Those of admins have no `byLink`. */
   private readonly invitations = new Map<Address, Grant[]>();
-  /** The joins that count, by the add of their invitation. */
+  /** The authorized joins, by the op id of their invitation. */
   private readonly joins = new Map<string, Grant[]>();
-  /** The invitations that count and have the term `admin`. */
+  /** The authorized invitations with the term `admin`. */
   private readonly forAdmins: Grant[] = [];
-  /** The admins' invitations that count and have the term `approval`, by their add. */
+  /** The admins' authorized invitations with the term `approval`, by op id. */
   private readonly withApproval = new Map<string, { readonly grant: Grant; readonly op: Op }>();
   private readonly joinsWithApproval: ReadonlySet<Grant>;
   /** The listed groups that all people join, in the order in which the admins have named them. */
   readonly groupsForEveryone: readonly ChatId[];
-  /** The admins' removals of each person, even if her adds have become unauthorized since. */
+  /** The admins' removals of each person, even if the person's adds have since become unauthorized. */
   private readonly bans = new Map<Address, Op[]>();
   private readonly consents = new Map<Op, boolean>();
 
@@ -89,7 +89,7 @@ export class KeyChanges {
     return [...new Set([...this.leaves.keys(), ...this.invitations.keys()])];
   }
 
-  /** The ops that have first taken back a person's add, removed a key without such an add, or retired a key. */
+  /** The ops that have first revoked a person's add, removed a key without such an add, or retired a key. */
   get removals(): Op[] {
     const retirementOf = (key: Address): Op =>
       this.leaves
@@ -104,12 +104,12 @@ export class KeyChanges {
     return [...terminators, ...bans, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
   }
 
-  /** Whether an op is here with all that came before it. */
+  /** Whether an op and all its ancestors are present. */
   has(op: string): boolean {
     return this.state.complete.has(op);
   }
 
-  /** The admins' links that replace a key, and by which nobody has come yet. */
+  /** Returns the admins' unused replacement links for a key. */
   unusedLinksFor(key: Address): Address[] {
     return this.byAdmins(key)
       .filter(({ add, until }) => until === undefined && !this.joins.has(add))
@@ -131,21 +131,24 @@ export class KeyChanges {
     return this.byAdmins(key).length > 0 && held.every(({ byLink }) => byLink);
   }
 
-  /** Whether a key has left or was removed. Only an admin's own add brings it back: a hostile node can sign a link. */
+  /**
+   * Whether a key has left or was removed. Only an admin's direct add readmits it, since a hostile node can sign a
+   * link.
+   */
   isRemoved(key: Address): boolean {
     const adds = membershipsOf(this.state, key);
     const open = adds.filter(({ until }) => until === undefined);
     return (open.length < adds.length || this.bans.has(key)) && open.every(({ byLink }) => byLink);
   }
 
-  /** The removed keys whose owners have no other, the latest to join first. */
+  /** The removed keys without a successor, most recently joined first. */
   get removed(): Address[] {
     return [...new Set([...this.state.byUser.keys(), ...this.bans.keys()])]
       .filter(key => this.isRemoved(key) && !this.isRetired(key))
       .reverse();
   }
 
-  /** Whether a key has come only by links with approval, and no admin has answered yet. */
+  /** Whether a key has joined only through links that need approval, and no admin has decided yet. */
   isWaiting(key: Address): boolean {
     const adds = membershipsOf(this.state, key);
     const needsApproval = (join: Grant): boolean => join.until === undefined && this.joinsWithApproval.has(join);
@@ -163,7 +166,10 @@ export class KeyChanges {
     });
   }
 
-  /** A key that was never added is not out: a node could simply withhold its join. */
+  /**
+   * Whether a key is retired, removed or awaiting approval. False for an unknown key, since a node could withhold its
+   * join.
+   */
   isOut(key: Address): boolean {
     return this.isRetired(key) || this.isRemoved(key) || this.isWaiting(key);
   }
@@ -176,12 +182,15 @@ export class KeyChanges {
     return membershipsOf(this.state, key).some(({ role }) => role === 'admin');
   }
 
-  /** Whether the last role that admins gave a key is that of an admin. Dates could be forged. */
+  /** Whether the last role that admins granted a key is admin. Timestamps are not used, since they can be forged. */
   endedAsAdmin(key: Address): boolean {
     return membershipsOf(this.state, key).findLast(({ byLink }) => !byLink)?.role === 'admin';
   }
 
-  /** The newcomers whom an admin's links have promised the role of an admin. A link that has signed twice makes none. */
+  /**
+   * Returns the newcomers whom an admin's links have promised the admin role. A link that was used twice promotes
+   * nobody.
+   */
   promisedBy(admin: Address): Address[] {
     return this.forAdmins.flatMap(({ add, signer, user: link }) => {
       const [join] = this.joins.get(add) ?? [];
@@ -195,7 +204,7 @@ export class KeyChanges {
     return this.state.grants.flatMap(({ user, byLink, signer }) => (user === key && byLink ? signer : []));
   }
 
-  /** Whom a key has let in, by its own adds or by its links, and the keys that have followed those. */
+  /** Returns the people whom a key has added directly or through its links, and their successors. */
   invitedBy(key: Address): Address[] {
     return this.state.grants
       .filter(({ signer, addedBy }) => signer === key || addedBy === key)
@@ -213,8 +222,8 @@ export class KeyChanges {
   }
 
   /**
-   * The other nodes that are in only by a link that this node came by. It keeps that link's key and can sign any join
-   * with it, also that of an honest node, which therefore stays.
+   * Returns the other nodes that have joined only through a link that this node has used. This node has the link's key,
+   * and can sign a join even for an honest node, so nodes with another add are excluded.
    */
   nodesWith(node: Address): Address[] {
     const links = this.linksUsedBy(node);
@@ -242,12 +251,14 @@ export class KeyChanges {
     return (this.leaves.get(key) ?? []).filter(leave => this.hasConsent(leave)).map(leave => successorIn(leave)!);
   }
 
-  /** A link's key can add anybody, so only the join of a new key says something about that key. */
+  /**
+   * Whether an add is a key's first. An invitation can add anybody, so only the join of a new key is evidence about it.
+   */
   private isFirst({ user, from }: Grant): boolean {
     return membershipsOf(this.state, user).every(add => add.from >= from);
   }
 
-  /** The key that follows a key, and the admin who says so. */
+  /** Returns a key's successor, and the admin who has confirmed it. */
   nextOf(key: Address): Pick<Succession, 'next' | 'confirmedBy'> {
     if (!this.isOut(key)) return {};
     const named = this.named(key);
@@ -261,27 +272,27 @@ export class KeyChanges {
     return joins.some(join => this.isFirst(join)) || named.includes(next) ? { next, confirmedBy: used!.addedBy } : {};
   }
 
-  /** The keys that have claimed a key's place, believed or not. */
+  /** Returns all keys that claim to succeed a key, whether or not the claim is accepted. */
   private claimants(key: Address): Address[] {
     const joins = (this.invitations.get(key) ?? []).flatMap(({ add }) => this.joins.get(add) ?? []);
     return [...this.consenting(key), ...joins.filter(join => this.isFirst(join)).map(({ user }) => user)];
   }
 
-  /** The keys that have claimed a key's place, those that have claimed theirs, and so on. */
+  /** Returns the keys that claim to succeed a key, transitively. */
   followersOf(key: Address, except?: Address): Address[] {
-    // The loop also visits what it adds.
+    // Iterating a `Set` also visits the keys added meanwhile.
     const all = new Set([key]);
     for (const one of all) for (const next of this.claimants(one)) if (next !== except) all.add(next);
     all.delete(key);
     return [...all];
   }
 
-  /** The key whose place a key has claimed. */
+  /** Returns the key that a key claims to succeed. */
   predecessorOf(key: Address): Address | undefined {
     return this.claimed.find(old => this.isOut(old) && this.claimants(old).includes(key));
   }
 
-  /** When a key went out. */
+  /** When a key left the network or was removed. */
   private departureTime(key: Address): Time {
     const terminators = membershipsOf(this.state, key).flatMap(({ until }) => until ?? []);
     const signed = this.leaves.get(key)?.[0]?.hlc ?? this.byAdmins(key)[0]?.from ?? 0n;
@@ -297,7 +308,7 @@ export class KeyChanges {
 
 const cached = new WeakMap<readonly Op[], KeyChanges>();
 
-/** Computed once for each list of ops; undefined if they cannot be resolved. */
+/** Memoizes the `KeyChanges` of a list of roster ops; undefined if they cannot be resolved. */
 export function keyChangesOf(network: ChatId, ops: readonly Op[]): KeyChanges | undefined {
   const state = resolved(ops);
   if (state && !cached.has(ops)) cached.set(ops, new KeyChanges(network, state, ops));

@@ -1,4 +1,4 @@
-/** Which ops count because the key of a link or of a node signed them. */
+/** Decides which limited ops are authorized: those signed by an invitation or a node. */
 import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
@@ -6,18 +6,18 @@ import { addressIn, hasFlag, Term } from '../terms';
 import { isAdd, type Authorities } from './admins';
 import type { Graph } from './graph';
 
-/** An add of a link or a node that counts. */
+/** An authorized add of an invitation or a node. */
 export interface LimitedAdd {
   /** The member who asked a node for the link, or else the add's author. */
   readonly maker: Address;
-  /** The admins' ops that end it. */
+  /** The indexes of the admins' ops that terminate this add. */
   readonly terminators: readonly number[];
 }
 
 export interface Limited {
-  /** By the index of the op. */
+  /** The authorized adds of invitations and nodes, by op index. */
   readonly adds: ReadonlyMap<number, LimitedAdd>;
-  /** The limited ops that count, each with the add that permits it. */
+  /** The authorized limited ops, each with the add that authorizes it. */
   readonly ops: ReadonlyMap<number, LimitedAdd>;
 }
 
@@ -34,7 +34,7 @@ export function permits(add: Op, op: Op, isRoster: boolean): boolean {
   return add.target === op.author && op.target !== op.author && isAdd(op, role) && !isForNodes(op, isRoster);
 }
 
-/** A limited op rests only on the admins' ops and on the one older op that it names, so one pass is enough. */
+/** Authorizes the limited ops in one pass, since each depends only on the admins' ops and on its single parent. */
 export function authorizeLimitedOps(graph: Graph, authorities: Authorities): Limited {
   const isRoster = graph.ops[0]!.kind === 'network';
 

@@ -1,4 +1,7 @@
-/** Group membership: a pure function of the set of a group's signed ops, by the rules of the protocol. */
+/**
+ * The group membership CRDT: a pure function from a group's set of signed ops to its state. The result authorizes
+ * messages, and determines who receives chat keys. It runs synchronously, so its input is bounded.
+ */
 import type { Address } from '../../../model';
 import { append } from '../../base/lists';
 import { groupTimer } from '../conversation/chat-timer';
@@ -12,9 +15,9 @@ import { Graph, TooComplex } from './graph';
 import { applyOp } from './incremental';
 import { authorizeLimitedOps, type Limited } from './limited';
 
-/** Resolving more ops would block the page for seconds. */
+/** Resolving more ops would block the main thread for seconds. */
 export const MAX_OPS = 20_000;
-/** More new ops than this are resolved together with all others. */
+/** The maximum number of new ops to apply incrementally. More trigger a full resolution. */
 const MAX_APPENDED = 4;
 
 /** Resolves the ops of one group; undefined if the create op is missing, or if that would take too long. */
@@ -76,13 +79,13 @@ function indexGrants(all: readonly Grant[], node: Address | undefined) {
 
 const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
-/** Whether an op takes a role from its target, if its author may do that. */
+/** Whether an op revokes a role from its target, assuming that it is authorized. */
 function revokes(op: Op, role: OpRole): boolean {
   if (op.op === 'remove') return isLimited(role) ? op.role === role : !isLimited(op.role);
   return role === 'admin' && isAdd(op, 'member');
 }
 
-/** The adds that count, each with the time at which it was taken back. */
+/** Returns the authorized adds, each with the time of its revocation, if any. */
 function grantsOf(
   graph: Graph,
   all: readonly Op[],
@@ -98,7 +101,7 @@ function grantsOf(
   graph.ops.forEach((op, i) => {
     if (authorities[i] !== undefined && mayRevoke(op)) append(removals, op.target, i);
   });
-  // A leave names only what it names of the trunk. So it needs no other ops, and its past may be incomplete.
+  // Only a leave's parents in the trunk matter, so it takes effect even if other ancestors are missing.
   const leaves = new Map<Address, { op: Op; named: number[] }[]>();
   for (const op of all.filter(op => op.author === op.target && mayRevoke(op))) {
     const named = graph.named(op).filter(i => trunk.has(i));
@@ -140,8 +143,8 @@ function grantsOf(
 }
 
 /**
- * What a device keeps of ops that are too many to resolve: those of everybody who was ever an admin, their past, and
- * the leaves. A flood of joins is dropped, but no removal is forgotten.
+ * Prunes a set of ops that is too large to resolve. It keeps the ops of current and former admins, their ancestors, and
+ * the leaves, so a flood of joins is dropped but no removal.
  */
 export function withoutFlood(ops: readonly Op[]): Op[] {
   const byAuthor = new Map<Address, Op[]>();
@@ -158,7 +161,8 @@ export function withoutFlood(ops: readonly Op[]): Op[] {
   }
   for (const { prev = [] } of kept) prev.flatMap(id => byId.get(id) ?? []).forEach(op => kept.add(op));
   const added = new Set([...kept].map(({ target }) => target));
-  // The joins of these users will be listed again. The ops are in their order of arrival, so a flood displaces none.
+  // Keep the leaves, since the node will list these users' joins again. The ops are in arrival order, so a flood
+  // displaces none.
   const leaves = ops.filter(({ op, author, target }) => op === 'remove' && author === target);
   leaves.slice(0, MAX_OPS / 4).forEach(op => kept.add(op));
   return ops.filter(op => kept.has(op) || (op.author === op.target && added.has(op.author)));
@@ -166,7 +170,7 @@ export function withoutFlood(ops: readonly Op[]): Op[] {
 
 const states = new WeakMap<readonly Op[], GroupState | undefined>();
 
-/** Like {@link resolve}, once for each list. */
+/** {@link resolve}, memoized by list identity. */
 export function resolved(ops: readonly Op[]): GroupState | undefined {
   if (!states.has(ops)) states.set(ops, resolve(ops));
   return states.get(ops);

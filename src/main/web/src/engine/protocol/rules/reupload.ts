@@ -1,4 +1,4 @@
-/** Which ops a device hands back to a node, and in which order. */
+/** Selects and orders the ops that a device re-uploads to a node. */
 import type { Op } from '../group';
 import { isLimited } from '../records';
 import type { WireOp } from '../wire';
@@ -7,9 +7,9 @@ import { resolved } from './resolve';
 export const isSigned = (op: Op | WireOp): op is WireOp => 'sig' in op;
 
 /**
- * The missing ops that a node would take, each after its past. A node takes a join from a member only together with an
- * admin's op that names it, so such ops form one unit.
- * @param isAdmin whether the user is an admin of this group, who may hand back any join
+ * Returns the missing ops that a node would accept, in topological order. A node accepts a join from a member only
+ * together with an admin's op that references it, so those form one batch.
+ * @param isAdmin whether the user is an admin of this group, who may re-upload any join
  */
 export function opsToReupload(
   ops: readonly (Op | WireOp)[],
@@ -32,7 +32,7 @@ export function opsToReupload(
     wanted.sort((a, b) => a.ts - b.ts),
     new Map(lacking.map(op => [op.op_id, op])),
   );
-  // A join follows only its link's add, so it can wait for the first op that names it.
+  // A join's only parent is its invitation, so it can be deferred until the first op that references it.
   const joins = new Map(ordered.filter(isJoin).map(op => [op.op_id, op]));
   const taken = (id: string): WireOp[] => {
     const join = joins.get(id);
@@ -43,7 +43,10 @@ export function opsToReupload(
   return [...units, ...[...joins.values()].map(join => [join])];
 }
 
-/** Lists ops, each after those of its ancestors that are among `left`. A chain can be too long for a recursion. */
+/**
+ * Sorts ops topologically, together with their ancestors in `left`. Iterative, since a long chain would overflow the
+ * stack.
+ */
 function withAncestors(ops: readonly WireOp[], left: Map<string, WireOp>): WireOp[] {
   const ordered: WireOp[] = [];
   const stack = [...ops].reverse();

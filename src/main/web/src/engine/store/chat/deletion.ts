@@ -14,16 +14,16 @@ export interface DeletionFields {
 }
 
 export interface Deleted {
-  /** All messages up to this hlc. */
+  /** The high-water mark: all messages up to this HLC timestamp are deleted. */
   readonly upTo: string;
-  /** Single messages with later stamps, each as its hlc and author. */
+  /** Individual deleted messages after `upTo`, each as its HLC timestamp and author. */
   readonly also: readonly string[];
-  /** When the user deleted them. */
+  /** When the user deleted the chat. */
   readonly time: Time;
 }
 
 export interface Deleting {
-  /** What an undo restores. */
+  /** The fields that an undo restores. */
   readonly before: Omit<DeletionFields, 'deleting'> &
     DraftFields &
     Omit<ListFields, 'muted'> &

@@ -1,6 +1,6 @@
 import type { Time } from '../../../model';
 
-/** What is derived from a group's ops, so that the list need not resolve them. */
+/** Fields cached from a group's ops, so that the chat list need not resolve them. */
 export interface GroupFields {
   readonly title: string;
   /** The picture of a group, as a `data:` URL. */
@@ -11,7 +11,7 @@ export interface GroupFields {
   readonly timer?: number | undefined;
   /** Whether the new members of a group see earlier messages. */
   readonly history?: boolean | undefined;
-  /** How many ops the group had when this document was derived from them, and how many of them counted. */
+  /** The numbers of all ops and of authorized ops when these fields were derived. */
   readonly derivedFrom?: OpCounts | undefined;
   /** The signed time of the group's newest op. */
   readonly lastOp?: Time | undefined;

@@ -6,7 +6,7 @@ export interface HousekeepingFields {
   readonly resignations?: number | undefined;
   /** Whether dead links or departed admins could not be revoked without asking the user. */
   readonly isHousekeepingOverdue?: boolean | undefined;
-  /** A former admin whose power no present admin can end. */
+  /** A former admin whose authority no current admin can terminate. */
   readonly departedSenior?: Address | undefined;
   /** Whether the user has chosen to keep the group in spite of {@link departedSenior}. */
   readonly isSeniorTrusted?: boolean | undefined;

@@ -2,11 +2,14 @@ import type { Time } from '../../../model';
 
 /** How the user has organized a chat in the list. */
 export interface ListFields {
-  /** True for always, or until when. */
+  /** True if the chat is muted indefinitely, or the time at which the mute ends. */
   readonly muted: boolean | Time;
-  /** When the user pinned it. */
+  /** When the user pinned the chat. */
   readonly pinned?: Time | undefined;
   readonly archived?: boolean | undefined;
-  /** The hlc of its newest message when the user archived it. It stays when a later message brings the chat back. */
+  /**
+   * The HLC timestamp of the newest message when the user archived the chat. It is kept when a later message unarchives
+   * it.
+   */
   readonly archivedUpTo?: string | undefined;
 }

@@ -3,7 +3,7 @@ import type { Posted } from '../../protocol/conversation/posted';
 
 /** Read positions and unread counts. */
 export interface ReadingFields {
-  /** The hlc up to which the user has read. */
+  /** The read position: the HLC timestamp up to which the user has read. */
   readonly position: string;
   /** Whether the read position still has to be sent to the node. */
   readonly untold?: boolean | undefined;
@@ -11,11 +11,11 @@ export interface ReadingFields {
   readonly reads: { readonly [address: Address]: Reading };
   /** How many stored messages after the read position are unread. */
   readonly unread: number;
-  /** The user wants to come back to it. This leaves the read position where it is. */
+  /** Whether the user has marked the chat as unread. That does not move the read position. */
   readonly markedUnread?: boolean | undefined;
-  /** The node's count of them. It is shown until this device has fetched them all. */
+  /** The node's unread count, which is shown until this device has fetched all unread messages. */
   readonly listedUnread?: ListedUnread | undefined;
-  /** The hlcs between which this device has shown the chat as complete. A text that arrives there is late. */
+  /** The HLC range that this device has shown as complete. A text that arrives within it is marked as late. */
   readonly shown?: { readonly from: string; readonly upTo: string } | undefined;
   /** The late texts before the read position that the user has not seen yet. */
   readonly late?: readonly Pick<Posted, 'id' | 'hlc'>[] | undefined;
@@ -25,15 +25,15 @@ export interface ReadingFields {
 
 export interface ListedUnread {
   readonly count: number;
-  /** Whether the node has stopped counting. */
+  /** Whether the node's count has reached its cap. */
   readonly isCapped: boolean;
-  /** The hlcs between which it has counted. The count is void once the read position has moved. */
+  /** The HLC range that the node has counted. The count is stale once the read position moves. */
   readonly after: string;
   readonly upTo: string;
 }
 
 export interface Reading {
   readonly position: string;
-  /** When the reader reported it. */
+  /** When the reader reported this read position. */
   readonly time: Time;
 }

@@ -8,10 +8,10 @@ export interface RenewalFields {
 /** The last time that this device has compared a group's old pins with the node. */
 export interface PinCheck {
   readonly time: Time;
-  /** Describes the pins and what the device had of them. A change makes the next check due. */
+  /** A fingerprint of the pins and their local copies. When it changes, another check is due. */
   readonly state: string;
-  /** The records that the node has in renewals. Their keys are still worth asking for. */
+  /** The ids of the records that the node has as renewals. Their chat keys are still worth requesting. */
   readonly renewed: readonly MessageId[];
-  /** The pins whose text or last edit only devices have. */
+  /** The pins whose text or last edit has expired on the node. */
   readonly expired: readonly MessageId[];
 }

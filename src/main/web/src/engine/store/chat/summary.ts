@@ -2,12 +2,12 @@ import type { Address, Attachment, MessageId, Time } from '../../../model';
 import type { Posted } from '../../protocol/conversation/posted';
 import type { Previous } from '../../protocol/items';
 
-/** What `store/messages` derives from a chat's messages as it stores them. */
+/** The fields that `store/messages` derives from a chat's messages as it stores them. */
 export interface SummaryFields {
   readonly last?: Preview | undefined;
-  /** The hlc of the oldest message that this device has stored. */
+  /** The HLC timestamp of the oldest locally stored message. */
   readonly oldest?: string | undefined;
-  /** The user's newest text, from any device. The next one names it. */
+  /** The user's newest text, from any device. The next text references it, for gap detection. */
   readonly lastText?: Previous | undefined;
   /** Whether both sides have written. */
   readonly answered?: boolean | undefined;
@@ -19,7 +19,7 @@ export interface SummaryFields {
   readonly unfetched?: readonly MessageId[] | undefined;
 }
 
-/** A message after its changes, shortened. */
+/** A truncated message with its changes applied, for the chat list. */
 export interface Preview {
   readonly id: MessageId;
   readonly local?: string | undefined;
@@ -30,7 +30,7 @@ export interface Preview {
   readonly files?: readonly Attachment[] | undefined;
   /** Whom each `MENTION_MARK` in the text stands for. */
   readonly mentioned?: readonly Address[] | undefined;
-  /** What a message of the type `TIMER` sets. */
+  /** The duration that a `TIMER` message sets. */
   readonly seconds?: number | undefined;
   readonly disappears?: Time | undefined;
   readonly deleted?: { readonly admin?: Address | undefined } | undefined;

@@ -4,13 +4,13 @@ import type { MessageId, RefusedChange, Time } from '../../../model';
 export interface SyncFields {
   /** In a group without history, a day before the user first joined. Earlier messages are not fetched. */
   readonly readableFrom?: Time | undefined;
-  /** Counts the reasons to compare this chat with the node again, apart from a new epoch. */
+  /** A counter that is incremented to force another sync of this chat within the same epoch. */
   readonly rechecks?: number | undefined;
-  /** This device has all that the node lists from a cursor on. That holds for one round: see `history-state.ts`. */
+  /** The cursor from which on the chat is in sync with the node. Valid for one sync round: see `history-state.ts`. */
   readonly synced?: { readonly round: string; readonly from: string } | undefined;
-  /** The user is back in the group. While she was out, she could not hand back what the node may have lost. */
+  /** Set when the user has rejoined the group, and a re-upload is due that a non-member could not do. */
   readonly isHandBackDue?: true | undefined;
-  /** The user's messages that the node has lost, and has not taken back yet. */
+  /** The user's messages that the node has lost, and that are not re-uploaded yet. */
   readonly undelivered?: readonly MessageId[] | undefined;
   readonly refused?: RefusedChange;
 }

@@ -1,4 +1,7 @@
-/** The one place where messages are written to this device. A change is stored in the row of its target. */
+/**
+ * The single write path for messages on this device, after verification and decryption. Each call is one IndexedDB
+ * transaction that also updates the chat's document. A change is stored in the row of its target.
+ */
 import { batch } from '@preact/signals';
 import type { Address, ChatId, MessageId, Time } from '../../../model';
 import type { Environment } from '../../base/environment';
@@ -17,13 +20,13 @@ import type { Store, Written } from '../store';
 import { changedBy } from './outgoing';
 import { Update } from './update';
 
-/** What is written in the same transaction as some messages. */
+/** Additional data to commit atomically with some messages. */
 export interface ExtraWrites {
   readonly listing?: Listing;
-  /** The signed forms of the user's own messages among them. */
+  /** The signed copies of the user's own messages, for re-uploads. */
   readonly signed?: readonly SignedCopy[];
   readonly edit?: ((old: Chat) => Chat) | undefined;
-  /** The event cursor that holds once they are stored. */
+  /** The event stream cursor to commit with the messages. */
   readonly cursor?: (() => string | undefined) | undefined;
 }
 
@@ -43,7 +46,10 @@ export class Messages {
 
   constructor(private readonly session: Context) {}
 
-  /** What the rules need to know about a chat. It is reactive, and has a group's state once its ops are loaded. */
+  /**
+   * Returns the inputs of the conversation rules for a chat. Reactive; includes a group's state once its ops are
+   * loaded.
+   */
   facts(id: ChatId): ChatFacts {
     const { self, store } = this.session;
     const peer = this.peerOf(id).value;
@@ -51,7 +57,7 @@ export class Messages {
     return { self, peer, group: peer ? undefined : this.stateOf(id).value, blocked };
   }
 
-  /** The facts, after a group's ops were read from the disk. */
+  /** Like `facts`, but first loads a group's ops from disk. */
   async loadFacts(id: ChatId): Promise<ChatFacts> {
     if (!this.peerOf(id).peek()) await this.session.store.tables.group.read(id);
     return this.facts(id);
@@ -120,7 +126,7 @@ export class Messages {
     return written;
   }
 
-  /** An edit in the outbox would keep the text of an erased message on this device. */
+  /** Discards the outbox's changes of erased messages, since an unsent edit would keep their text on this device. */
   private async dropUnsentChanges({ changed }: Written): Promise<void> {
     const { outgoing } = this.session.store.tables;
     const erased = new Set(changed.filter(one => one.erased).map(({ id }) => id));

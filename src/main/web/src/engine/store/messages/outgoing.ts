@@ -1,4 +1,4 @@
-/** Messages in the outbox, as the rules see them. */
+/** Adapts outbox entries to the conversation rules. */
 import type { Address, ChatId, Draft, MessageId, RefusedChange, Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
@@ -58,17 +58,20 @@ export function mapReferences(outgoing: Outgoing, map: (id: MessageId) => Messag
   return { ...outgoing, content: { ...content, replyTo: map(content.replyTo) } };
 }
 
-/** What the chat reports if the node refuses an entry; undefined if the failure can show at a message. */
+/**
+ * The kind of change to report if the node rejects an entry; undefined if the failure is shown on a message instead.
+ */
 export function refusedAs({ content }: Outgoing): RefusedChange['change'] | undefined {
   if (content.type === RESPONSE) return responseName(content.kind) ?? 'reaction';
   return content.type === REACTION ? 'reaction' : content.type === TIMER ? 'timer' : undefined;
 }
 
-/** After any time that somebody has signed. */
+/** A placeholder time for unsigned messages, which sorts after every signed time. */
 const UNSIGNED = 2 ** 48;
 
 /**
- * It will be signed later than all that it replaces, and its timer does not run yet.
+ * Presents an outbox entry as a posted message, for optimistic display. It supersedes all signed changes, and its timer
+ * has not started.
  * @param place its position in the outbox
  */
 export const postedToBe = (outgoing: Outgoing, author: Address, now: Time, place = 0): Posted => ({

@@ -26,7 +26,7 @@ import type { Change, Message } from '../documents';
 const PREVIEW_CHARS = 140;
 /** Larger pictures and voice messages are fetched only when the user opens them. */
 const MAX_PREFETCH_BYTES = 16 * 1024 * 1024;
-/** Stands for a mention in a preview, since the reader's name for the person can change. */
+/** The placeholder for a mention in a stored preview, since the person's display name can change. */
 export const MENTION_MARK = '\ufffc';
 
 /** The beginning of a text in one line, without markers. */
@@ -43,7 +43,7 @@ function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: 
 /** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Message): string => local ?? id;
 
-/** Of a file with a thumbnail, only that is fetched. */
+/** Whether an attachment is prefetched. If it has a thumbnail, only the thumbnail is. */
 export const isPrefetched = (file: FileItem): boolean =>
   kindOf(file) === 'video'
     ? file.thumbnail !== undefined
@@ -76,7 +76,9 @@ export const changeOf = (
   receivedAt,
 });
 
-/** Changes with the same key replace each other. One that may not count must not replace one that does. */
+/**
+ * Changes with the same key supersede each other. The key keeps a possibly invalid change from superseding a valid one.
+ */
 const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change): string =>
   [
     author,
@@ -87,13 +89,13 @@ const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change):
     content.type === RESPONSE && slotOf(content),
   ].join();
 
-/** Whether an admin's delete counts depends on its stamp: if an earlier one does, the latest does too. */
+/** Deletes are ordered by HLC timestamp: if an admin's earlier delete is authorized, so is the latest. */
 const replaces = (one: Change, other: Change): boolean =>
   (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
 
 /**
- * Keeps what can still count, so that a flood takes bounded room. A known change gets the node's stamp.
- * Returns `known` if nothing is new.
+ * Merges changes and drops superseded ones, which bounds the storage for a flood. A known change adopts the node's HLC
+ * timestamp. Returns `known` if nothing is new.
  */
 export function mergeChanges(known: readonly Change[], incoming: readonly Change[]): readonly Change[] {
   if (incoming.length === 0) return known;
@@ -108,7 +110,7 @@ export function mergeChanges(known: readonly Change[], incoming: readonly Change
   return hasChanged ? withinResponseLimit([...latest.values()]) : known;
 }
 
-/** What stays of an erased message. */
+/** Reduces an erased message to its tombstone. */
 export const tombstoneOf = ({ id, author, ts, hlc, encrypted, local, attempts }: Message, erased: Erased): Message => ({
   id,
   author,
@@ -127,8 +129,8 @@ export const firstReceived = (changes: readonly Change[]): Time =>
   changes.reduce((first, { receivedAt }) => Math.min(first, receivedAt), Infinity);
 
 /**
- * When to look at a message again. A delete that has not erased it may count once more of the group's ops are known.
- * @param retryAt for a delete whose time has passed
+ * When to re-evaluate a message for erasure. A delete may become authorized once more of the group's ops are known.
+ * @param retryAt the time to use for a delete that is overdue
  */
 export function dueOf(message: Message, view: MessageView, now: Time, retryAt: Time): Time | undefined {
   if (view.state === 'disappeared') return undefined;

@@ -15,7 +15,7 @@ import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
 import { previewOf, viewOf } from './stored';
 
-/** The list shows no higher count. */
+/** The cap on the unread count. */
 export const MAX_UNREAD = 1_000;
 
 /** How many mentions and timers the document of a chat keeps, and how many late texts. */
@@ -79,7 +79,7 @@ export class Summary {
       this.change({ listedUnread: { ...listedUnread, count: listedUnread.count + 1 } });
     const isNewest = compareHlc(hlc, last?.hlc ?? '0') > 0;
     if (isBeforeJoining(this.chat, message) || !(isNewest || message.late || this.isUnread(message))) return;
-    // The user may have archived the chat while a message was in the outbox.
+    // The user's own message does not unarchive a chat, which may have been archived while it was in the outbox.
     this.change(local ? { unlisted: false } : backInList(this.chat, this.now, message.late ? undefined : hlc));
   }
 

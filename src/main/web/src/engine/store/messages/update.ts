@@ -42,7 +42,7 @@ const MAX_UNFETCHED = 200;
 /** How many messages are read and written at the same time. */
 const BATCH = 256;
 
-/** The rows of different messages are independent, so no request waits for the answer to another. */
+/** Processes items in concurrent batches, since the rows of different messages are independent. */
 async function inBatches<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   for (let at = 0; at < items.length; at += BATCH) await Promise.all(items.slice(at, at + BATCH).map(work));
 }
@@ -54,7 +54,7 @@ const retargeted = (change: Change, target: MessageId): Change => ({
   content: withTarget(change.content, target),
 });
 
-/** The ids of all records that have the words of a text, or those of its changes. */
+/** Returns the ids of all records that contain a message's text or that of its changes. */
 const recordsOf = (...versions: Message[]): MessageId[] => [
   ...new Set(
     versions.flatMap(({ id, attempts = [], changes = [], replacedEdits = [] }) => [
@@ -132,7 +132,7 @@ export class Update {
     if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
   }
 
-  /** Returns whether `news`, the changes that have come with the message, are stored too. */
+  /** Stores one message. Returns whether `incoming`, the changes that arrived with it, were stored too. */
   private async addMessage(message: Message, incoming: readonly Change[], hasWaiting: boolean): Promise<boolean> {
     const known = await this.rows.get(message.id);
     if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) {
@@ -145,11 +145,11 @@ export class Update {
     const earlier = known?.changes ?? waiting.changes;
     const first = message.closed ? undefined : firstAttemptOf(message);
     const twin = message.type === TEXT ? await this.duplicateOf(message, first, waiting) : undefined;
-    // A text has the place of its earliest attempt, whichever has come first.
+    // A text is sorted by its earliest attempt, whatever the order of arrival.
     const hlc = twin && compareHlc(twin.hlc, message.hlc) < 0 ? twin.hlc : message.hlc;
     if (twin && (message.closed || !twin.closed)) {
       await this.remove(message.id);
-      // It stays as long as its last attempt: a device that comes later may get only that one.
+      // A text expires with its last attempt, since another device may receive only that one.
       const { ts, control, until } = this.outlasts(message, twin) ? message : twin;
       const merged = { ...twin, ts, control, until, hlc, local: twin.local ?? message.local };
       await this.saveText(twin, merged, [message.id], earlier);
@@ -172,7 +172,7 @@ export class Update {
     return true;
   }
 
-  /** Another attempt of the same text that is stored already. One that cannot be read is taken to be the same. */
+  /** Finds a stored attempt of the same text. An unreadable attempt is assumed to match. */
   private async duplicateOf(message: Message, first: MessageId | undefined, { storedAs }: Waiting) {
     const id = first ? ((await this.rows.waiting(first)).storedAs ?? first) : storedAs;
     const twin = id ? await this.rows.get(id) : undefined;
@@ -180,7 +180,7 @@ export class Update {
     return message.closed || twin.closed || twin.erased || areDuplicates(message, twin) ? twin : undefined;
   }
 
-  /** The responses to a text that went to another text, which had claimed to repeat it. */
+  /** Returns the responses to a text that were attached to another text, which falsely claimed to repeat it. */
   private async misplacedResponses(message: Message, { storedAs }: Waiting): Promise<Change[]> {
     const text = storedAs && !message.closed ? contentIn(message) : undefined;
     const question = text?.type === TEXT && questionOf(text);
@@ -194,7 +194,7 @@ export class Update {
     return !message.closed && !twin.erased && endOf(message) > endOf(twin);
   }
 
-  /** Stores a text with further changes, and in the place of other attempts, whose changes it takes too. */
+  /** Stores a text with additional changes. It replaces its other attempts, and inherits their changes. */
   private async saveText(
     known: Message | undefined,
     text: Message,
@@ -225,11 +225,11 @@ export class Update {
 
   private noteAdded(saved: Message): void {
     const { id, ts, type, author } = saved;
-    // The next text names this one, and must not name one that will be gone.
+    // The user's next text references `lastText`, which therefore must not be one that disappears.
     const isOwnText = type === TEXT && author === this.facts.self && !saved.erased?.hasDisappeared;
     if (isOwnText && this.viewOf(saved).disappearsAt === undefined && ts >= (this.chat.lastText?.ts ?? 0))
       this.chat = { ...this.chat, lastText: { id, ts } };
-    // Older messages do not displace newer ones.
+    // When the prefetch queue is full, older messages do not displace newer ones.
     const isWanted =
       (this.chat.unfetched?.length ?? 0) < MAX_UNFETCHED || compareHlc(saved.hlc, this.chat.last?.hlc ?? '0') >= 0;
     if (isWanted && !saved.local && filesOf(saved).some(isPrefetched))
@@ -237,7 +237,7 @@ export class Update {
     this.added.add(saved);
   }
 
-  /** Gives the changes of an attempt to the text that is stored in its place. */
+  /** Redirects the changes of a send attempt to the attempt that is actually stored. */
   private async byStoredTarget(changes: Map<MessageId, Change[]>): Promise<Map<MessageId, Change[]>> {
     if (changes.size === 0 || !(await this.rows.hasWaiting())) return changes;
     const byRow = new Map<MessageId, Change[]>();
@@ -278,8 +278,8 @@ export class Update {
   }
 
   /**
-   * Keeps the changes of a message that is not here: deletes for ever, the others while it can still arrive. An edit by
-   * somebody who has also deleted the message can never be shown, so it goes at once.
+   * Buffers the changes whose target is missing: deletes forever, others while the target can still arrive. An edit by
+   * somebody who has also deleted the message can never be shown, and is dropped.
    */
   private wait({ target, changes: all, storedAs }: Waiting): Promise<void> {
     const deleters = new Set(all.filter(({ type }) => type === DELETE).map(({ author }) => author));
@@ -338,7 +338,7 @@ export class Update {
     return after;
   }
 
-  /** Updates the chat's document in memory, and says what was written. */
+  /** Updates the chat's document in memory, and returns a summary of the writes. */
   async finish(): Promise<Written> {
     const isStale = this.isStale || unreadAfter(this.chat) !== this.unreadAfter;
     this.chat = await new Summary(this.rows, this.chat, this.facts, this.now).after(this.saved, isStale);

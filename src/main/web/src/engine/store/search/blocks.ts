@@ -15,14 +15,14 @@ import { LAST } from '../../protocol/cursors';
 import type { RowCipher } from '../row-cipher';
 import type { StoredBlock, Write } from '../schema';
 
-/** The sort position of a message, and its filter. */
+/** The sort position of a message, and its Bloom filter. */
 export type Entry = readonly [order: string, filter: string];
 
 /** A block with more entries is split. */
 const BLOCK_SIZE = 256;
 const ORDER_BYTES = 18;
 
-/** The first digits of a sort position change about twice a year. */
+/** The period of an index block: the first digits of a sort position, which change about twice a year. */
 const periodOf = (order: string): string => order.slice(0, 4);
 
 export const blockRow = (cipher: RowCipher, chat: number, last: string, bytes: Uint8Array): StoredBlock => ({
@@ -38,7 +38,7 @@ const encode = (entries: readonly Entry[]): Uint8Array =>
       .join(''),
   );
 
-/** Calls `visit` with the place of each filter in a decrypted block. */
+/** Calls `visit` with the offset and length of each Bloom filter in a decrypted block. */
 export function eachFilter(bytes: Uint8Array, visit: (start: number, length: number) => void): void {
   for (let start = ORDER_BYTES + 2, length; start < bytes.length; start += length + ORDER_BYTES + 2) {
     length = (bytes[start - 2]! << 8) | bytes[start - 1]!;

@@ -6,15 +6,14 @@ import { openMessage } from '../rows';
 import { eachFilter, orderAt } from './blocks';
 import { hasAll, hashesOf } from './filter';
 
-/** Something that a message must have. Each alternative is a list of fragments, of which it needs all. */
+/** A search condition in disjunctive normal form: a message must contain all fragments of at least one alternative. */
 export type Condition = readonly (readonly string[])[];
 
-/** So many blocks are decrypted before the page can do something else. */
+/** How many index blocks are decrypted before yielding to the event loop. */
 const BLOCKS_AT_ONCE = 64;
 
 /**
- * The sort positions of all messages of a chat that meet the conditions, and of a few others. They come in pages, from
- * the oldest to the newest.
+ * Yields the sort positions of a chat's matching messages, including false positives, in pages from oldest to newest.
  */
 export async function* candidatesIn(db: Database, chat: number, conditions: readonly Condition[]) {
   const hashed = conditions.map(alternatives => alternatives.map(fragments => fragments.flatMap(hashesOf)));

@@ -5,10 +5,10 @@ import { hex } from '../../base/bytes';
 import { contentIn, EDIT, TEXT } from '../../protocol/content';
 import type { Change, Message } from '../documents';
 
-/** With these, one filter in 100 seems to have a fragment that it does not have. */
+/** Bloom filter parameters for a false positive rate of about 1%. */
 const BITS_PER_FRAGMENT = 10;
 const HASHES = 5;
-/** The filter of a longer text is wrong more often. */
+/** The size cap of a Bloom filter. Longer texts get more false positives. */
 const MAX_FILTER_BYTES = 1_024;
 
 export const authorFragment = (author: Address): string => `by ${author}`;
@@ -29,11 +29,11 @@ export function hasAll(bytes: Uint8Array, start: number, length: number, hashes:
   return true;
 }
 
-/** The edits of others never count. */
+/** Returns the author's edits of a message. Edits by others are never valid. */
 const editsOf = ({ author, changes = [] }: Message): Change[] =>
   changes.filter(one => one.type === EDIT && one.author === author);
 
-/** All that the filter of a message depends on. */
+/** Serializes all inputs of a message's Bloom filter. */
 const sourceOf = (message: Message): string =>
   JSON.stringify([message.text, message.control, message.closed, message.erased, editsOf(message).map(({ id }) => id)]);
 
@@ -41,8 +41,8 @@ const sourceOf = (message: Message): string =>
 export const haveSameFilter = (one: Message, other: Message): boolean => sourceOf(one) === sourceOf(other);
 
 /**
- * In hex, and empty if there is nothing to find. It covers the text and its author's edits, since a later op can change
- * which of them counts.
+ * Builds a message's Bloom filter in hex; empty if nothing is searchable. It covers the text and all its author's
+ * edits, since a later op can change which is effective.
  */
 export function filterOf(message: Message): string {
   const text = message.closed || message.erased ? undefined : contentIn(message);

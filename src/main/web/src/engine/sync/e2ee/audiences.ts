@@ -1,4 +1,7 @@
-/** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
+/**
+ * Computes each chat's audience from verified local data, and the preconditions by which a node detects that it is
+ * stale.
+ */
 import { type Address, Refusal } from '../../../model';
 import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
@@ -12,17 +15,17 @@ import { identityOf, type People } from '../people';
 import type { Roster } from '../roster';
 import type { Session } from '../session';
 
-/** How often a node may refuse one message with `moved_on` before the sender pauses. */
+/** How often a node may reject one message with `moved_on` before the sender backs off. */
 export const MAX_REFUSALS = 5;
 
-/** An audience, and the conditions under which a node agrees that it is the present one. */
+/** An audience, with the preconditions that a node checks to confirm that it is current. */
 export interface Snapshot extends Audience {
   readonly conditions: Conditions;
-  /** Of a group, in seconds. */
+  /** A group's timer for disappearing messages, in seconds. */
   readonly timer?: number;
 }
 
-/** Whether the node has refused a message because one of its conditions has failed. */
+/** Whether the node has rejected a message because a precondition has failed. */
 export const isPreconditionFailure = (e: unknown): e is ApiError => hasCode(e, 'moved_on');
 
 export function hasChanged({ members: { changed } }: ApiError, condition: keyof Conditions): boolean {
@@ -47,7 +50,7 @@ export class Audiences {
     private readonly roster: Roster,
   ) {}
 
-  /** The audience by the ops on this device. They are fetched only if it has none. */
+  /** Computes a chat's audience from the local ops, which are fetched only if there are none. */
   async of({ id, peer }: ChatAddress): Promise<Snapshot> {
     const { self, store } = this.session;
     const { changes, cursor: roster } = await this.roster.stored();
@@ -77,7 +80,7 @@ export class Audiences {
     return keyOf(identityOf(this.session.store.tables.person.at(user).peek()));
   }
 
-  /** Renews the conditions that events have outdated, so that the next message is not refused first. */
+  /** Refreshes the preconditions that events have made stale, which saves the next message a rejection. */
   async prepare({ id: chat, peer }: ChatAddress): Promise<void> {
     const { group } = this.session.store.tables;
     const { id: roster } = this.roster;
@@ -88,7 +91,7 @@ export class Audiences {
     await Promise.all([ofChat?.isCursorOld && this.groups.fetch(chat), ofRoster?.isCursorOld && this.roster.refresh()]);
   }
 
-  /** Fetches what is new about a chat's readers: all of it, or what a refusal says has changed. */
+  /** Refreshes the data that determines a chat's audience: all of it, or only what a rejection reports as changed. */
   async refresh({ id, peer }: ChatAddress, refusal?: ApiError): Promise<void> {
     const { self } = this.session;
     const isDue = (condition: keyof Conditions): boolean => !refusal || hasChanged(refusal, condition);

@@ -7,7 +7,7 @@ import type { Session } from '../session';
 
 const ASK_EVERY_MS = 15_000;
 
-/** Sends each of them as soon as its reader has a key, until `end`. */
+/** Sends each waiting message as soon as its recipient publishes an encryption key. Runs until `end` aborts. */
 export function sendWhenKeysCome(
   { store, background }: Session,
   people: People,
@@ -29,7 +29,7 @@ export function sendWhenKeysCome(
         outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))),
       );
   });
-  // A node that is not private may have no such dialog yet, and then sends no event about the reader's identity.
+  // Poll, since a node that is not private sends no identity events for a dialog that does not exist yet.
   const stopAsking = store.env.every(ASK_EVERY_MS, () => {
     if (status.value.state === 'live' && !store.tables.network.get('current')?.roster)
       background(

@@ -1,4 +1,4 @@
-/** Takes chat keys from the grants to the user. */
+/** Fetches, verifies and decrypts the key grants addressed to the user, and stores their chat keys for `Opener`. */
 import type { ChatId, Time } from '../../../model';
 import { Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
@@ -18,32 +18,34 @@ import type { Session } from '../session';
 import type { Audiences } from './audiences';
 import { type KeyStore, storedKey } from './key-store';
 
-/** The newest grants usually have the key that is missing, and one of a large group has 24 KB. */
+/** Pages are small: the newest grants usually have the missing key, and a large group's grant takes 24 KB. */
 const [MIN_PAGE, MAX_PAGE] = [4, 16];
-/** A hostile node could send pages for ever. */
+/** Bounds the pagination, since a hostile node could send pages forever. */
 const MAX_PAGES = 1_000;
-/** A grant that names more unknown ops than this does not say what a device must know to pass its keys on. */
+/** The maximum number of unknown ops to record as prerequisites for sharing a grant's keys. */
 const MAX_AWAITED_OPS = 8;
 
-/** How far the grants of a chat were read. Events bring the later ones, so it holds for a round and a secret. */
+/**
+ * The pagination state of a chat's key grants. Events deliver newer ones, so it is valid for one sync round and secret.
+ */
 interface Search {
   readonly validFor: string;
-  /** Null at the end. */
+  /** The cursor of the next page; null after the last. */
   next: string | null;
   pages: number;
-  /** How many grants were asked for. Pages grow with that. */
+  /** How many grants were requested so far. The page size grows with this number. */
   grants: number;
   running?: Promise<void> | undefined;
 }
 
 export class GrantReader {
   private readonly searches = new Map<ChatId, Search>();
-  /** The secret with which each grant was opened. */
+  /** The secret with which each grant was already decrypted. */
   private readonly opened = new Cache<string, string>(100_000);
   private readonly answers = new Map<ChatId, string>();
   private readonly listeners = new Set<(chat: ChatId) => void>();
 
-  /** @param audiences absent in the service worker, which passes no keys on */
+  /** @param audiences absent in the service worker, which never shares keys */
   constructor(
     private readonly session: Session,
     private readonly keys: KeyStore,
@@ -54,12 +56,12 @@ export class GrantReader {
     return this.session.store.tables.account.at('me').peek()?.secret;
   }
 
-  /** The hlc of the newest grant to the user alone. That is how a key request is answered. */
+  /** The HLC timestamp of the newest grant addressed only to the user, which is how key requests are answered. */
   lastAnswer(chat: ChatId): string {
     return this.answers.get(chat) ?? '0';
   }
 
-  /** Calls `listener` when `lastAnswer` may have changed. Returns how to stop. */
+  /** Calls `listener` when `lastAnswer` may have changed. Returns an unsubscribe function. */
   onAnswer(listener: (chat: ChatId) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -88,7 +90,9 @@ export class GrantReader {
     search.next = isCursor(next) && ++search.pages < MAX_PAGES ? next : null;
   }
 
-  /** Stores the keys of those messages that are grants to the user. Anybody may send one: a wrong key has another id. */
+  /**
+   * Stores the keys from the grants among these messages. Any sender is accepted, since a wrong key has a different id.
+   */
   async take(chat: ChatAddress, wires: readonly WireMessage[]): Promise<void> {
     const { env, self } = this.session;
     const { secret } = this;
@@ -103,7 +107,7 @@ export class GrantReader {
     if (grants.length === 0) return;
     const audience = chat.peer ? undefined : await this.audiences?.of(chat).catch(tolerate(env));
     const keys: StoredKey[] = [];
-    // Of too many keys, the store keeps those that were added last.
+    // Add the oldest first, since the key store evicts in insertion order.
     for (const wire of grants.sort((a, b) => a.ts - b.ts)) {
       keys.push(...(await this.keysIn(wire, secret, audience)));
       await pause();

@@ -1,4 +1,7 @@
-/** Posts chat keys to their readers. */
+/**
+ * Distributes chat keys: encrypts them for each reader with HPKE, in a Web Worker if there are many, and posts the key
+ * grants.
+ */
 import type { Address, MessageId } from '../../../model';
 import { concat } from '../../base/bytes';
 import { type BoxToSeal, sleep } from '../../base/environment';
@@ -16,16 +19,16 @@ import { postUnshown } from '../post';
 import type { Session } from '../session';
 import { type Audiences, isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './audiences';
 
-/** For fewer boxes, starting a worker takes longer than sealing them. */
+/** For fewer recipients, starting a Web Worker takes longer than encrypting on the main thread. */
 const MIN_BOXES_FOR_WORKER = 16;
 /** The batch size after a failure. On a slow link, all grants together can exceed the timeout of a request. */
 const SMALL_BATCH = 4;
-/** A longer wait for the node's rate limit is left to the outbox, which tells the user. */
+/** The longest backoff for the node's rate limit. Longer waits are left to the outbox, which informs the user. */
 const MAX_BACKOFF_MS = 10_000;
 
 interface Unposted {
   readonly to: readonly Address[];
-  /** Resolves when the grant's boxes are sealed. */
+  /** The encoded grant, once it is encrypted for all recipients. */
   readonly control: Promise<Uint8Array>;
 }
 
@@ -36,10 +39,10 @@ export class GrantWriter {
   ) {}
 
   /**
-   * Grants keys to those of the readers who have a public key, and returns the id of the last grant. Each grant is
-   * posted as soon as it is sealed.
+   * Grants keys to the readers who have a public key, and returns the id of the last grant. Each grant is posted as
+   * soon as it is encrypted.
    * @param readers in ascending order
-   * @param isStillRight whether the rest may be posted after the audience has changed; else it fails with `moved_on`
+   * @param isStillRight whether to continue after the audience has changed; otherwise it fails with `moved_on`
    */
   async grant(
     chat: ChatAddress,
@@ -66,7 +69,7 @@ export class GrantWriter {
         size = SMALL_BATCH;
         continue;
       }
-      // Giving up would waste the grants so far, so it goes on after the refusals that pass.
+      // Retry after transient rejections, since giving up would waste the grants posted so far.
       if (!(failure instanceof ApiError) || refusals >= MAX_REFUSALS) throw failure;
       const isShortPause = failure.code === 'rate_limited' && failure.retryAfterMs <= MAX_BACKOFF_MS;
       if (isShortPause) await sleep(this.session.env, failure.retryAfterMs);

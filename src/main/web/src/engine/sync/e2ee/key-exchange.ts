@@ -1,4 +1,4 @@
-/** Asks for missing chat keys and answers the requests of others, without the user. Only the leader tab does it. */
+/** Requests missing chat keys and answers others' key requests in the background. Runs only in the leader tab. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId } from '../../../model';
 import { computedFor } from '../../base/signals';
@@ -15,7 +15,7 @@ interface ExchangeParts extends KeyRequesterParts {
   readonly isAccepted: (chat: ChatId) => boolean;
 }
 
-/** Runs until `end`. */
+/** Runs the key exchange until `end` aborts. */
 export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Promise<void> {
   const { session, status, isAccepted, keySharer } = parts;
   const { store } = session;
@@ -24,7 +24,7 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
   const withUndecrypted = await store.db.chatsWithUndecrypted();
   if (end.aborted) return;
 
-  // A node that is catching up may still get the grants.
+  // Wait while the node is catching up, since it may still receive the missing grants.
   const isReady = computed(() => status.value.state === 'live' && !status.value.catchingUp);
   const secret = computed(() => announcedSecret(session));
   const round = computedFor(id => roundOf(session, chat.get(id)!));

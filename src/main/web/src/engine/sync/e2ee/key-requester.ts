@@ -19,13 +19,15 @@ import { KeySearch } from './key-search';
 import { NO_REQUESTS } from './pending-requests';
 import type { Waiting } from './undecrypted';
 
-/** A grant and its message can overtake each other between nodes. */
+/** The grace period before a key request, since replication can reorder a grant and its message. */
 const GRACE_MS = 5_000;
 const REQUEST_EVERY_MS = 60_000;
-/** Somebody who has just joined has no grants to wait for. */
+/** For this long after joining, a user requests keys without a grace period, since no grants are in transit. */
 const NEWCOMER_MS = 60_000;
 
-/** Each author's newest key, then each author's next, and so on: one member's made-up ids crowd out no others. */
+/**
+ * Orders missing key ids round-robin by author, newest first, so that one member's fake ids cannot starve the others.
+ */
 export function roundRobinKeyIds(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'>[]): string[] {
   const byAuthor = new Map<Address, Set<string>>();
   const ranked = newestFirst.map(({ author, keyId }) => {
@@ -49,7 +51,7 @@ export class KeyRequester {
 
   constructor(private readonly parts: KeyRequesterParts) {}
 
-  /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
+  /** Searches for or requests a chat's missing keys. Returns the delay in milliseconds until the next run. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
     const { session, ingest, messages } = this.parts;
     const chat = session.store.tables.chat.at(id).peek()!;
@@ -65,7 +67,10 @@ export class KeyRequester {
     return undefined;
   }
 
-  /** Reads the grants that could open a waiting message. Returns the messages that still wait, the newest first. */
+  /**
+   * Reads the grants that could decrypt a waiting message. Returns the messages that are still undecryptable, newest
+   * first.
+   */
   private async searchGrants(chat: Chat): Promise<Waiting[]> {
     const { session, ingest, grants } = this.parts;
     const { account, keyRequests } = session.store.tables;
@@ -92,7 +97,10 @@ export class KeyRequester {
       .sort((a, b) => compareHlc(b.hlc, a.hlc));
   }
 
-  /** Stores that the device's request has an answer, since that grant is not read again after a restart. */
+  /**
+   * Loads a chat's key requests, and persists whether this device's was answered, since that grant is not reread after
+   * a restart.
+   */
   private async loadRequests(id: ChatId): Promise<KeyRequests> {
     const { session, grants } = this.parts;
     const { keyRequests } = session.store.tables;
@@ -117,12 +125,13 @@ export class KeyRequester {
     return undefined;
   }
 
-  /** The `answers` of the request that is due; 0 if the standing one will do. */
+  /** How many answers a new key request should ask for; 0 if the pending request suffices. */
   private answersToAskFor(keyIds: readonly string[], { sent, standing }: KeyRequests): number {
     const { session } = this.parts;
     if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return 1;
     if (sent.isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
-    // Another device of the user may have withdrawn it. If that one asks too, its answers reach both.
+    // Another device of the user may have withdrawn the request. If that device requests keys too, the answers reach
+    // both.
     const isWithdrawn = standing.some(one => one.author === session.self && one.ts > sent.ts && one.answers === 0);
     return isWithdrawn || keyIds.some(key => !sent.keyIds.includes(key)) ? sent.answers : 0;
   }

@@ -1,4 +1,7 @@
-/** Decides how far back a device reads its grants, so that a key that is missing for good costs no downloads. */
+/**
+ * Decides how far back to search the key grants. Failures are cached, so that a permanently missing key causes no
+ * repeated downloads.
+ */
 import type { Time } from '../../../model';
 import { DAY } from '../../base/time';
 import { MAX_AGE_DAYS } from '../../protocol/e2ee/key-rules';
@@ -33,7 +36,10 @@ export class KeySearch {
     return messages.reduce((earliest, message) => Math.min(earliest, this.sinceFor(message)), Infinity);
   }
 
-  /** Any member can name an old key in a new message. The short search for that message does not cover older ones. */
+  /**
+   * Whether an earlier search covers a message's key. A new message can use an old key, and its short search does not
+   * cover older messages.
+   */
   private hasFailed(message: Sought): boolean {
     return this.failed.has(message.keyId) && earliestGrantFor(message) >= this.previous!.since;
   }
@@ -41,14 +47,14 @@ export class KeySearch {
   private sinceFor(message: Sought): Time {
     const { previous } = this;
     if (previous && this.hasFailed(message)) {
-      // Within a round, events bring every new grant.
+      // Within a sync round, events deliver every new grant.
       if (previous.round === this.round) return Infinity;
       if (previous.last - previous.first > LATE_GRANTS_MS) return previous.last - DAY;
     }
     return earliestGrantFor(message);
   }
 
-  /** What to store when the keys of these messages were not found. It is the previous value if nothing is new. */
+  /** Returns the negative cache entry for these messages' keys, or the previous entry if nothing has changed. */
   outcome(messages: readonly Sought[]): FailedSearch | undefined {
     const { previous, secretHash, round, now } = this;
     const keyIds = [...new Set(messages.map(({ keyId }) => keyId))].slice(0, MAX_KEYS);

@@ -1,4 +1,4 @@
-/** Gives earlier chat keys to the readers who may have them. */
+/** Answers key requests: grants earlier chat keys to the readers who are entitled to them. */
 import type { Address, ChatId, Time } from '../../../model';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
@@ -18,9 +18,12 @@ import { type Audiences, isPreconditionFailure, MAX_REFUSALS, type Snapshot } fr
 import type { GrantWriter } from './grant-writer';
 import type { KeyStore } from './key-store';
 
-/** Devices answer at random within this time for each reader, so that most of them see that another has done it. */
+/**
+ * The window of the random delay before answering, per reader. Most devices then see another's answer, and suppress
+ * their own.
+ */
 const WAIT_MS_PER_READER = 100;
-/** Nobody gets the same key again within this time. */
+/** The minimum interval between two grants of the same key to the same user. */
 const GRANT_INTERVAL_MS = HOUR;
 
 interface KeySharerParts {
@@ -34,16 +37,16 @@ interface KeySharerParts {
 export class KeySharer {
   /** When this device will answer each request. */
   private readonly turns = new Cache<string, Time>(10_000);
-  /** The requests since whose arrival it has fetched the ops. */
+  /** The key requests after whose arrival the group's ops were refreshed. */
   private readonly refreshedFor = new Cache<string, true>(10_000);
-  /** When it gave which keys, by chat and reader. A reader's first new public key starts that again. */
+  /** When each key was last granted, by chat and reader. A reader's first change of public key resets this. */
   private readonly given = new Cache<string, Map<string, Time>>(10_000);
 
   constructor(private readonly parts: KeySharerParts) {}
 
   /**
-   * Answers the standing requests of a chat whose turn has come. Returns the milliseconds until the next turn.
-   * @param isWriting the user is about to write there, and may then go offline
+   * Answers the pending key requests whose delay has elapsed. Returns the milliseconds until the next is due.
+   * @param isWriting whether the user is about to post in the chat, and may then go offline
    */
   async answerDue(chat: ChatAddress, isWriting: boolean): Promise<number | undefined> {
     const { session, audiences } = this.parts;
@@ -73,7 +76,7 @@ export class KeySharer {
     );
   }
 
-  /** The standing requests that name a key that this device may give to their author. */
+  /** Returns the pending requests for a key that this device may grant to the requester. */
   private async answerable(chat: ChatAddress): Promise<PendingKeyRequest[]> {
     const { chatKeys, audiences } = this.parts;
     const standing = this.pendingIn(chat.id);
@@ -83,7 +86,7 @@ export class KeySharer {
       keyIds.flatMap(id => keys.get(id) ?? []).filter(key => key.writers);
     const candidates = standing.filter(request => usedOf(request).length > 0);
     if (candidates.length === 0) return [];
-    // The asker may have joined, or a key may fit, by ops that this device lacks.
+    // Refresh first: ops that this device is missing may have added the requester, or made a key current.
     if (candidates.some(({ id }) => !this.refreshedFor.has(id))) await audiences.refresh(chat);
     candidates.forEach(({ id }) => this.refreshedFor.set(id, true));
     const audience = await audiences.of(chat);
@@ -111,7 +114,9 @@ export class KeySharer {
     });
   }
 
-  /** How many other readers have answered a request, by the node's word. A wrong number only makes the asker ask again. */
+  /**
+   * How many other readers have answered a request, according to the node. A false count only causes another request.
+   */
   private async answersTo(
     chat: ChatAddress,
     { author: asker, hlc: asked, answers }: PendingKeyRequest,
@@ -132,7 +137,7 @@ export class KeySharer {
     return new Set(messages.filter(isAnswer).map(({ author }) => author)).size;
   }
 
-  /** Grants a reader all keys that this device may give, except those that it has just given. */
+  /** Grants a reader all permitted keys, except those granted recently. */
   async give(chat: ChatAddress, to: Address): Promise<void> {
     for (let refusals = 1; ; refusals++) {
       try {
@@ -153,18 +158,18 @@ export class KeySharer {
     const given = this.given.of(`${chat.id} ${to} ${person.keyChanged !== undefined}`, () => new Map());
     const isDue = ({ id }: HeldKey): boolean => session.env.now() - (given.get(id) ?? -Infinity) >= GRANT_INTERVAL_MS;
     const allowed = await this.allowed(chat.id, keys.filter(isDue), to, audience);
-    // The reader opens the newest grant first, so that gets the newest keys.
+    // The reader decrypts the newest grant first, so the newest keys are posted last.
     for (const some of chunks(
       allowed.sort((a, b) => a.made - b.made),
       MAX_GRANTED_KEYS,
     )) {
-      // What may be given can change with any op.
+      // Abort if the audience changes, since any op can change which keys may be granted.
       await grantWriter.grant(chat, some, [to], audience, () => false);
       some.forEach(({ id }) => given.set(id, session.env.now()));
     }
   }
 
-  /** Gives people whom the user has just added what they may read. After a failure they ask for it. */
+  /** Grants newly added members the keys that they may have. If that fails, they send a key request. */
   async welcome(chat: ChatAddress, people: readonly Address[]): Promise<void> {
     for (const person of people) await this.give(chat, person).catch(tolerate(this.parts.session.env));
   }

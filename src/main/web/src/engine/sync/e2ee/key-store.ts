@@ -9,14 +9,14 @@ import { isCurrentKey, type HeldKey, type StoredKey } from '../../protocol/e2ee/
 import { dialogId } from '../../protocol/records';
 import type { Session } from '../session';
 
-/** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
+/** The limit per chat on keys that have not decrypted any message, since anybody can grant such keys. */
 const MAX_UNUSED_KEYS = 2_048;
-/** The limit for keys that have opened a message. Any member can use a new key for each message. */
+/** The limit per chat on keys that have decrypted a message, since a member could use a new key for each. */
 const MAX_USED_KEYS = 8_192;
-/** Somebody who replaces their public key no longer gets the keys that are older than this for having been a reader. */
+/** After a user replaces their public key, having been a reader entitles them only to chat keys up to this age. */
 const REPAIRED_DAYS = 30;
 
-/** The id of the document with a key's noted readers. */
+/** The id of the document with a key's recorded readers. */
 export const readersId = (chat: ChatId, key: string): string => `${chat} ${key}`;
 
 export const storedKey = (key: ChatKey, chat: ChatId): StoredKey => ({
@@ -84,7 +84,10 @@ export class KeyStore {
     return secret ? [storedKey(selfKey(unhex(secret)), this.ownDialog)] : [];
   }
 
-  /** Stores keys, and deletes the noted readers of evicted ones. Keys never expire: that would rest on a node's word. */
+  /**
+   * Stores keys, and deletes the recorded readers of evicted ones. Keys never expire, since that would mean trusting a
+   * node's claims.
+   */
   async add(chat: ChatId, keys: readonly StoredKey[]): Promise<void> {
     let dropped: StoredKey[] = [];
     await this.tables.keys.change(chat, (old = []) => {
@@ -101,7 +104,7 @@ export class KeyStore {
     await this.tables.keys.change(chat, old => old?.map(key => (key.id === id ? edit(key) : key)));
   }
 
-  /** Records who has written with which keys. Usually that is known already, and nothing is written. */
+  /** Records who has encrypted with which keys. Usually that is known already, and nothing is stored. */
   async noteUses(chat: ChatId, uses: readonly { key: HeldKey; author: Address }[]): Promise<void> {
     const incoming = uses.filter(({ key, author }) => !key.writers?.includes(author));
     if (incoming.length === 0 || chat === this.ownDialog) return;
@@ -109,7 +112,10 @@ export class KeyStore {
     await this.add(chat, used);
   }
 
-  /** Notes the present readers beside those of these keys that fit. Each key must have opened or sealed a message. */
+  /**
+   * Records the current readers for each of these keys that is current. Each must have encrypted or decrypted a
+   * message.
+   */
   async noteReaders(chat: ChatId, keys: Iterable<HeldKey>, audience: Audience): Promise<void> {
     for (const { id } of [...keys].filter(key => isCurrentKey(key, audience))) {
       const noted = new Set(await this.tables.keyReaders.read(readersId(chat, id)));
@@ -120,7 +126,7 @@ export class KeyStore {
     }
   }
 
-  /** The readers that are noted beside a key; undefined if it has never fit. */
+  /** Returns a key's recorded readers; undefined if the key was never current on this device. */
   async notedReaders(chat: ChatId, { id, made }: HeldKey): Promise<Address[] | undefined> {
     const noted = await this.session.store.db.get('keyReaders', readersId(chat, id));
     const changedAt = (reader: Address): Time => this.tables.person.at(reader).peek()?.keyChanged ?? 0;

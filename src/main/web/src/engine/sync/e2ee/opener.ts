@@ -1,4 +1,7 @@
-/** Decrypts messages with the chat keys on this device. */
+/**
+ * The decryption step of the receive path, after signature verification and before storage. It uses only the local chat
+ * keys, and yields to the event loop between messages. A message whose key is missing stays `waiting`.
+ */
 import type { Address } from '../../../model';
 import { base64, Malformed, unbase64 } from '../../base/bytes';
 import { SHARED } from '../../protocol/content';
@@ -13,14 +16,14 @@ import { announcedSecret } from './own-key';
 import { open, OtherVersion, parse } from '../../protocol/e2ee/sealed';
 
 export class Opener {
-  /** @param audiences absent in the service worker, which passes no keys on */
+  /** @param audiences absent in the service worker, which never shares keys */
   constructor(
     private readonly session: Session,
     private readonly keys: KeyStore,
     private readonly audiences?: Audiences,
   ) {}
 
-  /** Decrypts those of some verified messages that are `waiting`. Where that fails, `closed` has the reason. */
+  /** Decrypts the verified messages that are `waiting`. Where that fails, `closed` has the reason. */
   async open(chat: ChatAddress, messages: readonly Message[], pause = pacer(this.session.env)): Promise<Message[]> {
     if (!messages.some(({ closed }) => closed === 'waiting')) return [...messages];
     const keys = await this.keys.of(chat.id);
@@ -49,7 +52,8 @@ export class Opener {
       const { closed: _, ...known } = { ...message, ...(sealed.shared && { shared: true }) };
       if (!key) return [{ ...known, closed: 'waiting' }];
       const { type, text, control } = open(sealed, key, { chat: chat.id, author: message.author });
-      // The user's own dialog has no other key than that of this device's secret, which may have been replaced.
+      // The key of the user's own dialog derives from this device's secret. Do not trust it if that secret was
+      // replaced.
       if (type === SHARED && chat.peer === this.session.self && !announcedSecret(this.session)) return [message];
       return [{ ...known, type, text, control: base64(control) }, key];
     } catch (e) {

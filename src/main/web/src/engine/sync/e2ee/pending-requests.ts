@@ -1,4 +1,4 @@
-/** Stores the newest key request of each user in a chat. It stands until a newer one replaces it. */
+/** Stores each user's newest key request in a chat. A request stays pending until a newer one supersedes it. */
 import type { ChatId } from '../../../model';
 import { unbase64 } from '../../base/bytes';
 import { bySignedTime } from '../../protocol/conversation/posted';

@@ -1,4 +1,7 @@
-/** Finds the chat key for the user's next message, or makes one. */
+/**
+ * Provides the chat key with which the outbox encrypts a message. If no key is current, for example after a removal, it
+ * rotates: it creates a key and grants it to all readers. Concurrent calls for one chat share that work.
+ */
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { Malformed } from '../../base/bytes';
 import { MINUTE } from '../../base/time';
@@ -18,21 +21,21 @@ import { announcedSecret } from './own-key';
 
 /** While the user types, the chat's key is checked at most this often. */
 const CHECK_EVERY_MS = 3_000;
-/** The least time after a prepared key that the user has not written with. Each join may outdate that key. */
+/** Throttles speculative key creation while the last prepared key is unused, since each join may outdate it. */
 const PREPARE_EVERY_MS = MINUTE;
 
-/** What typing has caused in a chat since the user's last message there. */
+/** The state of speculative key creation, which typing triggers, since the user's last message in a chat. */
 interface Preparation {
-  /** On the monotonic clock. */
+  /** The end of the throttle interval, on the monotonic clock. */
   readonly pausedUntil: number;
-  /** The state for which a key was last prepared. */
+  /** The membership hash for which a key was last prepared. */
   readonly state?: string | undefined;
 }
 
 /** Whether a message is one that later members may read. */
 export type Sharing = (audience: Snapshot) => boolean;
 
-/** A key to write with, and the conditions to send with the message. */
+/** A chat key to encrypt with, and the preconditions to send with the message. */
 export interface Choice {
   readonly key: HeldKey;
   readonly audience: Snapshot;
@@ -49,7 +52,7 @@ const stateFor = (audience: Snapshot, shared: boolean): string | undefined =>
   audience.states[shared ? 'shared' : 'unshared'];
 
 export class Sealer {
-  /** The keys that are being made, by chat and by whether they are shared. */
+  /** The key creations in flight, by chat and by whether the key is shared. */
   private readonly inFlight = new Map<string, Promise<void>>();
   private readonly preparations = new Map<ChatId, Preparation>();
 
@@ -62,18 +65,20 @@ export class Sealer {
     private readonly history: History,
   ) {}
 
-  /** Usually this needs no request: the node refuses the message if the device has missed something. */
+  /**
+   * Chooses a key optimistically, usually without a request: the node rejects the message if the local state is stale.
+   */
   async choose(chat: ChatAddress, isShared: Sharing): Promise<Choice> {
     const known = await this.find(chat, isShared);
     if (known) return known;
     await this.provide(chat, isShared);
     const provided = await this.find(chat, isShared);
-    // A dishonest node would accept the outdated key.
+    // Fail locally, since a dishonest node would accept a message with the outdated key.
     if (!provided) throw new ApiError(409, 'moved_on', 'the readers changed while the key was made', 0, undefined, []);
     return provided;
   }
 
-  /** Does now what the user's next message would have to wait for. It may be called for each keystroke. */
+  /** Prepares the chat key ahead of the user's next message. Throttled, so it may be called on each keystroke. */
   async prepare(chat: ChatAddress, isShared: Sharing): Promise<void> {
     const now = this.session.env.monotonic();
     const last = this.preparations.get(chat.id);
@@ -107,7 +112,7 @@ export class Sealer {
   private async fetchOrCreate(chat: ChatAddress, { readers }: Snapshot, isShared: Sharing): Promise<void> {
     await Promise.all([
       this.audiences.refresh(chat),
-      // Somebody else may have just made a key.
+      // Another member may have just created a current key.
       this.history.fetchNewest(chat.id),
       !chat.peer && this.fetchIdentities([...readers]),
     ]);
@@ -116,7 +121,7 @@ export class Sealer {
     await this.make(chat, isShared);
   }
 
-  /** The choice of a certain key, if it may still be written with. */
+  /** Returns a specific key with fresh preconditions, if it may still encrypt new messages. */
   async confirm(chat: ChatAddress, id: string, isShared: Sharing): Promise<Choice | undefined> {
     const audience = await this.audienceOf(chat);
     const key = (await this.keys.of(chat.id)).get(id);
@@ -125,9 +130,9 @@ export class Sealer {
     return isGood ? choiceOf(key, audience) : undefined;
   }
 
-  /** Learns what a node's `moved_on` says has changed. */
+  /** Refreshes the state that a node's `moved_on` error reports as changed. */
   async catchUp(chat: ChatAddress, refusal: ApiError, keyId: string | undefined): Promise<void> {
-    // The other readers may have lost their grants too.
+    // The node has lost the key's grant, so other readers may not have the key. Stop encrypting with it.
     if (keyId && hasChanged(refusal, 'record'))
       await this.keys.change(chat.id, keyId, old => ({ ...old, grant: undefined }));
     await this.audiences.refresh(chat, refusal);
@@ -176,7 +181,7 @@ export class Sealer {
     await this.keys.add(chat.id, [stored]);
     const isCurrent = (later: Snapshot): boolean => isCurrentKey(key, later) && isShared(later) === shared;
     const grant = await this.grants.grant(chat, [key], [...audience.readers], audience, isCurrent);
-    // A flood of grants may have displaced it meanwhile.
+    // Store the key again, since a flood of grants may have evicted it meanwhile.
     await this.keys.add(chat.id, [{ ...stored, writers: [self] }]);
     await this.keys.change(chat.id, stored.id, old => ({ ...old, grant }));
   }
@@ -188,7 +193,7 @@ export class Sealer {
     });
   }
 
-  /** Notes that the user writes with a key. */
+  /** Records that the user encrypts with a key. */
   async use(chat: ChatAddress, { key, audience }: Choice): Promise<void> {
     this.preparations.delete(chat.id);
     await this.keys.noteUses(chat.id, [{ key, author: this.session.self }]);

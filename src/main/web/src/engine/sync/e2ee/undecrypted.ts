@@ -1,4 +1,4 @@
-/** An index of the stored messages that wait for a key, so that a new key needs no look at the others. */
+/** An index of the stored messages whose key is missing, so that a new key needs no full scan. */
 import type { ChatId, MessageId } from '../../../model';
 import { unbase64 } from '../../base/bytes';
 import type { Session } from '../session';
@@ -25,7 +25,7 @@ export class Undecrypted {
     });
   }
 
-  /** The waiting messages of a chat. It can name some that were deleted since. */
+  /** Returns a chat's messages that wait for a key. Some may have been deleted since. */
   async of(chat: ChatId): Promise<Waiting[]> {
     if (!this.loading.has(chat)) this.loading.set(chat, this.load(chat));
     await this.loading.get(chat);
@@ -43,7 +43,7 @@ export class Undecrypted {
     }
   }
 
-  /** For messages that were decrypted. A change has no row then, so no write tells of it. */
+  /** Removes decrypted messages from the index. A decrypted change has no row, so no write notification covers it. */
   remove(chat: ChatId, messages: readonly Pick<Message, 'id'>[]): void {
     for (const { id } of messages) this.indexes.get(chat)?.delete(id);
   }

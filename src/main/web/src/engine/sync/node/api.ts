@@ -1,4 +1,7 @@
-/** Signed requests to the node in use. */
+/**
+ * The HTTP client for the current node. It authenticates requests by signing them with the user's key, tracks the clock
+ * skew, and converts error responses to `ApiError`. Each tab has its own instances.
+ */
 import { type Access, Refusal, type Time } from '../../../model';
 import { Activity } from '../../base/activity';
 import { utf8 } from '../../base/bytes';
@@ -12,7 +15,7 @@ import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
 const SLOW_MS = 2_500;
-/** The node accepts signatures that are up to 30 seconds old. */
+/** The tolerated clock skew. Nodes accept signatures that are up to 30 seconds old. */
 const MAX_CLOCK_ERROR_MS = 20_000;
 /**
  * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest
@@ -21,16 +24,16 @@ const MAX_CLOCK_ERROR_MS = 20_000;
 const MAX_CORRECTION_MS = 2 * HOUR;
 /** Smaller differences between clocks are ignored, since the Date header has a resolution of one second. */
 const CLOCK_TOLERANCE_MS = 2_000;
-/** How often a request is sent while a load balancer may have a better node for it. */
+/** The number of attempts for a request that a load balancer may route to a better node. */
 const BALANCER_ATTEMPTS = 3;
-/** The same for an operator's request, which only one of the nodes accepts. */
+/** The number of attempts for an operator's request behind a load balancer, where only one node accepts it. */
 const OPERATOR_ATTEMPTS = 24;
 
 export interface NodeInfo {
   /** The peer id to sign for. With siblings it need not be that of the node that has answered. */
   readonly peer_id: string;
   readonly has_siblings?: boolean;
-  /** Both only if the node had another URL before. */
+  /** The node's current and former URLs; set only if its URL has changed. */
   readonly url?: string;
   readonly former_urls?: readonly string[];
   readonly version: string;
@@ -43,7 +46,7 @@ export interface NodeInfo {
   readonly network: { readonly catching_up: boolean };
 }
 
-/** The node's error codes by which the page decides something. An error may have any other code too. */
+/** The error codes on which the client branches. Nodes may send others too. */
 export type ErrorCode =
   | 'disk_low'
   | 'erased'
@@ -85,7 +88,7 @@ export class ApiError extends ExpectedError {
   constructor(
     readonly status: number,
     readonly code: ErrorCode,
-    /** For people to read. Nothing is decided by it. */
+    /** The human-readable message. Code must not branch on it. */
     readonly detail: string,
     readonly retryAfterMs: number,
     readonly requestId: string | undefined,
@@ -105,11 +108,11 @@ export interface OpResult {
   readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
   readonly hlc?: string;
   readonly code?: ErrorCode;
-  /** With `stale_prev`: the ops of links and nodes that the op must name too. */
+  /** With `stale_prev`: the limited ops that the op must also reference. */
   readonly unseen?: readonly string[];
 }
 
-/** No node answered. */
+/** A request got no response from any node. */
 export class Unreachable extends ExpectedError {}
 
 /** The body of a request that is no JSON, with its BLAKE3 hash. */
@@ -123,19 +126,19 @@ type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<strin
 export class Api {
   /** The requests in progress. A stream counts until its headers have arrived. */
   readonly activity = new Activity();
-  /** Is called when a request has waited long for its answer. */
+  /** Called when a response is slow to arrive. */
   onSlow = (): void => undefined;
   private info: Promise<NodeInfo> | undefined;
-  /** The peer id of the other node that `info` is about. */
+  /** The peer id of the failover node that `info` describes. */
   private infoOf: string | undefined;
   private clockError = 0;
-  /** The time that both clocks had reached when they were last compared, less the monotonic time then. */
+  /** The earlier of the local and the node's time at the last comparison, as an offset from the monotonic clock. */
   private confirmedOffset = -Infinity;
   private running = new AbortController();
 
   /**
-   * @param base the base URL of the page's own node. Paths are appended to it, and are signed without it.
-   * @param away the node that is used in its place at the moment, if any
+   * @param base the base URL of the home node. Paths are appended to it, and are signed without it.
+   * @param away returns the failover node in use, if any
    * @param end aborts all requests
    */
   constructor(
@@ -161,14 +164,14 @@ export class Api {
     return this.away() !== undefined;
   }
 
-  /** Requests of another key, which go to the same node. */
+  /** Returns a client for the same node that signs with another key. */
   signedBy(signer: Signer): Api {
     const api = new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
     [api.info, api.infoOf, api.clockError] = [this.info, this.infoOf, this.clockError];
     return api;
   }
 
-  /** Fails the requests that are running, because their node is no longer used. */
+  /** Aborts the requests in flight, after a switch to another node. */
   abortRunning(): void {
     this.running.abort();
     this.running = new AbortController();
@@ -192,7 +195,10 @@ export class Api {
     return aheadMs < CLOCK_TOLERANCE_MS ? 0 : Math.min(aheadMs, MAX_CORRECTION_MS);
   }
 
-  /** Returns the time by which messages are erased. */
+  /**
+   * The current time for erasing messages, held back to what the node has confirmed so that a fast clock erases nothing
+   * early.
+   */
   confirmedNow(): Time {
     return this.env.now() - this.unconfirmedMs;
   }
@@ -360,10 +366,10 @@ export class Api {
   }
 }
 
-/** A proxy has found no node that answers. */
+/** A reverse proxy could not reach any node. */
 class BadGateway extends Unreachable {}
 
-/** How often a request that fails like this is sent in all. */
+/** The total number of attempts for a request that fails with this error. */
 function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
   if (e instanceof BadGateway) return hasSiblings === false ? 1 : BALANCER_ATTEMPTS;
   if (!(e instanceof ApiError)) return hasSiblings ? BALANCER_ATTEMPTS : 1;
@@ -375,7 +381,9 @@ function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
 /** Like `AbortSignal.any`, which older browsers lack. There, a request to a node that hangs runs into its timeout. */
 const firstOf = (own: AbortSignal, shared: AbortSignal): AbortSignal => AbortSignal.any?.([own, shared]) ?? own;
 
-/** The connection can break after the status has arrived. An answer that is no JSON comes from a proxy. */
+/**
+ * Parses a response body. The connection can break after the headers, and a body that is not JSON comes from a proxy.
+ */
 export const jsonOf = <T>(response: Response): Promise<T> =>
   response.json().catch(cause => Promise.reject(new Unreachable('no whole answer', { cause })));
 

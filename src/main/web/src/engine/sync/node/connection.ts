@@ -4,7 +4,7 @@ import { reportIfUnexpected } from '../../base/errors';
 
 const INITIAL_BACKOFF_MS = 1_000;
 const MAX_BACKOFF_MS = 30_000;
-/** For a user whom the node does not let in. That ends only when an admin adds the user. */
+/** The maximum backoff while the node denies the user access, which lasts until an admin adds the user. */
 export const MAX_REFUSED_BACKOFF_MS = 300_000;
 /** The idle timeout. The node sends something every 30 seconds. */
 const SILENCE_MS = 40_000;
@@ -21,7 +21,7 @@ export class Connection {
   constructor(
     private readonly env: Environment,
     private readonly connect: Connect,
-    /** Returns the longest pause before the next attempt, unless it is the usual one. */
+    /** Called when the connection is lost. It may return a maximum backoff that overrides the default. */
     private readonly lost: (e: unknown) => number | undefined,
   ) {}
 

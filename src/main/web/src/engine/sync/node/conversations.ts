@@ -7,7 +7,7 @@ export interface ConversationsPage {
   readonly next: string | null;
 }
 
-/** @param only all of them if it is absent */
+/** @param only restricts the list to accepted chats or to chat requests */
 export async function* conversationPages(api: Api, only?: 'accepted' | 'requests'): AsyncGenerator<ConversationsPage> {
   for (let next: string | null = ''; next !== null;) {
     const page: ConversationsPage = await api.get(

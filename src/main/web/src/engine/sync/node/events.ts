@@ -9,7 +9,7 @@ export interface ServerEvent {
   readonly data: string;
 }
 
-/** An event has at most one record, whose JSON is shorter than this. */
+/** The size limit of an event, which holds at most one record as JSON. */
 const MAX_EVENT_CHARS = 1 << 20;
 
 /**

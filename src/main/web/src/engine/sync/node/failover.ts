@@ -1,4 +1,7 @@
-/** Chooses the node: the page's own while that works, and otherwise another one of its list. Only one tab does it. */
+/**
+ * Failover: uses the home node, which serves the web client, while it works, and otherwise another known node. Runs
+ * only in the leader tab.
+ */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { computed, effect } from '@preact/signals';
 import type { Time } from '../../../model';
@@ -13,13 +16,16 @@ import type { KnownNode, NodeList } from '../../store/documents';
 import { Api, ApiError, type NodeInfo, Unreachable } from './api';
 import { Siblings } from './siblings';
 
-/** The page's own node is tried again after a quarter of the time for which it has been gone, within these limits. */
+/** The backoff for retrying the home node is a quarter of its downtime so far, within these limits. */
 const [MIN_BACKOFF_MS, MAX_BACKOFF_MS] = [15_000, 300_000];
-/** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
+/**
+ * The hedging delay: if the current node has not responded by then, the others are probed too, and the first response
+ * wins.
+ */
 const HEAD_START_MS = 1_500;
 const PROBE_MS = 10_000;
 
-/** Where the page at `base` may go on: at the new URL of its own node, and at the other nodes. */
+/** The failover candidates: the home node's new URL, and the other nodes. */
 export function othersIn(list: NodeList | undefined, base: string): KnownNode[] {
   if (!list) return [];
   const renamed = list.newUrl && !list.homeRemoved ? [{ url: list.newUrl, peer: list.home }] : [];
@@ -32,7 +38,7 @@ export const publicUrlOf = ({ api, store }: Session): string => {
   return list?.away?.url ?? list?.newUrl ?? api.base;
 };
 
-/** A node that refuses the user works: the others would answer the same. */
+/** Whether an error warrants a failover. A rejection of the user does not, since other nodes would respond alike. */
 const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status >= 500 || e.code === 'wrong_node';
 
 export class Failover {
@@ -60,8 +66,8 @@ export class Failover {
   }
 
   /**
-   * Looks for another node whenever a request is slow or fails, and calls `switched` if the page goes on there. Returns
-   * how to stop.
+   * Probes other nodes whenever a request is slow or fails, and calls `switched` after a failover. Returns a stop
+   * function.
    */
   start(switched: () => void): () => void {
     const peer = computed(() => this.table.get('current')?.away?.peer);
@@ -89,7 +95,9 @@ export class Failover {
     if (isFailure(e)) this.session.background(this.check());
   }
 
-  /** Called with each answer of the node in use to `GET /node`. Fails if the page has gone on at another instead. */
+  /**
+   * Handles each response of the current node to `GET /node`. Fails if the client has switched to another node instead.
+   */
   async answered(info: NodeInfo): Promise<void> {
     const { api } = this.session;
     if (api.isAway) return;
@@ -99,7 +107,7 @@ export class Failover {
     if (info.access !== 'private' && !this.network.roster) this.learn(() => this.learnSetting(info));
   }
 
-  /** Whether this is the page's own node, or one that the roster has put in its place. */
+  /** Whether a peer is the home node, or its replacement according to the roster. */
   private isHome(peer: string): boolean {
     const { network, home, homeRemoved, nodes } = this.list!;
     if (network === undefined) return true;
@@ -140,13 +148,13 @@ export class Failover {
   }
 
   /**
-   * Fails unless a node has the peer id that is expected there, and serves the user. One that was removed, or has no
+   * Health check: fails unless a node has the expected peer id and serves the user. A removed node, or one without a
    * store, does not.
-   * @param node undefined for the page's own
+   * @param node undefined for the home node
    */
   private async probe(node: KnownNode | undefined): Promise<NodeInfo> {
     const { base, signer } = this.session.api;
-    // Behind a load balancer a sibling may answer, as long as it accepts what is signed for the page's own node.
+    // Behind a load balancer a sibling may respond, as long as it accepts requests signed for the home node.
     const siblings = new Siblings(this.session.env, () => (this.list?.homeRemoved ? undefined : this.list?.home));
     const api = new Api(
       this.session.env,
@@ -166,7 +174,7 @@ export class Failover {
     return info;
   }
 
-  /** Returns to the page's own node if that works and has caught up. The result is the pause until the next attempt. */
+  /** Fails back to the home node if it is healthy and has caught up. Returns the delay until the next attempt. */
   private async tryHome(): Promise<number> {
     const { env } = this.session;
     const goneMs = this.triedHome - (this.list?.switched ?? 0);
@@ -180,7 +188,7 @@ export class Failover {
     return pauseMs;
   }
 
-  /** Changes nothing if the page has left `from` meanwhile, or the roster has removed the node. */
+  /** Switches to a node, unless the client has already left `from`, or the roster has removed that node. */
   private async use(node: KnownNode | undefined, from: NodeList['away']): Promise<void> {
     if (!from) this.triedHome = this.session.env.now();
     await this.table.change('current', old =>
@@ -188,12 +196,14 @@ export class Failover {
     );
   }
 
-  /** Lists are stored one at a time. After a failure the next answer of the node brings another attempt. */
+  /** Serializes updates of the node list. A failed update is retried after the node's next response. */
   private learn(work: () => Promise<void>): void {
     this.session.activity.track(this.learning.run(work)).catch(tolerate(this.session.env));
   }
 
-  /** A node lists its new URL when it has a certificate for that, which may be long after the page has connected. */
+  /**
+   * A node announces its new URL once it has a certificate for it, which may be long after the client has connected.
+   */
   private async checkForNewUrl(listed: string): Promise<void> {
     const { api } = this.session;
     if (api.isAway || !api.base.startsWith('https:') || api.base.startsWith(listed)) return;
@@ -201,7 +211,7 @@ export class Failover {
     await this.learnNewUrl(await new Api(api.env, api.base, api.signer, undefined, this.end).node());
   }
 
-  /** Only the page's own node is believed, for the user's keys go to that URL in a move. */
+  /** Only the home node is trusted for its new URL, since a move sends the user's keys there. */
   private async learnNewUrl(info: NodeInfo): Promise<void> {
     const { api, env } = this.session;
     const newUrl = info.former_urls && (await (await import('./node-list')).newUrlIn(env, info, api.base));
@@ -209,14 +219,16 @@ export class Failover {
     await this.table.change('current', old => ({ home: info.peer_id, nodes: [], ...old, newUrl }));
   }
 
-  /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */
+  /**
+   * In an open network only the home node's list of nodes is trusted, since that node already serves the client's code.
+   */
   private async learnSetting({ peer_id: home, other_nodes: listed }: NodeInfo): Promise<void> {
     if (!listed?.length && !this.list) return;
     const { configuredNodes } = await import('./node-list');
     if (!this.session.api.isAway) await this.keep({ home, nodes: configuredNodes(listed, this.session.api.base) });
   }
 
-  /** What a node says about the others only tells when to look at the signed records. */
+  /** A node's list of other nodes is only a hint to verify the signed records again. */
   private async learnRoster(claimed: readonly WireNode[]): Promise<void> {
     const { api } = this.session;
     const network = this.network.roster?.id;
@@ -248,7 +260,7 @@ export class Failover {
   }
 }
 
-/** The list with another node in use; undefined is the page's own. */
+/** Returns the node list with another current node; undefined means the home node. */
 function withNode(list: NodeList, node: KnownNode | undefined, base: string, switched: Time): NodeList {
   if (!node) return { ...list, away: undefined, switched };
   if (!othersIn(list, base).some(({ peer }) => peer === node.peer)) return list;

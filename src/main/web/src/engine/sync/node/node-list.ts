@@ -14,7 +14,7 @@ import type { KnownNode, NodeList } from '../../store/documents';
 import { checkIdentity, checkOp, isPeerId, opOf, require, type WireIdentity, type WireOp } from '../../protocol/wire';
 import { jsonOf, type NodeInfo, Unreachable } from './api';
 
-/** All of them are asked at once when the node in use fails. */
+/** The maximum number of failover candidates, which are all probed in parallel. */
 const MAX_NODES = 32;
 /** The most identities that a node returns for one request. */
 const MAX_IDENTITIES = 256;
@@ -24,9 +24,9 @@ const NEW_URL_TIMEOUT_MS = 10_000;
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 const PEER_ID_BYTES = 39;
-/** What a peer id has before its compressed key. */
+/** The bytes of a peer id that precede its compressed public key. */
 const PEER_ID_PREFIX = '002508021221';
-/** Readers use only so much of a node's identity. */
+/** Only this many bytes of a node's identity are parsed. */
 const BLOB_BYTES = 128;
 const SCHEMES: { readonly [type: number]: string } = { 2: 'https://', 3: 'http://' };
 
@@ -41,7 +41,7 @@ export function addressOfPeer(peer: string): Address {
   return addressOfPoint(secp256k1.Point.fromHex(hex(bytes).slice(PEER_ID_PREFIX.length)).toBytes(false));
 }
 
-/** A node's base URL; undefined unless the policy of the page at `base` lets it connect there. */
+/** Parses a node's base URL; undefined unless the Content Security Policy at `base` allows connecting to it. */
 function baseOf(text: unknown, base: string): string | undefined {
   if (typeof text !== 'string' || !URL.canParse(text)) return undefined;
   const { protocol, hostname, origin, pathname } = new URL(text);
@@ -49,7 +49,7 @@ function baseOf(text: unknown, base: string): string | undefined {
   return protocol === 'https:' || isLocal ? origin + pathname.replace(/\/?$/, '/') : undefined;
 }
 
-/** The nodes that an open node names. */
+/** Parses the other nodes from an open node's configuration. */
 export function configuredNodes(listed: NodeInfo['other_nodes'] = [], base: string): KnownNode[] {
   return listed.slice(0, MAX_NODES).flatMap(({ url, peer_id: peer }) => {
     const usable = baseOf(url, base);
@@ -115,9 +115,9 @@ async function opsAboutNodes({ api, store }: Session, network: ChatId): Promise<
 }
 
 /**
- * The nodes that the roster's ops have added and not removed, each at the URL that it has signed itself.
- * @param home the peer id of the page's own node
- * @param known the list so far. A node keeps its entry unless it has signed a newer identity.
+ * Returns the roster's current nodes, each with the URL from its signed identity.
+ * @param home the peer id of the home node
+ * @param known the previous list. A node keeps its entry unless it has signed a newer identity.
  * @returns `isWhole` is false if the node has not sent the identities
  */
 export async function verifiedNodes(
@@ -131,14 +131,14 @@ export async function verifiedNodes(
   const live = state.grants.filter(({ role, until }) => role === 'node' && until === undefined);
   const addresses = [...new Set(live.map(({ user }) => user))];
   const asked = addresses.slice(0, MAX_IDENTITIES);
-  // Even if this fails, the nodes that were removed must go.
+  // Removed nodes must be dropped even if the identities cannot be fetched.
   const identities = await session.api
     .post<{ identities: WireIdentity[] }>('/identities', { addresses: asked })
     .then(answer => answer.identities.slice(0, MAX_IDENTITIES))
     .catch(tolerate(session.env));
   const signed = await keepValid(session.env, identities ?? [], identity => {
     checkIdentity(identity, session.env.now());
-    // With the peer id of another node, it would get signatures that it could use there.
+    // A node that claimed another's peer id could collect signatures, and replay them there.
     require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
   });
   const nodes = asked.flatMap(address => {

@@ -1,15 +1,15 @@
-/** What an error means: whether it may pass, and how the page shows it. */
+/** Classifies errors: whether they are transient, and which problem the UI shows. */
 import { type Problem, Refusal } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { isExpected, isStorageFull, NotLoaded } from '../../base/errors';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { ApiError, hasCode, Unreachable } from './api';
 
-/** Whether the node knows that the user is out. After a restore it refuses those too of whom it has never heard. */
+/** Whether a rejection means that the user was removed. A restored node also rejects users whose join it has lost. */
 export const isRemoval = ({ members: { reason } }: Pick<ApiError, 'members'>): boolean =>
   reason !== undefined && reason !== 'waiting';
 
-/** Whether the node refuses the user until an admin has approved her. */
+/** Whether the node denies access until an admin has approved the user. */
 export const isWaiting = (e: unknown): boolean => hasCode(e, 'not_invited') && e.members['reason'] === 'waiting';
 
 /** Whether the user has created or joined listed groups too often today. */
@@ -73,7 +73,7 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
         ...(e.members['reason'] === 'replaced' && { replaced: true }),
       };
     case 'invitation_ended':
-      // The node has refused a join of a listed group. The refusals of a link say more, and don't come here.
+      // The node has rejected a join of a listed group. Rejections of invite links are handled elsewhere.
       if (e.members['reason'] === 'group_full') return { code: 'group_full', limit: MAX_MEMBERS };
       return { code: e.members['reason'] === 'removed' ? 'banned' : 'group_changed' };
     case 'too_many_invitations':

@@ -1,10 +1,13 @@
-/** What the requests of a page share so that they work behind a load balancer, where each may reach another node. */
+/**
+ * Session consistency behind a load balancer, where each request may reach another sibling: a stable peer id to sign
+ * for, and read-your-writes tokens.
+ */
 import type { Environment } from '../../base/environment';
 
-/** How many own writes a request names, and how many ops that were events. */
+/** The maximum number of tokens per request: for the user's writes, and for ops received as events. */
 const MAX_WRITES = 8;
 const MAX_SEEN_OPS = 4;
-/** By then every node has a record, by sync if gossip has lost it. */
+/** The lifetime of a write token. By then every node has the record, by anti-entropy sync if gossip has missed it. */
 const LIFETIME_MS = 30_000;
 const TOKEN = /^[a-z0-9.]{1,128}$/;
 const OP = 'member.';
@@ -16,7 +19,7 @@ interface Named {
 }
 
 export class Siblings {
-  /** What the node has said last; undefined before its first answer. */
+  /** Whether the node has reported siblings; undefined before its first response. */
   exist: boolean | undefined;
   private chosen: string | undefined;
   private refused: string | undefined;
@@ -49,30 +52,33 @@ export class Siblings {
     this.isBalanced ||= (this.first ??= peer) !== peer;
   }
 
-  /** Called when the page goes on at another URL. */
+  /** Resets the load balancer detection, after a switch to another URL. */
   forgetAnswers(): void {
     [this.first, this.isBalanced] = [undefined, false];
   }
 
-  /** Called when a peer id is of no use any more. The next node that answers takes its place. */
+  /** Discards a peer id that is no longer accepted. That of the next responding node replaces it. */
   refuse(peer: string | undefined): void {
     this.refused = peer;
     if (this.chosen === peer) this.chosen = undefined;
   }
 
-  /** Keeps the tokens of the header `X-Written`. */
+  /** Stores the read-your-writes tokens from the header `X-Written`. */
   wrote(user: string, header: string): void {
     const tokens = header.split(',', MAX_WRITES).filter(token => TOKEN.test(token));
     this.writes = [...this.writes, ...tokens.map(token => ({ token, user, at: this.env.now() }))].slice(-MAX_WRITES);
   }
 
-  /** The same for an op that one node has sent, since the next request may be about its group. */
+  /** Stores a token for an op from an event, since the next request may concern its group and reach another sibling. */
   saw(op: string): void {
     if (this.exist && /^[0-9a-f]{64}$/.test(op))
       this.seenOps = [...this.seenOps, { token: OP + op, at: this.env.now() }].slice(-MAX_SEEN_OPS);
   }
 
-  /** The header for a request of a user; empty for none. An op may let another key in. */
+  /**
+   * The `X-Written` header for a user's request; empty for none. Op tokens apply to all keys, since an op may admit
+   * another key.
+   */
   written(user: string): string {
     const named = [...this.seenOps, ...this.writes].filter(
       one => Math.abs(this.env.now() - one.at) <= LIFETIME_MS && (one.user === user || one.token.startsWith(OP)),

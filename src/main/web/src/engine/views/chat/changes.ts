@@ -23,7 +23,8 @@ export class Changes {
       content.type === 'text' ? { type: TEXT, text: content.text, extensions: knownExtensions(content) } : undefined;
     const view = { state: 'shown', content: readable, reactions: NO_REACTIONS, mentionsUser: false } as const;
     const actions = actionsOn(posted, view, this.parts.messages.facts(this.scope.id));
-    // The ops on this device may not say yet that the user was removed. A failed message is retried or discarded.
+    // Check the stored role, since the local ops may not show a removal yet. A failed message can only be retried or
+    // discarded.
     const changes = (peer || role) && delivery?.state !== 'failed';
     return changes ? actions : { ...actions, react: false, edit: false, delete: false };
   }

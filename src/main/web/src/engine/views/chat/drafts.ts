@@ -19,7 +19,7 @@ export class Drafts {
     prepareSend();
   }
 
-  /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */
+  /** Coalesces keystrokes into the pending write, so that a sent message does not queue behind one write per key. */
   saveDraft(draft: string, mentions?: Draft['mentions']): void {
     this.latestDraft = { draft, draftMentions: mentions?.length ? mentions : undefined };
     if (this.isDraftQueued) return;

@@ -13,7 +13,7 @@ const LISTED = 5_000;
 
 /** Lists and opens the files of a chat. */
 export class Gallery {
-  /** What `photos` and `attachments` have returned. Their files can be loaded although they are not in the window. */
+  /** The results of `photos` and `attachments`, whose files must be loadable outside the message window. */
   private readonly listed = new Cache<MessageId, Stored>(LISTED);
 
   constructor(

@@ -23,7 +23,8 @@ export class Notices {
   /** Returns the notices for the period of the visible messages, unsorted. */
   among(stored: readonly Stored[]): Message[] {
     const deletedAt = this.scope.deletedAt.value;
-    // A change of members stays visible, since it decides who can read. A new title is only text.
+    // A blocked user's membership changes stay visible, since they determine who can read. Their titles and other
+    // content are hidden.
     const events = (
       this.parts.group?.events(
         stored[0]?.hlc,
@@ -38,7 +39,9 @@ export class Notices {
     return [...events, ...[...this.expired(stored), ...this.resets(stored)].filter(({ time }) => time > deletedAt)];
   }
 
-  /** A line for each period that may be missing, if the chat is older than its end and the window includes that. */
+  /**
+   * Returns a notice for each period whose messages may have expired unfetched, if it concerns the chat and the window.
+   */
   private expired(stored: readonly Stored[]): Message[] {
     const { session, people } = this.parts;
     const { joined } = this.scope.peek();
@@ -58,7 +61,7 @@ export class Notices {
       }));
   }
 
-  /** A line for each reader who has replaced their public key, if the window includes the time at which that was seen. */
+  /** Returns a notice for each reader's change of encryption key that was seen within the window's time range. */
   private resets(stored: readonly Stored[]): Message[] {
     if (!stored[0]) return [];
     const [first, last] = [timeOf(stored[0].hlc), this.scope.view.later.value ? timeOf(stored.at(-1)!.hlc) : Infinity];

@@ -40,7 +40,7 @@ export class Quotes implements QuoteSource {
     if (!this.quotes.peek().has(id)) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 
-  /** Updates what is kept outside the window. */
+  /** Updates the cached quotes after a write. */
   follow({ added, changed }: Written): void {
     const written = new Map(
       [...added, ...changed].flatMap(message =>

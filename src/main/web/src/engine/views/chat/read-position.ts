@@ -10,7 +10,7 @@ import { isOwn } from '../../sync/session';
 import { STEP } from '../window';
 import type { ChatScope, Parts } from './scope';
 
-/** So many new messages fit on any screen. */
+/** The number of new messages that fit on any screen. If more arrive at once, they get an unread divider. */
 const FEW = 3;
 
 /** Tracks what the user has read, and navigates to unread messages. */
@@ -35,14 +35,14 @@ export class ReadPosition {
     if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.scope.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.scope.number, read, 2 * STEP);
     const first = after.find(message => this.scope.isVisible(message) && !isOwn(session, message.author));
-    // No line above the very first message of a short dialog. A group begins with its events.
+    // Show no unread divider above the first message of a short dialog. A group starts with its notices.
     const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
     const isFarBack = after.length > STEP;
     if (first && (isFarBack || !isFirstOfDialog)) this.firstUnread = idOf(first);
     await (first && isFarBack ? this.scope.window.show(first.id) : this.scope.window.showNewest());
   }
 
-  /** Of many messages that come at once, the user sees the first, as on opening the chat. */
+  /** If many messages arrive at once, marks the first as the first unread one, as when opening the chat. */
   appended(messages: readonly Stored[]): void {
     const chat = this.scope.peek();
     const isNew = (message: Stored): boolean =>
@@ -73,8 +73,7 @@ export class ReadPosition {
     const upToRow = new Set(rows.slice(0, rows.indexOf(id) + 1));
     const messages = this.scope.window.messages.peek();
     const seen = messages.slice(0, messages.findLastIndex(one => upToRow.has(idOf(one))) + 1);
-    // The user's own messages are nothing new to read. The position passes them only if the count includes messages
-    // that are not shown.
+    // The read position advances over the user's own messages only if hidden messages are counted as unread.
     const incoming = seen.filter(
       one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0,
     );

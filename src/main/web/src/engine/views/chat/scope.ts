@@ -35,9 +35,9 @@ export interface Parts {
   readonly finder: Search;
 }
 
-/** What the parts of a chat view share: the chat's document, the window of messages, and their visibility. */
+/** The shared state of a chat view's components: the chat's document, the message window, and visibility rules. */
 export class ChatScope {
-  /** A signal of its own, so that the messages do not depend on every change of the chat. */
+  /** The deletion time as a separate signal, so that messages are not recomputed on every change of the chat. */
   readonly deletedAt = computed(() => this.get().deleted?.time ?? 0);
 
   /** @param view what the user sees. In a continued dialog, that includes the earlier dialog. */

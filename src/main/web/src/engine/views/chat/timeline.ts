@@ -63,7 +63,7 @@ export class Timeline {
 
   private viewOf(message: Stored): ReadonlySignal<Message | undefined> {
     if (!this.views.has(message)) {
-      // A signal of its own, so that a change in the outbox leaves the other messages as they are.
+      // A signal per message, so that an outbox change does not recompute the other messages.
       const unsent = computed(() => this.parts.contents.unsent(message));
       this.views.set(
         message,

@@ -1,4 +1,4 @@
-/** The page's database as the service worker sees it. Changed documents stay in memory: nothing is ever written. */
+/** A copy-on-write overlay of the database for the service worker. Changed documents stay in memory. */
 import { openDB } from 'idb';
 import type { Environment } from '../../base/environment';
 import { ExpectedError } from '../../base/errors';
@@ -37,7 +37,7 @@ export class OverlayDatabase extends Database {
     for (const [id, edit] of edits) {
       const old = await this.get(type, id);
       const value = edit(old?.value);
-      // No stored document has a negative number.
+      // New documents get negative numbers, which cannot collide with stored ones.
       const found = value === undefined ? undefined : { number: old?.number ?? -1 - this.changed.size, id, value };
       this.changed.set(`${type} ${id}`, found);
       results.set(id, found);

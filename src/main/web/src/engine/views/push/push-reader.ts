@@ -1,4 +1,7 @@
-/** Finds out what a push is about, without a page. The node only says where to look; the message is verified as ever. */
+/**
+ * Finds the messages behind a push, in the service worker. The node supplies only their location; they are verified as
+ * usual.
+ */
 import type { Address, ChatId, Conversation, Message, MessageId } from '../../../model';
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
@@ -37,7 +40,7 @@ const MAX_MESSAGES = 100;
 /** A message may take a day to reach the node, and its push another. */
 const MAX_AGE_MS = 2 * DAY;
 
-/** Without `msg_id`, the user was added to a group. */
+/** The cause of a push: a message, or, without `msg_id`, the user's addition to a group. */
 export interface WireNotification {
   readonly chat_id: ChatId;
   readonly hlc: string;
@@ -45,7 +48,7 @@ export interface WireNotification {
   readonly msg_id?: MessageId;
 }
 
-/** What a notification needs to know. */
+/** The data for displaying a notification. */
 export interface PushNotification {
   readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
   readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
@@ -71,7 +74,7 @@ export class PushReader {
     end: AbortSignal,
     work: (reader: PushReader) => Promise<T>,
   ): Promise<T> {
-    // No tab listens to this channel: they must not hear of changes that were not stored.
+    // Use a channel without listeners, since tabs must not be notified of changes that were not stored.
     const store = new Store(env, await OverlayDatabase.over(env, name), new Tabs(`${name}-worker`));
     try {
       await store.load();
@@ -110,19 +113,19 @@ export class PushReader {
     return this.tables.settings.get('settings')?.notifyWithText === true;
   }
 
-  /** What the node has sent pushes for, the latest first. */
+  /** Fetches the causes of the node's recent pushes, newest first. */
   async list(): Promise<WireNotification[]> {
     const { news } = await this.session.api.get<{ news: WireNotification[] }>('/push');
     return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
   }
 
   /**
-   * Undefined if it is no news to the user: read, old, muted, or from a blocked person. Fails if it cannot be verified,
-   * or is a stranger's.
+   * Resolves the cause of a push; undefined if it is read, old, muted, or from a blocked person. Fails if it cannot be
+   * verified, or is from a stranger.
    */
   async read(news: WireNotification): Promise<PushNotification | undefined> {
     if (this.session.env.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
-    // This comes before any request, since a failure rings.
+    // Check the mute before any request, since a failure causes an audible notification.
     const known = this.tables.chat.get(news.chat_id);
     if (known && mutedUntil(known) > this.session.env.now()) return undefined;
     const chat = await this.chatOf(news);
@@ -156,7 +159,7 @@ export class PushReader {
   private async isKnown(user: Address): Promise<boolean> {
     if (new Contacts(this.session, this.people).has(user)) return true;
     const roster = this.tables.network.get('current')?.roster;
-    // Somebody may have joined since the page was last open.
+    // Query the node too, since the person may have joined after the client was last open.
     return this.people.isColleague(user) || (!!roster && !!(await listedPerson(this.session, roster.id, user)));
   }
 
@@ -188,7 +191,7 @@ export class PushReader {
     const all = await reader.open(chat, await reader.verify(chat, wanted));
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
-    // The page may know of a delete that the node leaves out.
+    // The local database may have a delete that the node omits.
     const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
     if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
@@ -205,7 +208,7 @@ export class PushReader {
     };
   }
 
-  /** The node has only the delete of a message that its author has erased. Fails without one. */
+  /** Confirms that a missing message was erased, by finding its author's delete. Fails if there is none. */
   private async erasedAmong(
     messages: readonly Posted[],
     id: MessageId,
