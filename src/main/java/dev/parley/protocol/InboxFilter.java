@@ -7,7 +7,7 @@ public enum InboxFilter {
   ALL,
   /** Conversations in which the user has sent, read or changed something. */
   ACCEPTED,
-  /** The others: message requests from strangers. */
+  /** Conversations that the user has not accepted: message requests. */
   REQUESTS;
 
   private final String text = name().toLowerCase(Locale.ROOT);

@@ -19,9 +19,7 @@ public final class Limits {
    */
   public static final long MAX_HLC_DISTANCE_MS = REQUEST_WINDOW_MS + MAX_DRIFT_MS;
 
-  /**
-   * The age below which records are excluded from sync, since gossip may still be delivering them.
-   */
+  /** The age below which sync ignores records, since gossip may still be delivering them. */
   public static final long LIVE_EDGE_MS = 10_000;
 
   public static final int TEXT_BYTES = 64 * 1024;
@@ -45,10 +43,10 @@ public final class Limits {
   /** How many addresses or ids the {@code to} or {@code erases} of a message may have. */
   public static final int DIRECTIVE_ENTRIES = 16;
 
-  /** The size of an op's terms. */
+  /** The maximum size of an op's terms. */
   public static final int TERMS_BYTES = 600;
 
-  /** The size of the terms of a create or set_title. */
+  /** The maximum size of the terms of a create or set_title op. */
   public static final int TITLE_TERMS_BYTES = 5_120;
 
   /** The largest encoded record: text, control and a kilobyte for all else. */

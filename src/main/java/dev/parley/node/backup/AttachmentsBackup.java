@@ -92,7 +92,9 @@ final class AttachmentsBackup {
     return shared != null ? shared : copy(ref, claimed);
   }
 
-  /** Shares an attachment with the previous backup; returns null if it must be copied instead. */
+  /**
+   * Hard-links an attachment from the previous backup; returns null if it must be copied instead.
+   */
   private @Nullable FileCheck share(FileRef ref, FileCheck claimed) throws IOException {
     Path earlier = requireNonNull(previous).file(ref);
     FileCheck found;

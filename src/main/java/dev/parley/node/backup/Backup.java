@@ -70,7 +70,7 @@ public record Backup(Path folder, int number) {
     }
   }
 
-  /** Fails unless the content is what the manifest says. */
+  /** Fails unless a file's size and checksum match its manifest entry. */
   void require(Entry entry, Transfer.Content found) {
     if (found.size() != entry.size()) {
       throw damaged(

@@ -23,7 +23,7 @@ public final class BackupCheck {
   /** The attachments that were found intact, by their inodes. */
   private final Map<Object, Listed> sound = new HashMap<>();
 
-  /** What is wrong with a backup, one sentence for each file; empty if it is intact. */
+  /** Verifies a backup, and returns one error message for each corrupt or missing file. */
   public List<String> problems(Backup backup, BackupProgress progress) {
     Manifest manifest;
     try {

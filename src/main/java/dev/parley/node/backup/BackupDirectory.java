@@ -46,7 +46,10 @@ public record BackupDirectory(Path path) {
     return path.resolve(".parley-lock");
   }
 
-  /** Where a backup is written, and where an old one is deleted. No other folder ever changes. */
+  /**
+   * Returns the staging folder, in which backups are written and deleted. All other folders are
+   * immutable.
+   */
   Path unfinished() {
     return path.resolve(".parley-unfinished");
   }

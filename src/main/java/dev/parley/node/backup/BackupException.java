@@ -20,7 +20,7 @@ public class BackupException extends RuntimeException {
     super(action + ": " + describe(cause), cause);
   }
 
-  /** The reason, with the name of the file if it is known. */
+  /** Formats an I/O error, with the file name if it is known. */
   static String describe(IOException failure) {
     return failure instanceof FileSystemException named && named.getFile() != null
         ? named.getFile() + ": " + FailureText.of(failure)

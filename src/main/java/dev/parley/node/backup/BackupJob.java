@@ -1,15 +1,13 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.DiskGuard;
-import dev.parley.node.store.db.PinnedFiles;
 import dev.parley.node.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
@@ -39,10 +38,9 @@ public record BackupJob(
 
   /**
    * A finished backup.
-   *
-   * @param newBytes what it does not share with the backup before it
-   * @param deleted the names of the old backups that were deleted
-   * @param notes what the operator should know
+   * @param newBytes the bytes that are not shared with the previous backup
+   * @param deleted the names of the pruned backups
+   * @param notes warnings for the operator
    */
   public record Result(
       Backup backup, Manifest manifest, long newBytes, List<String> deleted, List<String> notes) {}
@@ -177,7 +175,7 @@ public record BackupJob(
         : 0;
   }
 
-  /** Copies all but the attachments, and returns their directory; null if there is none. */
+  /** Copies everything except the attachments, and returns the attachments' directory. */
   private @Nullable Path copyAll(UnfinishedBackup draft, Transfer transfer, List<String> notes)
       throws IOException {
     Path records = NodeOptions.database(data);
@@ -192,7 +190,7 @@ public record BackupJob(
     for (Map.Entry<String, Path> database : databases.entrySet()) {
       new DatabaseBackup(database.getKey(), database.getValue(), draft, transfer).run();
     }
-    // Listed again, so that these files are not older than the databases.
+    // List the plain files again, so that they are not older than the copied databases.
     DataFiles others = new DataFiles(data, keyFile, notes);
     for (Map.Entry<String, Path> file : others.files().entrySet()) {
       copyIfPresent(file.getKey(), file.getValue(), draft);
@@ -201,8 +199,7 @@ public record BackupJob(
   }
 
   /**
-   * Copies a file if it exists. The copy is consistent, since the node replaces such files by
-   * renaming.
+   * Copies a plain file. No lock is needed, since the node replaces such files by atomic rename.
    */
   private static void copyIfPresent(String name, Path file, UnfinishedBackup draft)
       throws IOException {

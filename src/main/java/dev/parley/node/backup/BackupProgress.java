@@ -5,6 +5,6 @@ public interface BackupProgress {
 
   BackupProgress NONE = (doneBytes, totalBytes) -> {};
 
-  /** Reports progress. The total may grow while a node keeps writing. */
+  /** Reports progress. The total may grow while the node keeps writing. */
   void at(long doneBytes, long totalBytes);
 }

@@ -58,7 +58,7 @@ public final class BackupSchedule {
 
   private final AtomicBoolean isRosterChanged = new AtomicBoolean();
 
-  /** The newest regular backup. It is remembered, so that the disk may sleep between two. */
+  /** The newest regular backup, cached so that the backup disk can spin down between runs. */
   private @Nullable RegularBackup newest;
 
   private @Nullable Instant failed;
@@ -66,8 +66,8 @@ public final class BackupSchedule {
   private Duration pause = Duration.ZERO;
 
   /**
-   * @param isEmpty whether the node still waits for its records. Its backups would then push out
-   *     those that have them
+   * @param isEmpty whether the node still awaits its initial sync. Backups are skipped until then,
+   * since empty ones would displace complete ones
    */
   public BackupSchedule(NodeOptions node, Warnings warnings, BooleanSupplier isEmpty) {
     this.isEmpty = isEmpty;

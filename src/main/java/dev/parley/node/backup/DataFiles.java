@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what of a data directory goes into a backup: everything that is not known to be needless,
- * so that the files of new features are never forgotten.
+ * Selects the files of a data directory to back up. It uses an exclusion list, so that the files of
+ * new features are included by default.
  */
 final class DataFiles {
 
@@ -26,7 +26,7 @@ final class DataFiles {
       Pattern.compile(
           String.join(
               "|",
-              // Exclude the undo copies of purged records, so that they do not survive in backups.
+              // Exclude the undo copies of purged records, which must not survive in backups.
               "purged",
               "url",
               RecoveryNotes.LAST_BACKUP,
@@ -64,12 +64,11 @@ final class DataFiles {
     return databases;
   }
 
-  /** The directory with the attachments; null if there is none. */
   @Nullable Path attachments() {
     return attachments;
   }
 
-  /** All other files, by their paths in the backup. */
+  /** Returns the files outside the databases and attachments, by their paths in the backup. */
   Map<String, Path> files() {
     return files;
   }

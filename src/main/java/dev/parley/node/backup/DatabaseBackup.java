@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
 import dev.parley.node.store.db.DatabaseCopy;
-import dev.parley.node.store.db.PinnedFiles;
 import dev.parley.node.store.db.PinnedFiles.Pinned;
 import dev.parley.node.store.db.PinnedFiles.Version;
+import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class DatabaseBackup {
   private final UnfinishedBackup draft;
   private final Transfer transfer;
 
-  /** The tables that are in the draft. */
+  /** The SST files already copied to the unfinished backup. */
   private final Set<String> tables = new HashSet<>();
 
   DatabaseBackup(String name, Path directory, UnfinishedBackup draft, Transfer transfer) {
@@ -76,7 +76,7 @@ final class DatabaseBackup {
     }
   }
 
-  /** Adds a file to the progress total. A new table counts twice: once to copy, once to verify. */
+  /** Adds a file to the progress total. A new SST file is read twice: to copy and to verify it. */
   private void expect(Version file) {
     boolean isNewTable = file.isTable() && !draft.canShare(path(file.name()), file);
     transfer.expect(isNewTable ? 2 * file.size() : file.size());

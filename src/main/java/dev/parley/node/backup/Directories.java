@@ -22,7 +22,7 @@ final class Directories {
     }
   }
 
-  /** Deletes a file, or a directory with all that is in it. */
+  /** Deletes a file, or a directory recursively. */
   static void delete(Path path) throws IOException {
     // An empty directory of another user can be deleted, but not listed.
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path)) {
@@ -51,7 +51,7 @@ final class Directories {
     }
   }
 
-  /** Takes a lock, which ends with the channel or the process. Null if somebody else has it. */
+  /** Acquires a file lock until the channel is closed; returns null if the lock is already held. */
   static @Nullable FileChannel tryLock(Path file) throws IOException {
     FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE);
     boolean isLocked = false;

@@ -31,7 +31,10 @@ record Owner(@Nullable UserPrincipal user, @Nullable GroupPrincipal group) {
     return new Owner(attributes.owner(), attributes.group());
   }
 
-  /** Reads what {@link #name} wrote; this process if the machine has no such user. */
+  /**
+   * Parses the output of {@link #name}. Falls back to this process's owner if the user does not
+   * exist.
+   */
   static Owner named(String name, Path path) {
     String[] parts = name.split(":");
     if (parts.length != 2 || !PrivateFiles.isPosix(path)) {

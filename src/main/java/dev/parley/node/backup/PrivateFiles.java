@@ -1,7 +1,5 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -14,13 +12,14 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import static java.util.Objects.requireNonNull;
 
 /** Creates files and directories that only their owner can read. */
 final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Creates a directory and its missing parents. */
+  /** Creates an owner-only directory and its missing parents. */
   static void createDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, only("rwx------", directory));

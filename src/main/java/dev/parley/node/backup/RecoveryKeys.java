@@ -1,7 +1,5 @@
 package dev.parley.node.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
@@ -28,6 +26,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * A printable backup of the secrets that no other node has, from which a new server can replace
@@ -108,7 +107,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
         root);
   }
 
-  /** The text below each heading. */
+  /** Splits the printed recovery keys into sections, by heading. */
   private static Map<String, String> sections(String text) {
     Map<String, String> sections = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     List<MatchResult> headings = HEADING.matcher(text).results().toList();
@@ -138,7 +137,7 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** The secrets, with a few lines for whoever finds the paper in some years. */
+  /** Formats the recovery keys for printing, with instructions for their use. */
   public String text() {
     StringBuilder text = new StringBuilder(ABOUT);
     if (root == null) {
@@ -164,13 +163,13 @@ public record RecoveryKeys(Hash network, PrivateKey node, @Nullable SigningKey r
     }
   }
 
-  /** Makes an empty directory the data directory of this node, without records. */
+  /** Initializes an empty data directory from the recovery keys, without records. */
   void writeNode(Path data) throws IOException {
     PrivateFiles.write(data.resolve(DataSettings.KEY_FILE), node.encoded());
     NetworkFile.createIfMissing(data, network);
   }
 
-  /** Writes the root key to the data directory, if there is such a key. */
+  /** Writes the root key to the data directory, if the recovery keys include it. */
   void writeRootKey(Path data) throws IOException {
     if (root != null) {
       PrivateFiles.replace(RootKeyFile.in(data), HexSecretFile.encode(root.privateKey()));

@@ -111,7 +111,7 @@ public record RecoveryNotes(Path data) {
     write(RESTORED_FROM, backupTime.toString());
   }
 
-  /** Records that the operator has saved the root key. Later backups omit the key. */
+  /** Records that the operator has saved the root key, which later backups then exclude. */
   public void rootKeySaved(Instant time) throws IOException {
     write(ROOT_KEY_SAVED, time.toString());
   }

@@ -54,10 +54,10 @@ public final class Restore {
   }
 
   /**
-   * Verifies each file while it copies it. After a failure, the directory is empty again.
-   *
-   * @param backup null for a node that gets its records from the other nodes
-   * @param keys null if the backup is to do alone
+   * Restores a data directory, verifying each file as it is copied. A failure leaves the directory
+   * empty.
+   * @param backup null to restore only the keys, and sync the records from peers
+   * @param keys null to restore only the backup
    */
   public static void run(
       @Nullable Backup backup, @Nullable RecoveryKeys keys, Path data, BackupProgress progress) {

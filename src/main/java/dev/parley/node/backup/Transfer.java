@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads and copies files, computes their SHA-256, and counts the bytes for the progress. */
 final class Transfer {
 
+  /** A file's size and SHA-256. */
   record Content(long size, String sha256) {}
 
   private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
@@ -29,7 +30,7 @@ final class Transfer {
   }
 
   static FileChannel open(Path file) throws IOException {
-    // Opening a named pipe would wait forever.
+    // Accept only regular files: opening a named pipe would block forever.
     if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .isRegularFile()) {
       throw new FileSystemException(file.toString(), null, "not a regular file");

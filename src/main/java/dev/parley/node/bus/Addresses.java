@@ -8,31 +8,30 @@ import dev.parley.node.bus.network.PeerCommand;
 import dev.parley.protocol.NodeId;
 
 /**
- * The event bus addresses of one node. Its peer id is part of them, so several nodes share one
- * Vert.x, and the verticles of one node find each other in a cluster.
- *
- * @param prefix the beginning of all addresses, also of those that an extension adds
- * @param writer takes {@link Submission}s, answers {@link Outcomes}
- * @param reader takes any {@link Query}, answers the page that belongs to it
+ * The event bus addresses of one node. They include its peer id, so that several nodes can share
+ * one Vert.x, and the verticles of one node find each other in a cluster.
+ * @param prefix the common prefix of all addresses, including those of extensions
+ * @param writer consumes {@link Submission}s, and replies with {@link Outcomes}
+ * @param reader consumes any {@link Query}
  * @param committed where the writer publishes {@link Committed}
  * @param filesChanged where the writer publishes {@link FilesChanged}
- * @param files takes {@code FileRequest}s
+ * @param files consumes {@code FileRequest}s
  * @param filesWanted where {@code FileWanted} is published
  * @param roster where the writer publishes the {@link RosterSummary}
- * @param events takes {@link EventQuery}s
+ * @param events consumes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
- * @param integrity takes {@link StoreCondition.CheckTables}
+ * @param integrity consumes {@link StoreCondition.CheckTables}
  * @param purged deletes the copies of purged records; a request has no body
- * @param compaction takes a {@link Compaction.Request}, answers the {@link Compaction}
- * @param clocks where the peer-to-peer side publishes {@link PeerClocks}
- * @param network answers {@link NetworkQuery}
- * @param peers takes {@link PeerCommand}s
- * @param mesh answers {@link MeshQuery}
- * @param confirm takes {@code ConfirmRequest}s
- * @param signals takes the {@link EventQuery.Relay}s of this node's clients, for its peers
- * @param guests where the HTTP servers of a cluster publish the guests that they admitted
+ * @param compaction consumes {@link Compaction.Request}s, and replies with the {@link Compaction}
+ * @param clocks where the peer-to-peer layer publishes {@link PeerClocks}
+ * @param network consumes {@link NetworkQuery}
+ * @param peers consumes {@link PeerCommand}s
+ * @param mesh consumes {@link MeshQuery}
+ * @param confirm consumes {@code ConfirmRequest}s
+ * @param signals consumes the {@link EventQuery.Relay}s of local clients, for gossip
+ * @param guests where the HTTP servers of a cluster publish the guests that they have admitted
  * @param health reports problems to operators; local
- * @param warnings answers {@link Warning.OfProcess}; local
+ * @param warnings replies with {@link Warning.OfProcess}; local
  */
 public record Addresses(
     String prefix,
@@ -96,14 +95,17 @@ public record Addresses(
   }
 
   /**
-   * Answers the cursor of the newest arrival. The writer does that, so the cursor precedes every
-   * submission that is sent after the request.
+   * Returns the address at which the writer replies with the newest cursor of the arrival log. That
+   * cursor precedes every submission sent after the request.
    */
   public String newestArrival() {
     return prefix + "newest-arrival";
   }
 
-  /** Takes the id of a connected peer, and answers the {@code PeerDifferences}. */
+  /**
+   * Returns the address that compares this replica with a connected peer's, and replies with {@code
+   * PeerDifferences}.
+   */
   public String comparisons() {
     return prefix + "comparisons";
   }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class BusCodec<T> implements MessageCodec<T, T> {
 
-  /** All messages; a sealed interface stands for its records. */
+  /** All event bus message types. A sealed interface includes its permitted records. */
   private static final List<Class<?>> MESSAGES =
       List.of(
           Submission.class,
@@ -109,7 +109,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     try {
       bus.registerDefaultCodec(type, new BusCodec<>(type));
     } catch (IllegalStateException alreadyRegistered) {
-      // Another node in the same Vert.x was first; its codec is the same.
+      // Another node in this Vert.x has already registered the same codec.
     }
   }
 
@@ -151,7 +151,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
     return -1;
   }
 
-  /** Created lazily for the first message that leaves the process. Only a cluster needs it. */
+  /** Lazy holder of the CBOR mapper, which only a cluster needs. */
   private static final class Wire {
 
     static final ObjectMapper MAPPER = CBORMapper.builder().addModule(new ProtocolModule()).build();

@@ -16,8 +16,7 @@ public record Compaction(
   public static final Compaction NONE = new Compaction(false, 0, 0, 0, null);
 
   /**
-   * Asks for the state.
-   *
+   * Requests the compaction status.
    * @param start whether to start a compaction first, unless one is running
    */
   public record Request(boolean start) {}

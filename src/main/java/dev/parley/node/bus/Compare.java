@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for counts and hashes of the messages that some chats list to a reader, so that a device
- * need not fetch what it has. The reply is {@link Answer}.
+ * Requests per-page counts and hashes of some chats' messages, so that a device can skip the pages
+ * that it already has. The reply is {@link Answer}.
  */
 public record Compare(List<Chat> chats) implements Query {
 
@@ -38,9 +38,8 @@ public record Compare(List<Chat> chats) implements Query {
   public record Result(List<Part> parts, boolean hasNewOps, @Nullable Refusal refusal) {}
 
   /**
-   * The results for the first chats, as many as {@link #MAX_ROWS} allows.
-   *
-   * @param rows the work that it took
+   * The comparison results for as many chats as {@link #MAX_ROWS} allows.
+   * @param rows the number of rows read
    */
   public record Answer(List<Result> results, int rows) {}
 }

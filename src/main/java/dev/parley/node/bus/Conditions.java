@@ -23,6 +23,7 @@ public record Conditions(
   /** The version of a user's identity that a client has. */
   public record Known(Address user, Identity.Version version) {}
 
+  /** The kind of a precondition. */
   public enum Part {
     OPS,
     ROSTER,
@@ -45,6 +46,6 @@ public record Conditions(
       Hash message, Address author, Hash chat, boolean inDialog, Conditions conditions)
       implements Query {}
 
-  /** The conditions that do not hold. */
+  /** The preconditions that have failed. */
   public record Changed(List<Part> parts) {}
 }

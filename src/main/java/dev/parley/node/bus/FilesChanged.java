@@ -4,9 +4,9 @@ import dev.parley.protocol.records.FileRef;
 import java.util.List;
 
 /**
- * Published after a write that may have made files live, or not live any more.
- *
- * @param refs the files; empty if any file may have changed
+ * Published after a commit that may have changed which files are live, that is, referenced by a
+ * record.
+ * @param refs the affected files; empty if any file may be affected
  */
 public record FilesChanged(List<FileRef> refs) {
   public FilesChanged {

@@ -8,17 +8,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invitation to a group or to the network, as it is now. Times are in Unix milliseconds.
- *
- * @param address of the link's key
- * @param op the add that made it
- * @param maker the member for whom a node signed it, or else its author
- * @param expires {@link #NO_LIMIT} if it never does
- * @param uses how many may join by it, or {@link #NO_LIMIT}
+ * The current state of an invitation to a group or to the network. Times are in Unix milliseconds.
+ * @param address the address of the link's key
+ * @param op the add that created the invitation
+ * @param maker the member on whose behalf a node signed the add, or else its author
+ * @param expires the expiry time, or {@link #NO_LIMIT}
+ * @param uses the maximum number of joins, or {@link #NO_LIMIT}
  * @param replaces the lost key whose owner the link is for
  * @param group for an invitation in the roster, the group that the link leads to
- * @param ended since when it is not live; 0 if it is live, or if that is not known
- * @param joined at most {@link #MAX_JOINED} of those who came by it
+ * @param ended when the invitation became invalid; 0 if it is valid, or the time is unknown
+ * @param joined up to {@link #MAX_JOINED} invitees
  */
 public record Invitation(
     Address address,
@@ -83,9 +82,8 @@ public record Invitation(
   public record Offer(@Nullable Destination network, @Nullable Destination group) {}
 
   /**
-   * A chat that a link leads to.
-   *
-   * @param members of the roster: without the root key
+   * The chat that an invite link leads to.
+   * @param members the member count, which for the roster excludes the root key
    */
   public record Destination(
       Hash chat, ChatKind kind, String title, int members, Invitation invitation) {}

@@ -25,7 +25,6 @@ public record MessageRange(
   /** {@code hlc[8] seq[4]}: a message's position in its chat. */
   public static final int CURSOR_LENGTH = 12;
 
-  /** The latest {@code limit} messages. */
   public static MessageRange latest(int limit) {
     return new MessageRange(null, null, 0, Hlc.physicalMs(Long.MAX_VALUE), false, limit);
   }

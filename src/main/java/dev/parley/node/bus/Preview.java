@@ -24,7 +24,7 @@ public record Preview(long hlc, @Nullable Message message) {
     return new Preview(message.hlc(), fits ? message : null);
   }
 
-  /** Returns the size of the previewed message's text and control field. */
+  /** Returns the combined size of the previewed message's text and control payload. */
   public int contentBytes() {
     return message == null ? 0 : message.textUtf8().length + message.control().length();
   }

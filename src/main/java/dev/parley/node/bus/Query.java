@@ -117,9 +117,9 @@ public sealed interface Query
       implements Query {}
 
   /**
-   * Where the key of a link is an invitation, live or not. The reply is {@link Invitation.Offer}.
-   *
-   * @param group the first 16 or more bytes of a group's id; null to look in the roster only
+   * Looks up the invitations of a link's key, including invalid ones. The reply is {@link
+   * Invitation.Offer}.
+   * @param group the first 16 or more bytes of a group's id; null to search only the roster
    */
   record InvitationOf(Address key, @Nullable Bytes group) implements Query {}
 
@@ -134,9 +134,9 @@ public sealed interface Query
   record ListedGroupOf(Address reader, Hash chat) implements Query {}
 
   /**
-   * What a node must change in its listed groups. The reply is {@link ListedGroup.Upkeep}.
-   *
-   * @param chats null for all; those that it does not maintain are skipped
+   * Queries the pending maintenance ops of a node's listed groups. The reply is {@link
+   * ListedGroup.Upkeep}.
+   * @param chats null for all; groups that the node does not maintain are skipped
    */
   record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query {}
 
@@ -146,7 +146,9 @@ public sealed interface Query
   /** Looks up the roster status of these keys. The reply is {@link RosterStatus.Page}. */
   record RosterStatusesOf(List<Address> keys) implements Query {}
 
-  /** Whether a key was a person of the roster and is none now. The reply is a {@link Boolean}. */
+  /**
+   * Queries whether a key is a former user of the private network. The reply is a {@link Boolean}.
+   */
   record IsFormerPerson(Address key) implements Query {}
 
   /** The HLC timestamp of the newest message. The reply is a {@link Long}; 0 if there is none. */
@@ -207,10 +209,9 @@ public sealed interface Query
   record Arrivals(String after) implements Query {
 
     /**
-     * The response.
-     *
+     * A page of the arrival log.
      * @param cursor the position after this page; null if the store does not know {@code after}
-     * @param more whether the next page can be read at once
+     * @param more whether the next page is available immediately
      */
     public record Page(List<SignedRecord> records, @Nullable String cursor, boolean more) {}
   }
@@ -231,9 +232,8 @@ public sealed interface Query
   record MissingWrites(Address user, List<Write> writes) implements Query {}
 
   /**
-   * Names a record that was written.
-   *
-   * @param version what a record that replaces it has at least; 0 if none can
+   * Identifies a write, for read-your-writes consistency.
+   * @param version the minimum version of a record that supersedes it; 0 if none can
    */
   record Write(Domain domain, Hash key, long version) {
 

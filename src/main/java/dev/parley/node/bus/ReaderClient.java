@@ -56,7 +56,7 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  /** Whether a key was a person of the roster, and is none now. */
+  /** Whether a key is a former user of the private network. */
   public Future<Boolean> isFormerPerson(Address key) {
     return ask(new Query.IsFormerPerson(key));
   }
@@ -115,7 +115,6 @@ public final class ReaderClient {
     return ask(new Query.CurrentRoster());
   }
 
-  /** The ids of some ops of the roster. */
   public Future<List<Hash>> rosterOps(RosterQuery query) {
     return this.<RosterQuery.Ops>ask(query).map(RosterQuery.Ops::ids);
   }
@@ -173,7 +172,7 @@ public final class ReaderClient {
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
-  /** The writes of a user that the store does not show yet. */
+  /** Returns those of a user's writes that are not yet visible in the store. */
   public Future<List<Query.Write>> missingWrites(Address user, List<Query.Write> writes) {
     return this.<Query.MissingWrites>ask(new Query.MissingWrites(user, writes))
         .map(Query.MissingWrites::writes);

@@ -12,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record RecoveryState(Saved saved, @Nullable Roster roster) {
 
   /**
-   * What the data directory says about backups and keys.
-   *
-   * @param backupMs when the newest backup was made
-   * @param copyMs the same for the newest backup on another disk
-   * @param restoredMs the time of the backup that was restored in the last days
+   * The backup status recorded in the data directory.
+   * @param backupMs the time of the newest backup
+   * @param copyMs the time of the newest backup on another disk
+   * @param restoredMs the time of a recently restored backup
    * @param rootKeySavedMs when the operator saved the root key
    * @param hasRootKey whether the root key is in the data directory
    */

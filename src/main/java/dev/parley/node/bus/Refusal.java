@@ -30,7 +30,9 @@ public enum Refusal {
   INVITER_LEFT,
   /** An admin has removed the newcomer since the invitation was made. */
   NEWCOMER_REMOVED,
-  /** The key is out of the network, but its owner may use this link with a new key. */
+  /**
+   * The key is no longer a member of the network, but its owner may use this link with a new key.
+   */
   NEW_KEY_NEEDED,
   /** With one more member, the group's messages could not be encrypted. */
   GROUP_FULL,
@@ -50,7 +52,7 @@ public enum Refusal {
   SUCCESSOR_TOO_SOON,
   /** The file or large message does not fit into its author's quota. */
   QUOTA_EXCEEDED,
-  /** The author is above the quota, and has used up the little that is allowed then. */
+  /** The author is over quota, and has exceeded the reduced rate limit that then applies. */
   TOO_FAST_ABOVE_QUOTA,
   /** The author has used up the daily allowance for ops at a private node. */
   TOO_MANY_OPS,
@@ -58,9 +60,9 @@ public enum Refusal {
   TOO_MANY_UPDATES,
   /** The author has used up the daily allowance for messages. */
   TOO_MANY_MESSAGES,
-  /** The disk is too low for a file or a large message. */
+  /** Free disk space is too low for a file or a large message. */
   DISK_LOW,
-  /** Only the reserve of the disk is free. */
+  /** Free disk space is down to the reserved minimum. */
   DISK_FULL,
   /** The file is larger than the network allows. */
   FILE_TOO_LARGE,
@@ -76,11 +78,11 @@ public enum Refusal {
   ERASED,
   /** The message's {@code until} has passed. */
   EXPIRED,
-  /** The file is not live. */
+  /** The file has no record, or was withdrawn. */
   NO_FILE,
-  /** The bytes are not the piece or the list of this file. */
+  /** The bytes do not match the file's piece or piece list. */
   WRONG_PIECE,
-  /** The list or a piece of the file does not fit the size in its record. */
+  /** A piece or the piece list does not match the size in the file record. */
   WRONG_SIZE,
   /** A piece came before the list of its file. */
   LIST_MISSING,
@@ -96,7 +98,7 @@ public enum Refusal {
     return new ReplyException(ReplyFailure.RECIPIENT_FAILURE, ordinal(), detail);
   }
 
-  /** The refusal that a failed request carries. */
+  /** Extracts the refusal from a failed event bus request. */
   public static @Nullable Refusal of(Throwable failure) {
     if (failure instanceof ReplyException reply
         && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE

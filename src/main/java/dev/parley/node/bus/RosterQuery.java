@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** A query for the ids of some ops of the roster, by which two nodes compare it. */
 public sealed interface RosterQuery extends Query {
 
-  /** The response to each of these queries. */
+  /** The response to any {@link RosterQuery}. */
   record Ops(List<Hash> ids) {}
 
-  /** The heads; none while the node is missing the create. */
+  /** Selects the roster's heads; empty until the node has the create op. */
   record Heads() implements RosterQuery {}
 
   /**
@@ -30,7 +30,7 @@ public sealed interface RosterQuery extends Query {
   /** The ops by which admins first revoked the adds of a node; no later ones. */
   record RemovalsOf(Address node) implements RosterQuery {}
 
-  /** An op by which a key is retired; none if it is not. */
+  /** Selects an op that has retired the key. */
   record Retiring(Address key) implements RosterQuery {}
 
   /** A key's leaves with a successor: one for each successor, and at most two. */
@@ -53,7 +53,7 @@ public sealed interface RosterQuery extends Query {
    */
   record AddOfOrphanedPoster() implements RosterQuery {}
 
-  /** The joins of those whom the root key has invited as admins, and not appointed yet. */
+  /** Selects the joins of users whom the root key has invited as admins, but not yet appointed. */
   record JoinsOfNewAdmins() implements RosterQuery {}
 
   /** The add of the most senior admin after the root key; none if there is no such admin. */

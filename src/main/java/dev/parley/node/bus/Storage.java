@@ -8,11 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who stores how much: the response to {@link Query.LargestAuthors}.
- *
+ * Storage usage by author: the response to {@link Query.LargestAuthors}.
  * @param total the bytes of all authors
- * @param strangers the bytes of those who have no authorized add in the roster
- * @param authors the largest first
+ * @param strangers the bytes of authors without an authorized add in the roster
+ * @param authors in descending order of usage
  */
 public record Storage(long total, long strangers, List<Author> authors) {
 

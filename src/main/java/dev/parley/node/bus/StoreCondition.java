@@ -58,7 +58,7 @@ public record StoreCondition(
   /** Asks for a check of all tables of the database. It runs in the background. */
   public record CheckTables() {}
 
-  /** Shown while the store does not respond. */
+  /** The placeholder condition of an unresponsive store. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(
           "the store does not respond", 0, 0, 0, Limits.NONE, 0, 0, 0, TableCheck.NONE);

@@ -19,10 +19,10 @@ public sealed interface SyncQuery<A extends SyncResponse> extends Query {
   /** The time before which the records of a domain are deleted; 0 if they never are. */
   record Cutoff(Domain domain) implements SyncQuery<SyncResponse.Cutoff> {}
 
-  /** The roots and counts of all trees. */
+  /** Queries the root hash and record count of each domain's Merkle tree. */
   record Roots() implements SyncQuery<SyncResponse.Roots> {}
 
-  /** The 256 inner nodes of a tree. */
+  /** Queries the 256 inner nodes of a domain's Merkle tree. */
   record Level1(Domain domain) implements SyncQuery<SyncResponse.Hashes> {}
 
   /**

@@ -26,7 +26,8 @@ public sealed interface SyncResponse {
   record Hashes(byte[] hashes) implements SyncResponse {}
 
   /**
-   * @param more whether the response was cut and the rest must be asked for
+   * The items of some Merkle buckets.
+   * @param more whether the response was truncated
    */
   record Items(List<byte[]> items, boolean more) implements SyncResponse {
 
@@ -36,8 +37,8 @@ public sealed interface SyncResponse {
   }
 
   /**
-   * @param records in their encoding
-   * @param more whether the response was cut and the rest must be asked for
+   * Encoded records.
+   * @param more whether the response was truncated
    */
   record Records(List<byte[]> records, boolean more) implements SyncResponse {
 
@@ -70,7 +71,7 @@ public sealed interface SyncResponse {
   /** Coded symbols of a sketch. */
   record Sketch(byte[] symbols) implements SyncResponse {}
 
-  /** The result of a push. */
+  /** Counts the outcomes of the records that a peer has pushed during sync. */
   record Push(int stored, int known, int refused) implements SyncResponse {}
 
   /** The request was not understood or cannot be answered now. The stream stays usable. */

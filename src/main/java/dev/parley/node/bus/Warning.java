@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 public record Warning(Code code, String detail) {
 
-  /** The problems of what runs in this process alone: its extensions and its certificate. */
+  /** The warnings local to this process: those of its extensions and its TLS certificate. */
   public record OfProcess(List<Warning> warnings) {}
 
   /** The codes; in health, metrics and {@code GET /node} they are written in lower case. */
@@ -32,11 +32,11 @@ public record Warning(Code code, String detail) {
     NO_CERTIFICATE,
     /** The certificate for HTTPS expires soon. */
     CERTIFICATE_EXPIRING,
-    /** The authority issues no certificate because of what DNS has for the domain. */
+    /** Certificate issuance fails because of the domain's DNS records. */
     CERTIFICATE_DNS,
-    /** The authority issues no certificate because it does not reach this node. */
+    /** Certificate issuance fails because the certificate authority cannot reach this node. */
     CERTIFICATE_PORT,
-    /** The authority cannot be reached, or rejects for a reason of its own. */
+    /** The certificate authority is unreachable, or rejects the order for another reason. */
     CERTIFICATE_AUTHORITY,
     /** A file with a certificate or a key cannot be used, read or written. */
     CERTIFICATE_FILES,

@@ -1,8 +1,5 @@
 package dev.parley.node.certificates;
 
-import static dev.parley.client.Procedures.await;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.certificates.Challenges.Way;
@@ -43,6 +40,8 @@ import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JSON;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
 
 /** A blocking ACME client, which obtains certificates from a certificate authority. */
 final class AcmeClient {
@@ -55,7 +54,7 @@ final class AcmeClient {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Backoff POLLS = new Backoff(250, 4_000);
 
-  /** Runs before each order, and may prevent it. */
+  /** A hook that runs before each ACME order, and may veto it. */
   interface BeforeOrder {
     void run() throws CertificateFailure;
   }
@@ -77,7 +76,7 @@ final class AcmeClient {
         options.isIpAddress() ? Identifier.ip(options.domain()) : Identifier.dns(options.domain());
   }
 
-  /** The wait that the authority's last response asked for; zero if it asked for none. */
+  /** Returns the Retry-After of the last ACME response, or zero. */
   Duration retryAfter() {
     return http.retryAfter();
   }
@@ -199,7 +198,7 @@ final class AcmeClient {
     }
   }
 
-  /** Performs one ACME challenge, and returns the rejection if the challenge fails. */
+  /** Completes an ACME challenge; returns null on success. */
   private @Nullable Rejection prove(Authorization authorization, Way way)
       throws AcmeException, CertificateFailure, InterruptedException {
     if (authorization.getStatus() == Status.VALID) {
@@ -248,7 +247,7 @@ final class AcmeClient {
         requireNonNull(options.domain()));
   }
 
-  /** Polls until the status is none of these, and returns it. */
+  /** Polls an ACME resource until it leaves the given states, and returns its status. */
   private Status await(PollableResource resource, Status... unfinished)
       throws AcmeException, CertificateFailure, InterruptedException {
     int polls = 0;
@@ -266,7 +265,7 @@ final class AcmeClient {
     return resource.getStatus();
   }
 
-  /** When the authority wants a certificate renewed. Needs no account. */
+  /** Fetches the renewal window that the certificate authority suggests (ARI). Needs no account. */
   Renewal.@Nullable Window renewalWindow(X509Certificate certificate) {
     Session session = new Session(options.acmeUrl(), http);
     try (Connection connection = session.connect()) {

@@ -106,7 +106,7 @@ final class AcmeFiles {
     }
   }
 
-  /** The key of the account at the authority; made and saved if there is none. */
+  /** Loads the ACME account key, or generates and saves one. */
   KeyPair accountKey() throws CertificateFailure {
     try {
       String text = Pem.read(accountFile);
@@ -174,7 +174,9 @@ final class AcmeFiles {
     return "Issued by " + options.acmeUrl().toASCIIString() + "\n";
   }
 
-  /** The attempts so far. Those for another domain or authority don't count. */
+  /**
+   * Loads the saved retry schedule of ACME orders, unless it is for another domain or authority.
+   */
   OrderSchedule schedule() {
     try {
       JsonObject json = new JsonObject(Files.readString(attemptsFile));

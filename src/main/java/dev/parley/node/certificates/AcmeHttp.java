@@ -39,8 +39,8 @@ import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /**
- * How acme4j talks to the authority. By itself, it reads a response of any size for any time,
- * ignores the Retry-After of a 503, and trusts only the roots of the whole process.
+ * The HTTP transport for acme4j. The default one has no limit on a response's size or duration,
+ * ignores the Retry-After of a 503, and uses only the process-wide trust store.
  */
 final class AcmeHttp extends GenericAcmeProvider {
 
@@ -53,15 +53,13 @@ final class AcmeHttp extends GenericAcmeProvider {
   private @Nullable HttpClient client;
   private Duration retryAfter = Duration.ZERO;
 
-  /**
-   * @param roots whom to trust; if empty, Java's trust store decides
-   */
+  /** @param roots the trusted root certificates; empty for Java's trust store */
   AcmeHttp(List<X509Certificate> roots, InstantSource clock) {
     this.roots = roots;
     this.clock = clock;
   }
 
-  /** The wait that the last response asked for; zero if it asked for none. */
+  /** Returns the Retry-After of the last ACME response, or zero. */
   Duration retryAfter() {
     return retryAfter;
   }

@@ -112,7 +112,7 @@ final class AcmeNames implements CertificateSource {
         || formers.stream().anyMatch(former -> former.source().isDue() || hasEnded(former));
   }
 
-  /** Works for one name at a time, since the listener answers one challenge at a time. */
+  /** Renews one domain at a time, since the listener serves only one ACME challenge at a time. */
   @Override
   public void update() throws InterruptedException {
     if (primary.isDue()) {

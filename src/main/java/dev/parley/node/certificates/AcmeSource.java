@@ -105,7 +105,8 @@ final class AcmeSource implements CertificateSource {
     if (renewal == null || unsaved != null) {
       return allowed;
     }
-    // With a wrong clock, or wrong advice from the authority, each new certificate is due at once.
+    // Limit the renewal rate: with a wrong clock or renewal window, each new certificate would be
+    // due immediately.
     Duration third = CertificateChecks.lifetime(servedCertificate()).dividedBy(3);
     Duration pause = Collections.min(List.of(third, BETWEEN_CERTIFICATES));
     return Collections.max(List.of(allowed, renewal.renewAt(), schedule.lastSuccess().plus(pause)));
@@ -172,7 +173,7 @@ final class AcmeSource implements CertificateSource {
     try {
       files.save(schedule);
     } catch (CertificateFailure e) {
-      // The next attempt begins with the same write, and reports it.
+      // The next attempt repeats this write, and reports the failure.
       LOG.debug("{}", e.getMessage());
     }
   }

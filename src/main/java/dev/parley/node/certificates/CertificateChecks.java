@@ -46,7 +46,8 @@ final class CertificateChecks {
       Signature signature = Signature.getInstance(isEc ? "SHA256withECDSA" : "SHA256withRSA");
       signature.initSign(certified.key());
       byte[] signed = signature.sign();
-      // A new instance, since the first is bound to the provider of the private key.
+      // Verify with a new Signature instance, since the first is bound to the private key's
+      // provider.
       Signature check = Signature.getInstance(signature.getAlgorithm());
       check.initVerify(certified.certificate().getPublicKey());
       return check.verify(signed);
@@ -93,7 +94,6 @@ final class CertificateChecks {
     return !now.isBefore(start(certified)) && now.isBefore(end(certified));
   }
 
-  /** A time for an operator to read. */
   static String text(Instant time) {
     return TIME.format(time);
   }

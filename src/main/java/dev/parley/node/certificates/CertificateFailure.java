@@ -5,7 +5,8 @@ import dev.parley.node.config.FailureText;
 import java.nio.file.Path;
 
 /**
- * Why there is no new certificate. The code says what is at fault; the message is for operators.
+ * A failure to obtain a TLS certificate. The code classifies the cause; the message is for
+ * operators.
  */
 final class CertificateFailure extends Exception {
 

@@ -3,10 +3,15 @@ package dev.parley.node.certificates;
 import dev.parley.node.bus.Warning;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the HTTPS listener with certificates. One thread at a time calls what blocks. */
+/**
+ * Supplies the HTTPS listener with certificates. Blocking methods are never called concurrently.
+ */
 interface CertificateSource {
 
-  /** Serves what is on the disk. Blocks, but uses no network. A failure stops the node's start. */
+  /**
+   * Loads and serves the stored certificate. Blocks, but uses no network. A failure aborts the
+   * node's startup.
+   */
   void load() throws CertificateFailure;
 
   /** Whether {@link #update} has something to do. Not called while that runs. */
@@ -15,6 +20,6 @@ interface CertificateSource {
   /** Looks for a newer certificate, and serves it. Blocks. */
   void update() throws InterruptedException;
 
-  /** Why the last update failed; null if it did not. Thread-safe. */
+  /** Returns why the last certificate update failed. Thread-safe. */
   @Nullable Warning failure();
 }

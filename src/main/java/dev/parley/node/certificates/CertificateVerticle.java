@@ -1,7 +1,5 @@
 package dev.parley.node.certificates;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.FailureText;
@@ -22,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Keeps the HTTPS listener supplied with a certificate, and runs the redirect on port 80. The start
@@ -69,7 +68,7 @@ public final class CertificateVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    // A thread of its own: a slow authority must not delay other work.
+    // Use a dedicated thread, so that a slow certificate authority delays no other work.
     worker =
         vertx.createSharedWorkerExecutor(
             "parley-certificates-" + UUID.randomUUID(), 1, 30, TimeUnit.MINUTES);
@@ -85,7 +84,7 @@ public final class CertificateVerticle extends VerticleBase {
             });
   }
 
-  /** Starts the redirect server and returns its port, or 0 if the node runs without that server. */
+  /** Starts the HTTP redirect server, and returns its port; 0 if the node runs without it. */
   private Future<Integer> listen(RedirectServer redirect) {
     if (options.redirectPort() == 0) {
       return Future.succeededFuture(0);

@@ -16,10 +16,9 @@ import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 final class Challenges {
 
   /**
-   * A challenge type with its ports.
-   * @param type the name in ACME
-   * @param port where authorities connect
-   * @param ownPort where the node listens
+   * An ACME challenge type.
+   * @param port the port to which the certificate authority connects
+   * @param ownPort the port on which the node listens
    */
   record Way(String type, int port, int ownPort) {}
 

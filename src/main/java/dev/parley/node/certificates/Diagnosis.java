@@ -15,22 +15,24 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether DNS, a port or the authority is at fault, and says so for an operator. */
+/**
+ * Attributes an ACME failure to DNS, a port or the certificate authority, in a message for the
+ * operator.
+ */
 final class Diagnosis {
 
   private static final int QUOTED_CHARACTERS = 400;
 
   /**
-   * What the authority says about a challenge that failed.
-   *
+   * The certificate authority's error for a failed challenge.
    * @param type the last part of the ACME error's name, such as {@code connection}
-   * @param address the IP address that it connected to; empty if it does not say
+   * @param address the IP address that the authority connected to; empty if unknown
    */
   record Rejection(String type, String detail, String address) {
 
     /**
-     * Whether the DNS lookup failed. Also checks the detail text, since Pebble uses other error
-     * types.
+     * Whether the DNS lookup failed. The detail is matched too, since the Pebble ACME server uses
+     * other error types for this.
      */
     boolean isFailedLookup() {
       return type.equals("dns") || detail.matches("(?is).*resolv(e|ing) URL.*");

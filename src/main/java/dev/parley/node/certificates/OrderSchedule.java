@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the node may ask the authority for a certificate. It is saved before each order, so that it
- * also holds for a node that crashes and restarts in a loop.
+ * The retry schedule and rate limits of ACME orders. It is persisted before each order, so that it
+ * also holds in a crash loop.
  *
- * <p>The wait doubles with each failure. A restart skips that wait, since the operator may have
- * fixed the cause. It skips neither the authority's Retry-After nor the budgets for orders.
+ * <p>Failures back off exponentially. A restart skips the backoff, since the operator may have
+ * fixed the cause, but neither the authority's Retry-After nor the rate limits.
  */
 final class OrderSchedule {
 

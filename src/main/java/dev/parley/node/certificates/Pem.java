@@ -1,7 +1,5 @@
 package dev.parley.node.certificates;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.parley.base.Malformed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,6 +25,7 @@ import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Reads and writes keys and certificates as PEM. Bad content throws {@link Malformed}. */
 final class Pem {
@@ -35,7 +34,7 @@ final class Pem {
 
   private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
 
-  /** One section of a file. */
+  /** One PEM block. */
   record Block(String label, String body) {
 
     byte[] bytes() {
@@ -65,7 +64,8 @@ final class Pem {
   }
 
   /**
-   * Splits PEM text into blocks. Rejects an unterminated block, since the file may be half written.
+   * Splits PEM text into blocks. An unterminated block is an error, since the file may be partly
+   * written.
    */
   static List<Block> blocks(String text) {
     List<Block> blocks = new ArrayList<>();

@@ -64,9 +64,7 @@ final class RedirectServer {
     answers = byToken;
   }
 
-  /**
-   * Closes the oldest connection for a new one, so that idle ones cannot keep the authority out.
-   */
+  /** Evicts the oldest connection at the limit, so that idle ones cannot block ACME validation. */
   private void admit(HttpConnection connection) {
     ConnectionSettings.accepted(Channels.of(connection));
     RequestDecoder.install(connection, new Http1ServerConfig());

@@ -29,7 +29,7 @@ final class Renewal {
     Instant end = CertificateChecks.end(certified);
     Duration lifetime = CertificateChecks.lifetime(certified);
     renewAt = end.minus(lifetime.dividedBy(3));
-    // Whatever the authority suggests, time must remain to fix a failure.
+    // Cap the renewal time, so that time remains to fix a failure before the certificate expires.
     latest = end.minus(lifetime.dividedBy(5));
     askAt = now.plus(MIN_BACKOFF);
   }
@@ -38,7 +38,7 @@ final class Renewal {
     return renewAt;
   }
 
-  /** Whether it is time to ask the authority for its window. */
+  /** Whether the suggested renewal window (ARI) is due to be fetched. */
   boolean shouldAsk(Instant now) {
     return !now.isBefore(askAt);
   }

@@ -99,12 +99,12 @@ public final class Cluster {
     GlobalConfigurationBuilder global = holder.getGlobalConfigurationBuilder();
     global.transport().clusterName("parley").transport(new JGroupsTransport(channel));
     global.metrics().gauges(false).histograms(false);
-    // The node leaves the cluster itself, when it has stopped.
+    // Disable Infinispan's shutdown hook: the node leaves the cluster after it has stopped.
     global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
     for (String cache : RejoiningClusterManager.CACHES) {
       holder.newConfigurationBuilder(cache).clustering().cacheMode(CacheMode.REPL_SYNC);
     }
-    // For the shared maps of a program that embeds a node.
+    // Configure the cache behind Vert.x shared maps, which an embedding application may use.
     holder
         .newConfigurationBuilder("__vertx.distributed.cache.configuration")
         .template(true)

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  */
 public final class ClusterSecret {
 
-  /** The minimum length of the secret, to resist brute force. */
+  /** The minimum length of the cluster secret, to resist brute force. */
   public static final int MIN_BYTES = 16;
 
   private final byte[] secret;

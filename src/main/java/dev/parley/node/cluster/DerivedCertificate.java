@@ -89,7 +89,7 @@ record DerivedCertificate(byte[] certificate, byte[] key) {
     return new PemTrustOptions().addCertValue(pem("CERTIFICATE", certificate));
   }
 
-  /** Shows this certificate, and trusts no other. */
+  /** Returns a TLS context that presents this certificate, and trusts no other. */
   SSLContext context() {
     try {
       Certificate own =

@@ -40,7 +40,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
   private long timer = -1;
   private List<String> knownMembers = List.of();
 
-  /** The topology in which the rows were last written. */
+  /** The Infinispan topology in which this member last registered its subscriptions. */
   private volatile int writtenIn = -1;
 
   RejoiningClusterManager(DefaultCacheManager caches) {
@@ -65,7 +65,10 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
         });
   }
 
-  /** Infinispan numbers its topologies: each step of a join, a leave or a merge is a new one. */
+  /**
+   * Registers the subscriptions again if the topology id has changed, as it does in each step of a
+   * join, leave or merge.
+   */
   private void check() {
     if (!isActive() || getNodeInfo() == null) {
       return;
@@ -87,7 +90,7 @@ final class RejoiningClusterManager extends InfinispanClusterManager {
       writtenIn = topology;
       setNodeInfo(getNodeInfo(), this::retryIfFailed);
       own.forEach(this::writeAgain);
-      // Rows that came with the table of another member caused no event.
+      // Invalidate the routing cache: subscriptions merged from another member fire no event.
       router.registrationsLost();
     }
   }

@@ -47,7 +47,7 @@ final class TlsServer extends TcpServer {
 
   static final String PROTOCOL = "TLSv1.3";
 
-  /** Messages that wait for one connection. JGroups sends again what is dropped. */
+  /** The send queue's capacity per connection. JGroups retransmits dropped messages. */
   private static final int MAX_WAITING_MESSAGES = 64;
 
   private static final long HANDSHAKE_SECONDS = 10;
@@ -153,8 +153,8 @@ final class TlsServer extends TcpServer {
   }
 
   /**
-   * The server name (SNI) of a member. The dialler says whom it wants, and every other member
-   * rejects. So somebody who listens at a dead member's address cannot relay to a living one.
+   * Returns a member's TLS server name (SNI). Every other member rejects that name, so an attacker
+   * at a dead member's address cannot relay connections to a live one.
    */
   static String name(Address member) {
     IpAddress address = (IpAddress) member;
@@ -207,7 +207,9 @@ final class TlsServer extends TcpServer {
     return timer.schedule(() -> Util.close(socket), HANDSHAKE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Warns at most once a minute, because a stranger can cause this at will. */
+  /**
+   * Closes a rejected connection. The warning is limited to one a minute, to prevent log flooding.
+   */
   private void refuse(Socket socket, Exception failure) {
     Util.close(socket);
     boolean isBroken = failure.getCause() instanceof IOException;
@@ -224,7 +226,10 @@ final class TlsServer extends TcpServer {
     return warnings.tryTake(slowTime());
   }
 
-  /** Milliseconds of a clock on which a minute is a second. */
+  /**
+   * Returns monotonic milliseconds slowed by a factor of 60, which turns a per-second limit into a
+   * per-minute one.
+   */
   private static long slowTime() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) / 60;
   }

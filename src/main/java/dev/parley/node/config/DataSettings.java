@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node that commands need to work on its data. They have the same sources as
- * {@link NodeConfig}. But a mistake is only noted, and the valid settings still count: an operator
- * needs the commands most when the node does not start.
+ * The node settings that CLI commands need to work on its data, from the same sources as {@link
+ * NodeConfig}. Parsing is lenient: errors are recorded and valid settings still apply, since an
+ * operator needs the commands most when the node does not start.
  */
 public final class DataSettings {
 
@@ -98,7 +98,7 @@ public final class DataSettings {
     }
   }
 
-  /** The mistake that would stop a node with these settings. */
+  /** Returns the first invalid setting, which would abort a node's startup. */
   public @Nullable InvalidSetting mistake() {
     return mistakes.isEmpty() ? null : mistakes.get(0);
   }
@@ -116,7 +116,10 @@ public final class DataSettings {
     return backup.directory();
   }
 
-  /** How many backups to keep in a directory. The setting counts only for {@link #backups}. */
+  /**
+   * Returns how many backups to keep in a directory. {@code backup.keep} applies only to {@link
+   * #backups}.
+   */
   public int keepIn(Path directory) {
     boolean isSet = settings.has("backup.keep") && backups() != null;
     return isSet && isSame(directory, requireNonNull(backups()))

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether and where other machines can reach a process. */
 public final class Exposure {
 
-  /** An address reserved for documentation, used only to look up the default route. */
+  /** A reserved documentation address (RFC 5737), used only to look up the default route. */
   private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.1", 9);
 
   private Exposure() {}
@@ -49,8 +49,8 @@ public final class Exposure {
   }
 
   /**
-   * Returns why other machines can reach the HTTP API. An embedded router is assumed reachable,
-   * unless the application asks for a local node, whose router rejects other machines.
+   * Returns why other machines can reach the HTTP API. A router mounted by an application is
+   * assumed to be reachable, unless the node is local and so rejects other machines.
    */
   private static @Nullable String byHttp(NodeOptions options) {
     HttpOptions http = options.http();
@@ -76,10 +76,9 @@ public final class Exposure {
   }
 
   /**
-   * Where people reach the node: the setting, or else the listener. Blocks.
-   *
-   * @param port of the listener; not above 0 if it is not known
-   * @param httpsPort the same for the HTTPS listener
+   * Returns the node's public URL: the configured one, or else the listener's. Blocks.
+   * @param port the HTTP port; not positive if unknown
+   * @param httpsPort the HTTPS port; not positive if unknown
    */
   public static URI url(NodeOptions options, int port, int httpsPort) {
     if (options.membership().url() != null) {

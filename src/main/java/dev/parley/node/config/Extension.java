@@ -39,16 +39,16 @@ public interface Extension {
   /** The servers of an extension in one node. */
   interface Servers {
 
-    /** Starts the servers, after the store and before the HTTP server. */
+    /** Starts the extension's servers, after the store and before the HTTP server. */
     Future<Void> open();
 
-    /** Returns each server's listen address by role name. */
+    /** Returns each server's listen address, by role name. */
     Map<String, Listener> listeners();
 
-    /** Problems that the node reports with its own. Does not block. */
+    /** Returns the extension's health warnings. Does not block. */
     List<Warning> warnings();
 
-    /** Stops the servers. Also called if {@link #open} has failed. */
+    /** Stops the extension's servers. Also called if {@link #open} has failed. */
     Future<Void> close();
   }
 

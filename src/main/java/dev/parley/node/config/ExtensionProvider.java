@@ -22,8 +22,8 @@ public interface ExtensionProvider {
   List<String> roles();
 
   /**
-   * Reads all settings of the extension, even if it has no role, since unread settings are rejected
-   * as unknown.
+   * Reads all of the extension's settings, even if it has no role, since unread settings are
+   * rejected as unknown.
    * @param roles the roles of the process
    * @return empty if none of the roles belongs to the extension
    * @throws InvalidSetting for the first invalid setting
@@ -31,12 +31,12 @@ public interface ExtensionProvider {
   Optional<Extension> read(Settings settings, List<String> roles);
 
   /**
-   * Repairs the extension's database, if any, in the data directory of a stopped node.
-   * @param always repair even without damage
+   * Repairs the extension's database in the data directory of a stopped node.
+   * @param always whether to repair even an intact database
    * @param out receives a report
    */
   void repair(Path data, boolean always, Consumer<String> out);
 
-  /** Clears the warning that data is missing from the extension's database. */
+  /** Clears the data-loss warning of the extension's database. */
   void acceptLoss(Path data);
 }

@@ -72,7 +72,7 @@ public final class HttpsSettings {
         email);
   }
 
-  /** A name or an IP address as browsers write it; null if the text is neither. */
+  /** Normalizes a host name or an IP address as browsers do; returns null if it is invalid. */
   static @Nullable String domain(String text) {
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
     if (address != null) {
@@ -86,7 +86,7 @@ public final class HttpsSettings {
     }
   }
 
-  /** The options with the URL and the contact for push services, unless they are set. */
+  /** Derives defaults for the public URL and the Web Push contact from the domain. */
   public static NodeOptions followDomain(NodeOptions options) {
     HttpsOptions https = options.http().https();
     if (!https.isOn()) {

@@ -17,12 +17,11 @@ import java.util.Set;
  */
 public record IgnoredSettings(List<String> names, Set<Access> at, String advice) {
 
-  /** The line for the log. */
   String text() {
     return "this node ignores " + String.join(", ", names) + ": " + advice;
   }
 
-  /** Marks all that the node itself ignores. Extensions mark their own. */
+  /** Marks the settings that have no effect with these options. Extensions mark their own. */
   static void mark(Settings settings, NodeOptions options, boolean inCluster) {
     byAccess(settings);
     byHttp(settings, options.http());

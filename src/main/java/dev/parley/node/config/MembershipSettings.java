@@ -39,7 +39,7 @@ final class MembershipSettings {
         visible(settings, "first_group", defaults.firstGroup(), NETWORK_NAME_BYTES));
   }
 
-  /** Parses the join link. Errors do not quote the value, since a link is a secret. */
+  /** Parses the join link. The error omits the value, since the link is a secret. */
   private static @Nullable JoinLink join(String text) {
     try {
       return text.isEmpty() ? null : JoinLink.parse(text);

@@ -57,7 +57,7 @@ public record NetworkOptions(
     OFF
   }
 
-  /** The highest configurable bandwidth limit: 1 GiB per second. */
+  /** The highest configurable bandwidth limit: 1 GiB/s, effectively unlimited. */
   static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
 
   public static final int MAX_ADDRESSES = 64;

@@ -1,15 +1,13 @@
 package dev.parley.node.config;
 
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
-import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpOptions.OperationsListener;
+import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
@@ -41,6 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,
@@ -348,7 +347,7 @@ public record NodeConfig(
         pool(settings));
   }
 
-  /** Reads the pool options. Errors do not quote the secret. */
+  /** Reads the pool settings. Errors omit the secret's value. */
   private static PoolOptions pool(Settings settings) {
     int drain = settings.integer("http.drain_seconds", 0, 0, 300);
     String secret = settings.text("http.pool_secret", "").strip();
@@ -396,7 +395,7 @@ public record NodeConfig(
   }
 
   /**
-   * Derives the event stream limits, leaving a quarter of an IP address's connections for requests.
+   * Limits the event streams per IP address, reserving a quarter of its connections for requests.
    */
   private static EventStreamLimits streams(HttpLimits limits, EventStreamLimits defaults) {
     int connections = limits.connectionsPerIp();

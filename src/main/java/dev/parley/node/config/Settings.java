@@ -43,7 +43,7 @@ public final class Settings {
 
   private final List<IgnoredSettings> ignored = new ArrayList<>();
 
-  /** The names that earlier versions had. */
+  /** The names of settings that only earlier versions had. */
   private final Set<String> removed = new TreeSet<>();
 
   /** Environment variables of other software, by the name of the setting that they set. */
@@ -276,12 +276,12 @@ public final class Settings {
         : Optional.of(new IgnoredSettings(found, Set.of(Access.values()), advice));
   }
 
-  /** The names that were read so far. */
+  /** Returns the names of the settings read so far. */
   Set<String> known() {
     return Set.copyOf(known);
   }
 
-  /** Whether some of the names that were read so far are in this table. */
+  /** Whether a name is the TOML table of some known setting. */
   boolean isTable(String name) {
     return known.stream().anyMatch(other -> other.startsWith(name + "."));
   }

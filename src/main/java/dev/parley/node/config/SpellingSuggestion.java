@@ -11,7 +11,9 @@ final class SpellingSuggestion {
 
   private SpellingSuggestion() {}
 
-  /** The same name in another table, or else a name with a typo. */
+  /**
+   * Suggests a setting with the same name in another table, or else one with a similar spelling.
+   */
   static Optional<String> of(String name, Set<String> names) {
     return names.stream()
         .filter(candidate -> last(candidate).equals(last(name)))

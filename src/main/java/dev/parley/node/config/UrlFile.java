@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in the data directory that tells commands where the node answers since its last start.
- * Methods block on disk I/O.
+ * The file in the data directory from which CLI commands learn the node's URL. Methods block on
+ * disk I/O.
  */
 public final class UrlFile {
 

@@ -58,7 +58,7 @@ public final class ExportReader {
     return network;
   }
 
-  /** After the last line: why the file is not as it was written. */
+  /** Returns why the export is truncated or corrupt. Valid after the last line was read. */
   @Nullable String defect() {
     return defect;
   }

@@ -4,7 +4,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import dev.parley.protocol.records.SignedRecord;
 import java.util.function.Consumer;
 
-/** Writes an export that has no end: lines with records, and between them lines with cursors. */
+/** Writes a continuous change feed: record lines, interleaved with checkpoint cursors. */
 public final class FeedWriter {
 
   private final Consumer<byte[]> lines;

@@ -4,15 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an import has done with the lines of a file.
- *
+ * The result of importing an export file.
  * @param stored records that were new
- * @param known records that the node had, or of which it has a newer version
- * @param expired messages and files that are older than the node keeps them
+ * @param known records that were already stored or superseded
+ * @param expired messages and files older than the retention
  * @param purged records that a purge of the network covers
- * @param refused lines that are no valid record
- * @param refusals the first of these
- * @param defect why the file is not as it was written
+ * @param refused lines that are not valid records
+ * @param refusals the first of those lines
+ * @param defect why the file is truncated or corrupt
  */
 public record ImportSummary(
     long stored,

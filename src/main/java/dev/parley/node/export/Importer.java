@@ -1,7 +1,5 @@
 package dev.parley.node.export;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.export.ExportReader.Line;
@@ -19,11 +17,12 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {
 
-  /** How many rejected lines are reported individually; further ones are only counted. */
+  /** The maximum number of rejected lines that are reported individually. */
   static final int MAX_NAMED = 100;
 
   private static final int BATCH_LINES = 1_024;
@@ -58,7 +57,7 @@ public final class Importer {
   public ImportSummary run(ExportReader file, LongConsumer progress) throws IOException {
     boolean inRoster = true;
     for (Line line = file.next(); line != null; line = file.next()) {
-      // The roster decides what is purged or expired, and takes effect when its batch is written.
+      // Flush the roster's ops first, since they decide which later records are purged or expired.
       if (inRoster && line.record() != null && !isOfRoster(line.record())) {
         inRoster = false;
         flush();
@@ -100,7 +99,9 @@ public final class Importer {
     return problem == null ? line : new Line(line.number(), null, problem);
   }
 
-  /** Returns why a record is invalid. Expiry and future-dated ops are left to the store. */
+  /**
+   * Returns why an imported record is invalid. Expiry and future-dated ops are left to the store.
+   */
   private @Nullable String problemOf(SignedRecord record) {
     if (!signatures.test(record)) {
       return "invalid signature";

@@ -25,7 +25,7 @@ final class LineFields {
 
   private static final JsonFactory JSON =
       JsonFactory.builder()
-          // Names from a hostile file would fill the parser's tables.
+          // Do not intern field names: a malicious file could fill the parser's symbol table.
           .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder().maxNumberLength(20).maxNameLength(64).build())
@@ -129,7 +129,7 @@ final class LineFields {
     return (int) value;
   }
 
-  /** Throws if a field was not taken: no signature covers it. */
+  /** Rejects unread fields, since no signature covers them. */
   void end() {
     if (!values.isEmpty()) {
       throw new Malformed(values.keySet().iterator().next(), "is an unknown field");

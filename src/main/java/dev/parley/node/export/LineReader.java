@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class LineReader {
 
   /**
-   * The maximum line length. The largest record takes 470 KiB if each text byte needs a six-byte
+   * The maximum line length. The largest record needs 470 KiB if each text byte has a six-byte JSON
    * escape.
    */
   static final int MAX_LINE_BYTES = 512 * 1024;

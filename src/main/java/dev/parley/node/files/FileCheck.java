@@ -43,7 +43,8 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
       byte[] list = from.list(ref.id());
       StoredFile copy = to == null ? null : StoredFile.create(to, from.size(), list);
       for (int index : from.marked().stream().toArray()) {
-        // A piece that a power failure has cut off was never claimed, so it is only missing.
+        // A piece torn by a power failure was never marked durable, so it is missing rather than
+        // corrupt.
         boolean isSynced = from.mark(index) == StoredFile.SYNCED;
         byte[] piece = from.verifiedPiece(index);
         sound.set(index, piece != null);
@@ -59,7 +60,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     }
   }
 
-  /** What a file claims to have, without reading its pieces. */
+  /** Returns the pieces that a file's header marks as stored, without verifying them. */
   public static FileCheck claimed(Path path) throws IOException {
     try (StoredFile file = open(path)) {
       return file == null
@@ -71,7 +72,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
   }
 
   private static @Nullable StoredFile open(Path path) throws IOException {
-    // Opening a named pipe would wait forever.
+    // Open only regular files: opening a named pipe would block forever.
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
         ? StoredFile.open(path, false)
         : null;
@@ -86,7 +87,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
     return sound.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }
 
-  /** What is damaged. */
+  /** Describes the file's corruption. */
   public @Nullable String problem() {
     if (defect != null || damaged.isEmpty()) {
       return defect;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FileDirectory(Path path) {
 
-  /** The directory's name within a data directory. */
+  /** The name of the attachments folder in a data directory. */
   public static final String NAME = "files";
 
   public static final int SHARDS = 256;
@@ -46,12 +46,12 @@ public record FileDirectory(Path path) {
     return folder(shardOf(ref)).resolve(name(ref));
   }
 
-  /** Where a file is until its list is written. */
+  /** Returns a file's temporary path, used until its piece list is written. */
   Path unfinished(FileRef ref) {
     return folder(shardOf(ref)).resolve(name(ref) + ".new");
   }
 
-  /** Where a purged file is while the purge can be undone. */
+  /** Returns the quarantine path of a purged file, used while the purge can be undone. */
   Path held(FileRef ref) {
     return folder(shardOf(ref)).resolve(name(ref) + ".held");
   }
@@ -65,7 +65,7 @@ public record FileDirectory(Path path) {
     return ref.id().toHex() + "-0x" + ref.author().toHex();
   }
 
-  /** The file that has this name, null for another kind of name. */
+  /** Parses a file name; returns null if it is not that of an attachment. */
   public static @Nullable FileRef parse(String name) {
     Matcher parts = FILE.matcher(name);
     return parts.matches()

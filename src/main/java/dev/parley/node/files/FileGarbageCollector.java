@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the bytes of files that are not live. A purged file is only held aside while its record
- * is kept for an undo: all nodes obey a purge, so no peer could give the bytes back.
+ * Deletes files that no live record references. A purged file is quarantined ("held") while the
+ * purge can be undone, since all nodes apply a purge and no peer could restore the bytes.
  */
 public final class FileGarbageCollector {
 
@@ -46,7 +46,10 @@ public final class FileGarbageCollector {
     return freed.sum();
   }
 
-  /** Whether a file was kept because the records were unreliable, and they no longer are. */
+  /**
+   * Whether postponed deletions can now run, because the records are reliable again. Clears the
+   * flag.
+   */
   boolean takePostponed() {
     return liveness.isReliable() && hasPostponed.getAndSet(false);
   }
@@ -164,7 +167,7 @@ public final class FileGarbageCollector {
     return true;
   }
 
-  /** Deletes a file. The caller must hold the file's lock. */
+  /** Deletes a file. The caller must hold its lock. */
   void delete(FileRef ref) throws IOException {
     syncer.forget(ref);
     change(

@@ -1,7 +1,5 @@
 package dev.parley.node.files;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.records.FileRef;
@@ -14,16 +12,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** Counts, verifies and repairs the files of a data directory, for commands. */
 public final class FileInspection {
 
   /**
-   * What a verification has found.
-   *
-   * @param files how many files it has read
+   * The result of verifying all files.
+   * @param files how many files were read
    * @param bytes the size of their intact pieces
-   * @param damaged how many of the files are damaged
+   * @param damaged how many files are corrupt
    */
   public record Summary(long files, long bytes, long damaged) {}
 
@@ -33,7 +31,7 @@ public final class FileInspection {
     this.directory = directory;
   }
 
-  /** Returns the disk usage of the files. The node may be running. */
+  /** Measures the disk usage of all files. The node may be running. */
   public Usage usage() throws IOException {
     Shards shards = new Shards(directory);
     Usage usage = Usage.NONE;
@@ -93,10 +91,9 @@ public final class FileInspection {
   }
 
   /**
-   * Drops what is damaged, so that the node fetches it again. The node must be stopped. A file that
-   * cannot be read is only reported, since the cause may be a permission.
-   *
-   * @param out receives a line for each damaged file
+   * Drops corrupt pieces, so that the node downloads them again. The node must be stopped. An
+   * unreadable file is only reported, since the cause may be a permission.
+   * @param out receives a line for each corrupt file
    */
   public void repair(Consumer<String> out) throws IOException {
     for (int shard = 0; shard < FileDirectory.SHARDS; shard++) {

@@ -95,7 +95,7 @@ public final class FileStore {
             }));
   }
 
-  /** A piece or the list; null if the node is missing it. */
+  /** Reads a piece or the piece list of a file. */
   public @Nullable Bytes read(LiveFile file, int index) throws IOException {
     if (index == LIST) {
       return with(file, null, stored -> Bytes.of(stored.list(file.ref().id())));
@@ -231,7 +231,9 @@ public final class FileStore {
     writtenBytes.add(piece.length());
   }
 
-  /** Checks a piece that an earlier run has written but not synced, before it is claimed. */
+  /**
+   * Whether a piece is stored. One that an earlier run wrote without an fsync is verified first.
+   */
   private boolean has(LiveFile file, StoredFile stored, int index) throws IOException {
     byte mark = stored.mark(index);
     if (mark != StoredFile.WRITTEN || syncer.knows(file.ref(), index)) {

@@ -33,8 +33,7 @@ public final class FilesVerticle extends VerticleBase {
   public static final Duration READER_WAIT = Duration.ofSeconds(3);
 
   /**
-   * The limits on queued requests, by count and by bytes. Above either, requests fail with {@link
-   * Refusal#OVERLOADED}.
+   * The bounds of the request queue, beyond which requests fail with {@link Refusal#OVERLOADED}.
    */
   static final int MAX_QUEUED = 4_096;
 
@@ -76,7 +75,7 @@ public final class FilesVerticle extends VerticleBase {
     this.waitMs = wait.toMillis();
   }
 
-  /** The files of a store. Undeploy the verticle before the store is closed. */
+  /** Creates the file verticle for a store. Undeploy it before the store is closed. */
   public static FilesVerticle of(
       Addresses addresses, FileDirectory directory, Store store, StoreOptions options) {
     Liveness liveness = new StoreLiveness(store);
@@ -90,7 +89,7 @@ public final class FilesVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     workers = vertx.createSharedWorkerExecutor(addresses.files(), THREADS);
-    // One thread syncs, and one collects.
+    // One thread for fsyncs, and one for garbage collection.
     background =
         vertx.createSharedWorkerExecutor(addresses.files() + ".background", 2, 1, TimeUnit.HOURS);
     waiters = new Waiters(vertx, waitMs);

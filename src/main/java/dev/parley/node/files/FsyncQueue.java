@@ -1,7 +1,5 @@
 package dev.parley.node.files;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
@@ -15,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Tracks written pieces, fsyncs them, and then marks them as durable. A file is not locked during
@@ -137,10 +136,7 @@ final class FsyncQueue {
     }
   }
 
-  /**
-   * Fsyncs a file, and discards its pending pieces on failure: they may be lost even if a retry
-   * succeeds.
-   */
+  /** Fsyncs a file. After a failed fsync its pieces may be lost, even if a retry succeeds. */
   private void force(FileRef ref, StoredFile stored, Unsynced unsynced) throws IOException {
     try {
       stored.force();
@@ -169,7 +165,7 @@ final class FsyncQueue {
     }
   }
 
-  /** Fsyncs a new file's folder and the directory above, which may be new too. */
+  /** Fsyncs a new file's parent directories, which may be new too. */
   private void syncNames(FileRef ref) {
     Path folder = requireNonNull(directory.file(ref).toAbsolutePath().getParent());
     for (Path path :

@@ -29,7 +29,7 @@ final class GarbageCollectionSchedule {
   private static final long IDLE_TICK_MS = 5_000;
   private static final long PERIOD_MS = TimeUnit.HOURS.toMillis(6);
 
-  /** If more changed files wait, all files are checked. */
+  /** The maximum number of queued changed files. Beyond it, a full sweep runs instead. */
   private static final int MAX_CHANGED = 4_096;
 
   /** After a sweep, the next one waits this many times its duration. */

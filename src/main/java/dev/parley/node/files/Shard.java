@@ -1,11 +1,10 @@
 package dev.parley.node.files;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.protocol.records.FileRef;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The lock for the files of one folder, and their usage. The files are counted while others change,
@@ -15,7 +14,7 @@ final class Shard {
 
   private volatile Usage usage = Usage.NONE;
 
-  /** The files that the running count has not seen yet; null while none runs. */
+  /** The files that the running usage scan has not visited; null while no scan runs. */
   private @Nullable Set<FileRef> uncounted;
 
   @LateInit private Usage counted;
@@ -31,7 +30,7 @@ final class Shard {
     }
   }
 
-  /** Starts a usage count of these files, and takes ownership of the set. */
+  /** Starts a usage scan of these files, and takes ownership of the set. */
   synchronized void beginCount(Set<FileRef> files) {
     uncounted = files;
     counted = Usage.NONE;

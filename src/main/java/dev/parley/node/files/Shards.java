@@ -31,7 +31,7 @@ final class Shards {
         Math.max(0, sum.files()), Math.max(0, sum.bytes()), Math.max(0, sum.heldBytes()));
   }
 
-  /** Reads from the disk what a file takes. */
+  /** Measures a file's disk usage. */
   Usage measure(FileRef ref) throws IOException {
     long bytes = piecesIn(directory.file(ref));
     long held = Math.max(0, piecesIn(directory.held(ref)));

@@ -30,12 +30,12 @@ final class StoredFile implements AutoCloseable {
   static final byte WRITTEN = 'w';
   static final byte SYNCED = 's';
 
-  /** "PARLEYF1". */
+  /** The magic number: "PARLEYF1" in ASCII. */
   private static final long MAGIC = 0x5041524c45594631L;
 
   private static final int MARKS_AT = 2 * Long.BYTES;
 
-  /** The header of a stored file is corrupt, which makes its pieces unusable. */
+  /** Thrown if a file's header is corrupt, which makes all its pieces unusable. */
   static final class Damaged extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -87,7 +87,7 @@ final class StoredFile implements AutoCloseable {
     return size;
   }
 
-  /** Throws {@link Damaged} unless the list has this hash. */
+  /** Reads the piece list. Throws {@link Damaged} unless it hashes to the file id. */
   byte[] list(Hash fileId) throws IOException {
     byte[] list = read(channel, idAt(0), count * Hash.LENGTH);
     if (!Arrays.equals(Blake3.hash(list), fileId.view())) {
@@ -131,7 +131,7 @@ final class StoredFile implements AutoCloseable {
     return pieces.stream().mapToLong(index -> Pieces.length(size, index)).sum();
   }
 
-  /** A piece, or null if it is damaged. Its CRC costs far less than its hash. */
+  /** Reads a piece; returns null if its CRC fails. The CRC is much cheaper than the hash. */
   byte @Nullable [] piece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     boolean isSound =
@@ -140,7 +140,7 @@ final class StoredFile implements AutoCloseable {
     return isSound ? piece : null;
   }
 
-  /** A piece, or null if it does not match the list. */
+  /** Reads a piece; returns null if its hash does not match the piece list. */
   byte @Nullable [] verifiedPiece(int index) throws IOException {
     byte[] piece = uncheckedPiece(index);
     return names(index, Blake3.hash(piece)) ? piece : null;
@@ -156,7 +156,7 @@ final class StoredFile implements AutoCloseable {
     setMark(index, mark);
   }
 
-  /** Frees what a failed write has left behind the last piece. */
+  /** Truncates the bytes that a failed write has left after the last piece. */
   void trim() throws IOException {
     channel.truncate(pieceAt(marked().length()));
   }
@@ -188,7 +188,7 @@ final class StoredFile implements AutoCloseable {
     return ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
   }
 
-  /** What lies beyond the end of the file is read as zeros, like a hole. */
+  /** Reads a byte range. Bytes beyond the end of the file read as zeros, as in a sparse file. */
   private static byte[] read(FileChannel channel, long position, int length) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(length);
     int read = 0;

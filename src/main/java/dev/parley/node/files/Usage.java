@@ -1,11 +1,10 @@
 package dev.parley.node.files;
 
 /**
- * What some files take on the disk.
- *
- * @param files how many of them are not held
- * @param bytes the size of the pieces of those
- * @param heldBytes the size of the pieces of the held ones
+ * The disk usage of attachments.
+ * @param files the number of files that are not quarantined
+ * @param bytes the size of their pieces
+ * @param heldBytes the size of the pieces quarantined after a purge
  */
 public record Usage(long files, long bytes, long heldBytes) {
 

@@ -27,7 +27,10 @@ final class Waiters {
     this.waitMs = waitMs;
   }
 
-  /** Completes with true when the piece is stored, and with false when the time is over. */
+  /**
+   * Registers a waiter, which completes with true when the piece is stored, and with false on
+   * timeout.
+   */
   Promise<Boolean> add(FileRef ref, int index) {
     Promise<Boolean> arrived = Promise.promise();
     if (count >= MAX_WAITING) {

@@ -17,7 +17,10 @@ final class GossipCounters {
   private final Loop loop;
   private Histogram recent = histogram();
 
-  /** The previous window, so that quantiles do not start from nothing with each window. */
+  /**
+   * The previous window's latency histogram, so that quantiles stay available when a new window
+   * starts.
+   */
   private Histogram previous = histogram();
 
   private long windowStart;

@@ -27,7 +27,7 @@ sealed interface GossipMessage {
     }
   }
 
-  /** The records that a node has of those in a {@link Query}. */
+  /** The response to a {@link Query}: those of the requested records that the node has. */
   record QueryResponse(Bytes id, Domain domain, List<SignedRecord> records)
       implements GossipMessage {
 

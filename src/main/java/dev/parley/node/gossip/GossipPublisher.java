@@ -1,7 +1,5 @@
 package dev.parley.node.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.protocol.records.Domain;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The outbound side of gossip: publishes the records of this node's clients to the GossipSub mesh.
@@ -27,12 +26,15 @@ final class GossipPublisher {
   private static final long BATCH_MILLIS = 5;
 
   /**
-   * The size limit of a batch, below the 64 KiB that many peers accept in an RPC. A larger record
-   * is sent alone.
+   * The target size of a gossip batch, below the 64 KiB RPC limit of many peers. A larger record is
+   * sent alone.
    */
   private static final int BATCH_BYTES = 60_000;
 
-  /** The maximum number of records queued for publishing; further ones reach the peers by sync. */
+  /**
+   * The capacity of the publish queue. Records dropped beyond it reach the peers by anti-entropy
+   * sync.
+   */
   private static final int MAX_WAITING = 20_000;
 
   private final Loop loop;

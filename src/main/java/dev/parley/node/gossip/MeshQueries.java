@@ -1,7 +1,5 @@
 package dev.parley.node.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
@@ -11,9 +9,9 @@ import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.SyncQuery;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
@@ -29,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Queries for single records, for a node that is still catching up. It asks the whole mesh; a node
@@ -38,16 +37,16 @@ final class MeshQueries {
 
   private static final long TIMEOUT_MILLIS = 2_000;
 
-  /** The maximum number of this node's pending queries. */
+  /** The maximum number of this node's own pending queries. */
   private static final int MAX_OWN = 64;
 
-  /** Query ids that are remembered, so that each query is passed on once. */
+  /** The size of the deduplication cache, which ensures that each query is forwarded once. */
   private static final int MAX_SEEN = 4_096;
 
-  /** The maximum number of other nodes' pending queries; further ones are not forwarded. */
+  /** The maximum number of other nodes' pending queries. Further ones are not forwarded. */
   private static final int MAX_OPEN = 64;
 
-  /** Queries accepted from each peer, so that a flood ends at its first hop. */
+  /** The query rate limit per peer, which stops a flood at its first hop. */
   private static final int QUERIES_PER_SECOND = 8;
 
   private static final int MIN_DELAY_MILLIS = 5;
@@ -82,7 +81,7 @@ final class MeshQueries {
     }
   }
 
-  /** A query of this node, with what was stored of the responses. */
+  /** A pending query of this node, with the outcomes of the records received so far. */
   private static final class Own {
     private final Wanted wanted;
     private final Map<Hash, Outcome> outcomes = new LinkedHashMap<>();

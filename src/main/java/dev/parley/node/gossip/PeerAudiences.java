@@ -1,7 +1,5 @@
 package dev.parley.node.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -18,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The audience of each neighbour: the peers to which it sends its own records directly. This node
@@ -27,13 +26,15 @@ final class PeerAudiences {
 
   static final String PROTOCOL = "/p2p-mes/audience/1.0.0";
 
-  /** The maximum number of peers in a response. Further ones get the usual copies. */
+  /**
+   * The maximum number of peers in an audience response. Unlisted peers are forwarded to as usual.
+   */
   static final int MAX_PEERS = 256;
 
-  /** An audience of this age is asked for again, with the neighbour's next record. */
+  /** The age at which a neighbour's cached audience is refreshed, when its next record arrives. */
   static final long REFRESH_MILLIS = 15_000;
 
-  /** An audience of this age is no longer used. */
+  /** The time to live of a neighbour's cached audience. */
   private static final long EXPIRY_MILLIS = 300_000;
 
   /** How long this node caches its own audience response, so that a request flood is cheap. */
@@ -44,6 +45,7 @@ final class PeerAudiences {
 
   private static final Predicate<PeerId> NOBODY = peer -> false;
 
+  /** The cached audience of one neighbour. */
   private static final class Audience {
     private long[] sortedIds = {};
     private long refreshAt = Long.MIN_VALUE;
@@ -102,7 +104,10 @@ final class PeerAudiences {
     return ids;
   }
 
-  /** Lists only peers that take part: others may penalize a mesh peer that forwards too little. */
+  /**
+   * Encodes this node's audience. It lists only peers that support the audience protocol, since
+   * others may penalize a mesh peer that forwards too little.
+   */
   private Buffer answer() {
     if (now() >= answerExpiresAt) {
       answerExpiresAt = now() + ANSWER_MILLIS;

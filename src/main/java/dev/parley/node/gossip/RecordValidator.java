@@ -1,16 +1,14 @@
 package dev.parley.node.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
 import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.Future;
 import java.util.Arrays;
@@ -19,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The GossipSub validator for records: decides whether an inbound message is forwarded to the mesh,
@@ -72,7 +71,7 @@ final class RecordValidator {
     counters.received++;
     return verifier
         .workers()
-        // The worker makes the copy, so that a waiting message is in memory only once.
+        // Copy the payload on the worker, so that a queued message is in memory only once.
         .run(() -> decoder.decode(message.data().getBytes()))
         .compose(Supplier::get)
         .recover(
@@ -114,7 +113,7 @@ final class RecordValidator {
 
   /**
    * Decodes a query response. Its records are verified later, and only if this node or a neighbour
-   * requested them.
+   * has requested them.
    */
   private Supplier<Future<Validation>> response(byte[] data) {
     GossipMessage message = GossipCodec.decode(data);
@@ -133,8 +132,8 @@ final class RecordValidator {
   }
 
   /**
-   * Stores a message's records. One forged record rejects the whole message; an untimely one only
-   * stops the forwarding.
+   * Stores the records of a gossip message. A forged record rejects the whole message; a stale or
+   * future one only prevents forwarding.
    */
   private Future<Validation> store(
       List<Verified> records, PubSubMessage received, long arrivedNanos) {
@@ -162,7 +161,7 @@ final class RecordValidator {
     if (!verifier.isPrivate()) {
       return Future.succeededFuture(forward(records, received));
     }
-    // Wait for the outcome before forwarding, since only the store knows what is purged.
+    // Wait for the store's outcomes, since only the store knows which records are purged.
     return outcome
         .otherwise(List.of())
         .map(
@@ -180,8 +179,8 @@ final class RecordValidator {
   }
 
   /**
-   * Whether the peer is the origin of the records. Authors sign the origin, so a relay cannot fake
-   * this.
+   * Whether a peer is the origin of these records. Authors sign the origin, so a relaying peer
+   * cannot spoof it.
    */
   private static boolean isOrigin(PeerId peer, List<Verified> records) {
     byte[] id = peer.bytes();

@@ -31,7 +31,7 @@ public final class SignalGossip {
 
   public static final String TOPIC = "p2p-mes/signals";
 
-  /** The signals a second that this node takes from one neighbour, and publishes itself. */
+  /** The rate limit on typing signals, both from each neighbour and from this node. */
   static final int MAX_PER_SECOND = 50;
 
   /** The largest message of the topic; a signal has about 240 bytes. */
@@ -61,12 +61,12 @@ public final class SignalGossip {
     topic.validator(message -> validate(message).onSuccess(this::count));
   }
 
-  /** Sets who gets the fresh and verified signals of other nodes. */
+  /** Sets the handler for verified typing signals from other nodes. */
   void handler(Consumer<Signal> handler) {
     this.handler = handler;
   }
 
-  /** Publishes the signal of a client, unless there are more than the neighbours would take. */
+  /** Publishes a client's typing signal, unless that would exceed the neighbours' rate limit. */
   void publish(Signal signal) {
     if (gate.tryPass(signal) && own.tryTake(loop.now())) {
       topic.publish(Buffer.buffer(encode(signal))).onSuccess(peers -> published++);

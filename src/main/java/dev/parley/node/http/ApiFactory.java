@@ -1,7 +1,5 @@
 package dev.parley.node.http;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Addresses;
@@ -105,6 +103,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Creates the parts of a node's API and connects them. It keeps the state that all event loops
@@ -153,7 +152,7 @@ final class ApiFactory {
   /** The block list, which only a node that is not private has. */
   private final @Nullable BlockedUsers blocked;
 
-  /** Creates the state that all event loops share. Blocks on disk I/O. */
+  /** Creates the state that the API's event loops share. Blocks on disk I/O. */
   ApiFactory(
       Vertx vertx,
       HttpOptions options,
@@ -260,8 +259,8 @@ final class ApiFactory {
           new RosterVerticle(
               addresses, clock, members, guests, streamQuota, push.subscriptions(), readiness));
     }
-    // Track the nodes' origins only if CORS origins are configured; otherwise every origin is
-    // allowed.
+    // Track the nodes' origins only if CORS is restricted; by default, a private node allows every
+    // origin.
     if (isPrivate && !options.corsOrigins().isEmpty()) {
       verticles.add(nodeOrigins.following(addresses, members));
     }
@@ -297,7 +296,7 @@ final class ApiFactory {
   }
 
   private RequestPipeline api(EventStreams streams, boolean isLocal, boolean redirectsLocalhost) {
-    // Most calls have one query at a time.
+    // Allow two store queries per in-flight request; most requests need only one at a time.
     ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
     P2pClient network = new P2pClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
@@ -374,7 +373,7 @@ final class ApiFactory {
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
     Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
-    // This server is not behind the API's proxy.
+    // The monitoring server is not behind the API's proxy, so it has its own origin check.
     OriginCheck originCheck = new OriginCheck(request -> !options.exposesMetrics(), cors, pageCode);
     return pipeline(cors, originCheck, AccessControl.OPEN, actions);
   }
@@ -383,7 +382,7 @@ final class ApiFactory {
   private void addRecords(
       Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader, P2pClient network) {
     int inFlight = limitsPerLoop.inFlight();
-    // A batch of ops has many records.
+    // Allow more in-flight records for ops, which arrive in batches.
     int opRecords = 10 * OpsBody.MAX_OPS;
     WriterClient writer = new WriterClient(vertx, addresses, Source.LOCAL, inFlight + opRecords);
     WriterClient undoing = new WriterClient(vertx, addresses, Source.UNDO, opRecords);

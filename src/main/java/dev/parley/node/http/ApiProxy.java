@@ -39,8 +39,8 @@ final class ApiProxy {
       Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
 
   /**
-   * The media type of file pieces. A browser would offer to save it, so it is forwarded only for a
-   * signed file request.
+   * The content type of file pieces. Browsers offer it as a download, so it is forwarded only for
+   * signed file requests.
    */
   private static final String PIECE = "application/octet-stream";
 

@@ -137,7 +137,8 @@ public record HttpOptions(
   }
 
   /**
-   * Returns a copy without an API port, for an application that mounts the API on its own server.
+   * Returns options without an HTTP listener, for an API that an application mounts on its own
+   * server.
    */
   public HttpOptions withoutPort() {
     return with(copy -> copy.listens = false);

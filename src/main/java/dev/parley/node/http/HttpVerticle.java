@@ -35,7 +35,7 @@ final class HttpVerticle extends VerticleBase {
   /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
-  /** How long a node that has drained waits for the requests that are still running. */
+  /** The graceful shutdown timeout for in-flight requests, after the node has drained. */
   private static final int LAST_REQUESTS_SECONDS = 10;
 
   private static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
@@ -54,9 +54,9 @@ final class HttpVerticle extends VerticleBase {
   private @Nullable HttpServer secureServer;
 
   /**
-   * @param listenOn the port, or a negative number: all instances with that number share a free
-   *     port; null for none
-   * @param secureOn the same for HTTPS
+   * @param listenOn the HTTP port; null to disable it. All instances with the same negative number
+   * share one free port
+   * @param secureOn the HTTPS port, with the same conventions
    */
   HttpVerticle(
       ApiFactory factory,
@@ -142,7 +142,7 @@ final class HttpVerticle extends VerticleBase {
   }
 
   /**
-   * Waits for this context's queued blocking tasks, which could not complete on a closed event
+   * Waits for the context's ordered blocking tasks, which could not complete on a closed event
    * loop.
    */
   private Future<Void> awaitBlockingTasks() {
@@ -153,7 +153,7 @@ final class HttpVerticle extends VerticleBase {
     if (options.pool().drain().isZero()) {
       return Future.succeededFuture();
     }
-    // This closes idle connections at once, and the others after their response.
+    // Graceful shutdown closes idle connections immediately, and the others after their response.
     return Future.join(
         Stream.of(server, secureServer)
             .filter(Objects::nonNull)
@@ -187,7 +187,7 @@ final class HttpVerticle extends VerticleBase {
     server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
     server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
-    // HTTP/2 only with TLS: no browser uses it without.
+    // Disable cleartext HTTP/2 (h2c), which no browser uses.
     server.setHttp2ClearTextEnabled(false);
     // Strict thread mode saves a 5 KiB queue per connection for writes from other threads.
     server.setStrictThreadMode(true);

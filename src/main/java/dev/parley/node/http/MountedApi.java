@@ -62,8 +62,8 @@ final class MountedApi {
   private void serve(NettyContext context, RoutedRequest routed) {
     HttpServerRequest request = routed.request();
     if (!request.isEnded()) {
-      // Resume the request, which the application may have paused. The body arrives in a later
-      // turn.
+      // Resume the request, which the application may have paused. Its body arrives in a later
+      // event loop turn.
       request.resume();
     }
     if (!closed) {

@@ -1,9 +1,7 @@
 package dev.parley.node.http;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.ClientIp;
@@ -34,6 +32,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Serves the web client of this jar to the browsers of this machine, and proxies the API to a
@@ -89,7 +88,7 @@ public final class WebClientVerticle extends VerticleBase {
             });
   }
 
-  /** Returns the URL of the web client. */
+  /** Returns the web client's URL. */
   public URI page() {
     return URI.create("http://" + HOST + ":" + server.actualPort() + "/");
   }

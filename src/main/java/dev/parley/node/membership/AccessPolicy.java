@@ -9,17 +9,15 @@ import dev.parley.protocol.Access;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the settings of a process connect it with other machines, and what follows for its access.
- *
- * @param reason the first setting that lets other machines reach it, in words
+ * Derives a node's access mode from how its settings expose it to other machines.
+ * @param reason a description of the first setting that makes it reachable
  * @param bootstrap a bootstrap address on another machine
  */
 public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstrap) {
 
   /**
-   * Decides who may use a node.
-   *
-   * @param remembered what its data directory says
+   * Decides a node's access mode.
+   * @param remembered the mode saved in its data directory
    */
   Access decide(MembershipOptions options, Access remembered) {
     Access wanted = options.access();

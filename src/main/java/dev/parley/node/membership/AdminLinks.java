@@ -1,7 +1,5 @@
 package dev.parley.node.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.JoinLink;
@@ -30,6 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Appoints those who join by a link of the root key for admins, and offers the first such link
@@ -41,7 +40,10 @@ final class AdminLinks {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminLinks.class);
 
-  /** Holds the link until it is used, for an operator who has missed it in the log. */
+  /**
+   * The file that holds the first admin's invite link until it is used, for an operator who has
+   * missed it in the log.
+   */
   private static final String FILE = "first-link";
 
   private static final Duration LIFETIME = Duration.ofDays(7);
@@ -62,12 +64,15 @@ final class AdminLinks {
     this.file = file;
   }
 
-  /** The first link; null if there is none, or no need for it. Thread-safe. */
+  /** Returns the invite link for the network's first admin, while one is needed. Thread-safe. */
   @Nullable JoinLink first() {
     return link;
   }
 
-  /** Replaces the first link of the last start, unless the network has an admin by now. */
+  /**
+   * Replaces the previous run's invite link for the first admin, unless the network now has an
+   * admin.
+   */
   Future<Void> renewFirst(URI url) {
     return inTurn(() -> file.awaitsAdmin() ? renew(url) : Future.succeededFuture());
   }
@@ -83,7 +88,7 @@ final class AdminLinks {
                     RootKeyFile.in(node.data()));
                 return Future.succeededFuture();
               }
-              // Somebody may have joined just before the revocation.
+              // Appoint after revoking, since a join may have raced with the revocation.
               return revokeFirst(root)
                   .compose(revoked -> appointAll(root))
                   .compose(
@@ -91,7 +96,10 @@ final class AdminLinks {
             });
   }
 
-  /** Appoints who has joined as an admin, at any node. Does nothing without the root key. */
+  /**
+   * Appoints the users who have joined by an admin link, at any node. Does nothing without the root
+   * key.
+   */
   Future<Void> check() {
     if (!isCheckWaiting) {
       isCheckWaiting = true;
@@ -170,7 +178,7 @@ final class AdminLinks {
             added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
   }
 
-  /** Ends the first link if the network has an admin, in whatever way. */
+  /** Retires the first admin's invite link once the network has an admin. */
   private Future<Void> endFirst(OpWriter root) {
     if (!file.awaitsAdmin()) {
       return Future.succeededFuture();
@@ -197,8 +205,8 @@ final class AdminLinks {
   }
 
   /**
-   * Writes or deletes the first link's file. A failure is only logged, because the node also prints
-   * the link.
+   * Updates the file with the first admin's invite link. A failure is only logged, since the node
+   * also prints the link.
    */
   private static void writeOrDelete(Path path, @Nullable JoinLink current) {
     try {

@@ -35,7 +35,7 @@ final class Admissions {
     return last;
   }
 
-  /** Adds a user who is not in the roster yet. A second add would demote an admin. */
+  /** Adds a user who is not yet in the roster. A second add would demote an admin. */
   private Future<Void> addUnlessIn(Address user, RosterStatus rosterStatus) {
     if (rosterStatus.isPerson()) {
       return Future.succeededFuture();

@@ -85,8 +85,8 @@ final class DepartedAdmins {
   }
 
   /**
-   * Adds a poster again with the root key. Of the old terms it copies only the date, from which the
-   * key derives, since the root key would vouch for any other.
+   * Re-issues an invitation with the root key. Only the date, from which the link's key derives, is
+   * copied, since the root key would vouch for any other term.
    */
   private Future<Void> addAgain(OpWriter root, Hash add) {
     return reader

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the listed groups that this node has created: their admins follow those of the network,
- * and whoever is out of the network or banned is removed. The store says what is to do, so a pass
- * that was interrupted loses nothing. Confined to one Vert.x context.
+ * Maintains the listed groups that this node has created: mirrors the network's admins, and removes
+ * banned users and former members of the network. The tasks derive from the store's state, so an
+ * interrupted pass loses nothing. Confined to one Vert.x context.
  */
 final class ListedGroupMaintenance {
 
@@ -40,7 +40,10 @@ final class ListedGroupMaintenance {
   private static final long RETRY_MS = 5_000;
   private static final long STATE_TIMEOUT_MS = 5_000;
 
-  /** With more changed groups, a pass looks at all of the node's own. */
+  /**
+   * The maximum number of queued changed groups. Beyond it, a pass checks all groups that this node
+   * maintains.
+   */
   private static final int MAX_CHANGED = 1_000;
 
   private final LocalNode node;
@@ -130,7 +133,7 @@ final class ListedGroupMaintenance {
         .compose(
             upkeep -> {
               changed.addAll(upkeep.later());
-              // A failure in one group stops no other.
+              // A failure in one group does not abort the others.
               return AsyncLoop.forEach(
                   upkeep.tasks(),
                   task ->

@@ -33,8 +33,8 @@ public final class MembershipClient {
   }
 
   /**
-   * Waits until the process with the store says who may use the node. Fails if this process must
-   * not serve such a node.
+   * Waits for the access mode from the cluster's store process. Fails if this process's settings
+   * conflict with it.
    */
   public Future<NodeMembership> await(MembershipOptions options, AccessPolicy exposure) {
     return ask()
@@ -81,7 +81,7 @@ public final class MembershipClient {
         .map(answer -> NodeMembership.fromJson(answer.body()));
   }
 
-  /** Reports a join. Completes when a newcomer who was invited as an admin is one. */
+  /** Reports a join. Completes once a user who was invited as an admin has been appointed. */
   public Future<Void> joined() {
     return node.vertx()
         .eventBus()

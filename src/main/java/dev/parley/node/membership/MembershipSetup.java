@@ -1,7 +1,5 @@
 package dev.parley.node.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.CannotStart;
@@ -20,6 +18,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /** Determines the node's access mode before the store opens, and saves it in the data directory. */
 public final class MembershipSetup {
@@ -37,8 +36,7 @@ public final class MembershipSetup {
   }
 
   /**
-   * Founds or joins a network if need be.
-   *
+   * Creates or joins a private network if necessary.
    * @param key the node's own key
    */
   public Future<NetworkFile> run(AccessPolicy exposure, SigningKey key) {
@@ -145,8 +143,8 @@ public final class MembershipSetup {
   }
 
   /**
-   * Fails if the database belongs to another network. Otherwise a lost network file would open a
-   * private node or create a new network.
+   * Fails if the database belongs to another network than the one in {@code network.json}.
+   * Otherwise losing that file would open a private node, or create a new network.
    */
   private void requireSameNetwork(@Nullable Hash network) {
     Path file = NetworkFile.in(node.data());

@@ -1,7 +1,5 @@
 package dev.parley.node.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -21,6 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Runs beside the store. It tells the node's other processes who may use the node, and does what
@@ -124,9 +123,8 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /**
-   * Makes a new first link, unless the network has an admin. Never fails.
-   *
-   * @param url where people reach the node
+   * Creates a new invite link for the first admin, unless the network has an admin. Never fails.
+   * @param url the node's public URL
    */
   public Future<Void> renewFirstLink(URI url) {
     Promise<Void> renewed = Promise.promise();
@@ -144,7 +142,8 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /**
-   * Returns the first admin's invite link, while the network that this node created has no admin.
+   * Returns the first admin's invite link; null if the network has an admin, or this node did not
+   * create it.
    */
   public @Nullable JoinLink firstLink() {
     return adminLinks.first();

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /** Signs the first ops of a network: its roster with this node, and a group for everyone. */
 public final class NetworkBootstrap {
 
-  /** A fixed nonce. Chat ids stay unique, since each key creates only one chat with it. */
+  /** A fixed nonce. Each key creates only one chat with it, so the chat id is still unique. */
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
 
   private NetworkBootstrap() {}

@@ -1,7 +1,5 @@
 package dev.parley.node.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -28,6 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /** Joins a private network by a link for nodes, over HTTP. */
 final class NodeJoin {
@@ -51,7 +50,10 @@ final class NodeJoin {
     this.link = link;
   }
 
-  /** Returns the file of the joined node. Sends nothing if it has joined before. */
+  /**
+   * Joins the network, and returns the updated network file. Idempotent: a node that has joined
+   * sends nothing.
+   */
   Future<NetworkFile> run(NetworkFile saved) {
     if (link.form() != JoinLink.Form.NETWORK) {
       throw cannotJoin(FOR_PEOPLE, null);
@@ -73,8 +75,8 @@ final class NodeJoin {
   }
 
   /**
-   * Saves the network, then requests the join. After a crash in between, a used-up link could not
-   * reveal the network again.
+   * Sends the join request. The network id is saved first, since after a crash a used-up link could
+   * not provide it again.
    */
   private Future<NetworkFile> join(ParleyClientImpl client, NetworkFile before) {
     LinkClient links = LinkClient.of(client);
@@ -128,7 +130,10 @@ final class NodeJoin {
     return usable(Stream.concat(url, other.addresses().stream()));
   }
 
-  /** Parses addresses, dropping the loopback addresses of a remote machine. */
+  /**
+   * Parses announced addresses, and drops a remote node's loopback ones, which would lead to this
+   * machine.
+   */
   private Stream<Multiaddr> usable(Stream<String> texts) {
     boolean isHere = Reach.isLoopback(Multiaddr.ofUrl(link.node()));
     Reach narrowest = isHere ? Reach.SAME_MACHINE : Reach.SAME_NETWORK;

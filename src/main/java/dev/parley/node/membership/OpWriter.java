@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes one chat with a key that the node has. Confined to one Vert.x context. */
+/**
+ * Signs and submits membership ops for one chat, with a key that the node holds. Confined to one
+ * Vert.x context.
+ */
 final class OpWriter implements OpAttempts.Target<Void> {
 
   /** How often an op is submitted while the store replays its group. */

@@ -40,7 +40,7 @@ public final class RootKeyFile {
     HexSecretFile.create(prepared(data), root.privateKey());
   }
 
-  /** Gives a prepared key its name. Does nothing if there is none. */
+  /** Renames a prepared root key file to its final name, if one exists. */
   static void commit(Path data) throws IOException {
     if (Files.exists(prepared(data))) {
       Files.move(prepared(data), in(data), StandardCopyOption.ATOMIC_MOVE);

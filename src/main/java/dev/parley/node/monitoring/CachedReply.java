@@ -1,12 +1,11 @@
 package dev.parley.node.monitoring;
 
-import static java.util.Objects.requireNonNull;
-
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Caches a response of the store for {@code GET /node}, which everybody may call. Confined to one
@@ -16,10 +15,7 @@ public final class CachedReply<T extends @Nullable Object> {
 
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * How long to wait for the store, so that {@code GET /node} responds even while the store is
-   * busy.
-   */
+  /** A short store timeout, so that {@code GET /node} responds even while the store is busy. */
   private static final long TIMEOUT_MS = 400;
 
   private final Supplier<Future<T>> question;
@@ -28,9 +24,7 @@ public final class CachedReply<T extends @Nullable Object> {
   private @Nullable Future<T> asked;
   private long askedAt;
 
-  /**
-   * @param initial what is given until the store has responded
-   */
+  /** @param initial the value returned until the store has responded */
   public CachedReply(Supplier<Future<T>> question, @Nullable T initial, LongSupplier nanoTime) {
     this.question = question;
     this.known = initial;
@@ -52,7 +46,10 @@ public final class CachedReply<T extends @Nullable Object> {
     return asked;
   }
 
-  /** Returns the same object while nothing changes. */
+  /**
+   * Caches a reply. An equal reply keeps the previous instance, so that callers can compare by
+   * identity.
+   */
   private T remember(T answer) {
     known = answer.equals(known) ? known : answer;
     return requireNonNull(known);

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.ToLongFunction;
 
-/** Metrics of the bytes of files on the disk. */
+/** The metrics of attachment storage. */
 final class FileMetrics {
 
   private final MeterRegistry registry;

@@ -72,7 +72,6 @@ public final class HealthMonitor {
     return found;
   }
 
-  /** The last observation. */
   public Observation now() {
     return now;
   }
@@ -102,7 +101,7 @@ public final class HealthMonitor {
     return disk.fullInMs(now.nowMs(), now.condition().freeBytes(), now.condition().minFreeBytes());
   }
 
-  /** {@code well}, {@code attention} or {@code failing}. */
+  /** Returns the overall health: {@code well}, {@code attention} or {@code failing}. */
   public String state() {
     return switch (worst()) {
       case ERROR -> "failing";
@@ -119,7 +118,7 @@ public final class HealthMonitor {
     return problems.keySet().stream().map(Code::level).min(Level::compareTo).orElse(Level.NOTE);
   }
 
-  /** The state in a few words. */
+  /** Returns a one-line health summary. */
   public String summary() {
     String first = "";
     if (worst() == Level.NOTE) {

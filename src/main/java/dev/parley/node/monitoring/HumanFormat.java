@@ -7,7 +7,7 @@ final class HumanFormat {
 
   private HumanFormat() {}
 
-  /** Formats a duration, such as {@code 5 days}. Above three months the unit is months. */
+  /** Formats a duration, such as {@code 5 days}. Beyond three months, the unit is months. */
   static String time(long millis) {
     long hours = TimeUnit.MILLISECONDS.toHours(millis);
     long days = hours / 24;

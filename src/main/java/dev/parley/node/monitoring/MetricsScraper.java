@@ -38,10 +38,9 @@ public final class MetricsScraper {
   }
 
   /**
-   * Takes milliseconds, so call it on a worker thread.
-   *
+   * Renders all metrics in the Prometheus text format. Call it on a worker thread.
    * @param stats null if the store does not respond
-   * @param recovery null then too
+   * @param recovery null if the store does not respond
    */
   public synchronized String scrape(
       @Nullable StoreStats stats,

@@ -40,9 +40,7 @@ public final class MonitoringApi {
   private final FilesClient files;
   private final BooleanSupplier serves;
 
-  /**
-   * @param serves whether users should be sent here
-   */
+  /** @param serves whether the node is ready for client traffic */
   public MonitoringApi(
       Vertx vertx,
       NodeDescription node,

@@ -245,7 +245,7 @@ public final class NetworkMetrics {
         all -> count(all, matches));
   }
 
-  /** Whether the last session found all records equal. */
+  /** Whether the last sync session found the peer in sync in all domains. */
   private static boolean isEqual(Peer peer) {
     return !peer.domains().isEmpty()
         && peer.domains().stream()

@@ -8,13 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells its clients about itself.
- *
+ * The node information that clients can query.
  * @param id the peer id for which requests are signed
- * @param version the version of the software
+ * @param version the software version
  * @param releasedMs when that version was released, in Unix milliseconds
- * @param listening ports of other servers in the process by name, for {@code /health/ready}
- * @param url where others reach the node
+ * @param listening the ports of the process's other servers by name, for {@code /health/ready}
+ * @param url the node's public URL
  */
 public record NodeDescription(
     NodeId id,

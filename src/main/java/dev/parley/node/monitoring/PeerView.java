@@ -14,6 +14,7 @@ public record PeerView(Peer peer, long lostMs) {
 
   private static final long SILENT_MS = 30_000;
 
+  /** A peer's sync state. */
   public enum State {
     /** The last sync sessions with the peer failed, or it has disconnected. */
     SILENT,
@@ -44,7 +45,7 @@ public record PeerView(Peer peer, long lostMs) {
     return equalAt() == 0 ? State.NEW : State.SAME;
   }
 
-  /** When the peer was last in sync with this node in all common domains; 0 for never. */
+  /** Returns when the peer was last in sync in all common domains; 0 for never. */
   public long equalAt() {
     return peer.equalAt();
   }

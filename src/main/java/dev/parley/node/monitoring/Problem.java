@@ -4,11 +4,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Something that an operator should know.
- *
+ * A problem that the health checks report to the operator.
  * @param sinceMs when it began, in Unix milliseconds
- * @param reason what was observed, with its figures
- * @param values the figures by name, for programs that read them
+ * @param reason a description, with the observed values
+ * @param values the observed values by name, for programs
  */
 public record Problem(Code code, long sinceMs, String reason, Map<String, Long> values) {
 
@@ -226,7 +225,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
       return remedy;
     }
 
-    /** Returns the path of the documentation for this problem. */
+    /** Returns the path of the documentation page for this problem. */
     public String help() {
       return "/docs/" + help;
     }

@@ -28,7 +28,7 @@ public record RecoveryCheck(
       this.help = help;
     }
 
-    /** Returns the path of the documentation for this topic. */
+    /** Returns the path of the documentation page for this check. */
     public String help() {
       return "/docs/" + help;
     }
@@ -39,7 +39,7 @@ public record RecoveryCheck(
     }
   }
 
-  /** The severity of a check's result. Metrics report the ordinal. */
+  /** The severity of a recovery check's result. Metrics export its ordinal. */
   public enum Risk {
     OK,
     /** Recovery readiness could be improved. */

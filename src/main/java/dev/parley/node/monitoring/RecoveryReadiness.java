@@ -1,7 +1,5 @@
 package dev.parley.node.monitoring;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.network.NetworkState;
@@ -16,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Assesses disaster recovery: whether the network would survive the loss of this machine or of an
@@ -208,15 +207,16 @@ public final class RecoveryReadiness {
   }
 
   /**
-   * Whether a time is near now, in either direction: a far-future time from a wrong clock must not
-   * look fresh forever.
+   * Whether a time is recent. A far-future time is not: it comes from a wrong clock, and would
+   * never age.
    */
   private boolean isWithin(long timeMs, long ageMs) {
     return Math.abs(nowMs - timeMs) < ageMs;
   }
 
   /**
-   * Rates the lack of a backup on another disk, depending on whether another node has a replica.
+   * Rates the risk of data loss without an off-disk backup, when only another replica would survive
+   * a disk failure.
    */
   private Risk lossRisk() {
     boolean hasReplica = replicas.stream().anyMatch(replica -> replica.risk() == Risk.OK);

@@ -1,13 +1,11 @@
 package dev.parley.node.peers;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Backoff;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
@@ -26,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a
@@ -77,7 +76,7 @@ final class BootstrapPeers implements PeerListener {
 
     private long connectedAt;
 
-    /** Connections in a row that were closed early. */
+    /** The number of consecutive connections that were closed early. */
     private int closings;
 
     /** Whether the peer responded to identify on the last connection. */
@@ -85,7 +84,7 @@ final class BootstrapPeers implements PeerListener {
 
     /**
      * Whether the peer closed the last connection right after the handshake, which indicates a
-     * refusal.
+     * rejection.
      */
     private boolean refuses;
 
@@ -113,7 +112,7 @@ final class BootstrapPeers implements PeerListener {
 
   static BootstrapPeers start(Host host, List<Multiaddr> addresses, ConnectionRules rules) {
     BootstrapPeers peers = new BootstrapPeers(host, rules);
-    // All nodes of a network may have the same list, with themselves in it.
+    // Skip this node's own address, so that all nodes can share one bootstrap list.
     addresses.stream()
         .filter(address -> !host.peerId().equals(address.peer()))
         .forEach(address -> peers.add(address, true));
@@ -199,7 +198,7 @@ final class BootstrapPeers implements PeerListener {
     return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
-  /** The peer that a failed dial has reached. */
+  /** Returns the unexpected peer id that a failed dial has reached. */
   static @Nullable PeerId answered(Throwable failure) {
     return failure instanceof Libp2pException known ? known.answered() : null;
   }
@@ -216,12 +215,12 @@ final class BootstrapPeers implements PeerListener {
     return found;
   }
 
-  /** Whether a bootstrap peer closes its connections at once. */
+  /** Whether any bootstrap peer rejects this node right after the handshake. */
   boolean anyRefuses() {
     return targets.values().stream().anyMatch(target -> target.refuses);
   }
 
-  /** Why the last dial to a bootstrap peer was denied. */
+  /** Returns why the last dial to some bootstrap peer was denied. */
   @Nullable String denial() {
     return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(
@@ -232,7 +231,7 @@ final class BootstrapPeers implements PeerListener {
         .orElse(null);
   }
 
-  /** Whether a bootstrap peer is missing from this node's allowlist. */
+  /** Whether any bootstrap peer is missing from this node's allowlist. */
   boolean anyUnlisted() {
     return targets.keySet().stream().anyMatch(rules::isUnlisted);
   }
@@ -360,7 +359,7 @@ final class BootstrapPeers implements PeerListener {
     }
   }
 
-  /** Replaces a bootstrap peer whose URLs now lead to another peer id. */
+  /** Rediscovers the peer id behind a bootstrap URL, after another peer has responded there. */
   private void learnAgain(PeerId peer, Target target) {
     for (Multiaddr address : target.learnedAt) {
       target.addresses.remove(address.withPeer(peer));

@@ -152,7 +152,7 @@ final class Discovery implements PeerListener {
                     && !bootstrap.contains(connection.remotePeer()));
   }
 
-  /** For a private node: the argument tells whether dials to another node of its network fail. */
+  /** Sets a private node's check for whether dials to another roster node are failing. */
   void watchRoster(BooleanSupplier missesNode) {
     isolation.watchRoster(missesNode);
   }

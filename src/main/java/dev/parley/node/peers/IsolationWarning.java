@@ -7,8 +7,8 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.node.bus.Warning;
 import dev.parley.node.bus.Warning.Code;
+import dev.parley.node.bus.Warning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class IsolationWarning implements PeerListener {
     return isolation;
   }
 
-  /** For a private node: the argument tells whether dials to another node of its network fail. */
+  /** Sets a private node's check for whether dials to another roster node are failing. */
   void watchRoster(BooleanSupplier missesNode) {
     missesRosterNode = missesNode;
   }
@@ -95,7 +95,7 @@ final class IsolationWarning implements PeerListener {
   }
 
   /**
-   * Whether a peer has accepted this node. One that rejects it is briefly connected too, but never
+   * Whether a peer has accepted this node. A rejecting peer is also connected briefly, but never
    * responds to identify.
    */
   private boolean hasPeer() {
@@ -127,7 +127,7 @@ final class IsolationWarning implements PeerListener {
     report(found);
   }
 
-  /** Logs each change once. */
+  /** Logs each new isolation warning once. */
   private void report(List<Warning> found) {
     found.stream()
         .filter(warning -> !warnings.contains(warning))

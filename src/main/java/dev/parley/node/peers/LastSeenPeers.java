@@ -58,7 +58,7 @@ final class LastSeenPeers implements PeerListener {
     }
   }
 
-  /** Adds what was known before the start. */
+  /** Restores the last in-sync times that the previous run saved. */
   void remember(Map<PeerId, Long> wereEqualAt) {
     equalAt.putAll(wereEqualAt);
     wereEqualAt.forEach(leftAt::putIfAbsent);

@@ -32,7 +32,10 @@ final class LastSyncTimesFile {
     file = data.resolve("nodes-in-sync");
   }
 
-  /** Reads the sync times; empty if the file is missing or damaged. Blocks on disk I/O. */
+  /**
+   * Loads the peers' last in-sync times; empty if the file is missing or corrupt. Blocks on disk
+   * I/O.
+   */
   Map<PeerId, Long> read() {
     try {
       return new String(SecretFile.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII)
@@ -51,8 +54,8 @@ final class LastSyncTimesFile {
   }
 
   /**
-   * Saves the sync times, and blocks on disk I/O. A failure is only logged, so that a full disk
-   * does not stop the node.
+   * Saves the peers' last in-sync times. Blocks on disk I/O. A failure is only logged, so that a
+   * full disk does not stop the node.
    */
   synchronized @Nullable Void write(List<NetworkState.Contact> contacts) {
     String text =

@@ -1,7 +1,5 @@
 package dev.parley.node.peers;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
@@ -54,6 +52,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
@@ -316,8 +315,8 @@ public final class P2pVerticle extends VerticleBase {
   }
 
   /**
-   * Returns the network warnings. A removed node has none, since the health check reports the
-   * removal itself.
+   * Returns the connectivity warnings. They are suppressed for a node removed from the roster,
+   * which the health checks already report.
    */
   private List<Warning> warnings() {
     if (privatePeers != null && privatePeers.isRemoved()) {
@@ -329,7 +328,8 @@ public final class P2pVerticle extends VerticleBase {
   }
 
   /**
-   * Whether strangers can become peers, through the settings or through remembered and added peers.
+   * Whether untrusted nodes can become peers, through the settings or through saved and
+   * operator-added peers.
    */
   private boolean isOpenToStrangers() {
     if (membership.isPrivate()) {

@@ -59,14 +59,13 @@ final class PeerCommands {
     return options.data().resolve("peers.operator");
   }
 
-  /** The rules of the settings and of the operators. */
+  /** Merges the connection rules from the settings with the operators' changes. */
   static ConnectionRules rules(NodeOptions options, OperatorPeers peers) {
     ConnectionRules rules = options.network().rules();
     return rules.withDeniedPeers(
         Stream.concat(rules.deniedPeers().stream(), peers.blocked().stream()).distinct().toList());
   }
 
-  /** The peers that this node never talks to. */
   List<NetworkState.Blocked> blocked() {
     List<PeerId> fixed = options.network().rules().deniedPeers();
     return rules(options, peers).deniedPeers().stream()

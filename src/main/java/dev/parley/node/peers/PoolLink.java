@@ -62,7 +62,10 @@ public final class PoolLink implements Pool, PeerListener {
   private final Map<Topic, Service> services = new ConcurrentHashMap<>();
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
-  /** The connected peers whose requests are answered. */
+  /**
+   * The connected peers that have proven knowledge of the pool secret, and whose requests are
+   * served.
+   */
   private final Set<PeerId> proven = new HashSet<>();
 
   /** The connected peers to which requests are sent. */
@@ -73,7 +76,7 @@ public final class PoolLink implements Pool, PeerListener {
 
   private Loop.@Nullable Timer timer;
 
-  /** Creates the link. Must be called before the host listens. */
+  /** Registers the pool's protocols. Must be called before the host listens. */
   public PoolLink(Vertx vertx, Host host, PoolOptions options) {
     this.vertx = vertx;
     this.host = host;
@@ -214,7 +217,10 @@ public final class PoolLink implements Pool, PeerListener {
         .map(all -> answers.stream().map(Future::result).filter(Objects::nonNull).toList());
   }
 
-  /** A node of the pool. After any failure it is dropped, and gets all state again later. */
+  /**
+   * A connected pool node. After any failure it is dropped, and receives the full state when it
+   * rejoins.
+   */
   private final class Member {
 
     private final PeerId peer;
@@ -225,7 +231,7 @@ public final class PoolLink implements Pool, PeerListener {
       this.peer = peer;
     }
 
-    /** Sends a request to this pool node. The result is null without a response. */
+    /** Sends a request to this pool node. The result is null if it does not respond. */
     Future<@Nullable JsonObject> ask(Buffer request) {
       Promise<JsonObject> answer = Promise.promise();
       waiting.add(new Waiting(request, answer));

@@ -1,7 +1,5 @@
 package dev.parley.node.peers;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
@@ -9,6 +7,7 @@ import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.config.NetworkOptions;
 import java.util.List;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
@@ -25,12 +24,14 @@ final class Reachability {
   Reachability(Host host, NetworkOptions options) {
     this.host = host;
     this.options = options;
-    // Before the first connection, these are only addresses of the machine itself.
+    // Before the first connection, the host's addresses are its own interfaces, not ones observed
+    // by peers.
     hasPublicAddress =
         host.connections().isEmpty() && host.addresses().stream().anyMatch(this::isPublic);
     host.connections().forEach(this::connected);
   }
 
+  /** Updates the node's reachability from a new connection. */
   void connected(Connection connection) {
     wasReached |= !connection.isInitiator() && isPublic(connection.remoteAddress());
     hasPublicAddress |= isOwnAndPublic(connection.localAddress());
@@ -64,7 +65,10 @@ final class Reachability {
         && host.addresses().stream().allMatch(Reach::isLoopback);
   }
 
-  /** Whether some bootstrap peer has a private IP address. Also true without bootstrap peers. */
+  /**
+   * Whether a bootstrap peer has a private IP address. Also true for the first node of a network,
+   * which has no bootstrap peers.
+   */
   private boolean isInPrivateNetwork() {
     List<Multiaddr> others =
         options.bootstrap().stream()

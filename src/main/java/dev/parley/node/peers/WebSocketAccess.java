@@ -19,8 +19,8 @@ enum WebSocketAccess {
   OFF,
 
   /**
-   * Nobody. A peer can copy more than a user can read, so an open node accepts no strangers as
-   * peers on its HTTP port until its operator asks for that.
+   * No peers. A peer can replicate more than a user can read, so an open node accepts strangers as
+   * peers on its HTTP port only if its operator opts in.
    */
   WITHHELD,
 

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  */
 public interface Pool {
 
-  /** For a node that shares nothing. */
+  /** The no-op pool of a node that shares no state. */
   Pool NONE =
       new Pool() {
         @Override

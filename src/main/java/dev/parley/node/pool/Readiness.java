@@ -1,12 +1,11 @@
 package dev.parley.node.pool;
 
-import static java.util.Objects.requireNonNull;
-
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Whether a load balancer should send requests to this node. A balancer with health checks learns
@@ -23,7 +22,7 @@ public final class Readiness {
   private enum State {
     CATCHING_UP,
     READY,
-    /** The node reports that it is not ready, but still serves requests. */
+    /** The readiness probe fails, but requests are still served. */
     DRAINING,
     CLOSING
   }
@@ -63,7 +62,10 @@ public final class Readiness {
     return reason != null && request.headers().contains("x-forwarded-for") ? reason : null;
   }
 
-  /** Stops being ready. The future completes when the node may close its port. */
+  /**
+   * Starts draining: the readiness probe fails from now on. The future completes when the node may
+   * close its port.
+   */
   public synchronized Future<Void> drain(Vertx vertx) {
     if (drained == null) {
       boolean drains = !options.drain().isZero();

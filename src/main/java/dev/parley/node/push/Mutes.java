@@ -16,7 +16,7 @@ import java.util.Base64;
  */
 final class Mutes {
 
-  /** The maximum number of muted chats, and the most blocked people. */
+  /** The limit on muted chats, and separately on blocked users. */
   static final int MAX = 500;
 
   static final Mutes NONE = new Mutes(new byte[0]);

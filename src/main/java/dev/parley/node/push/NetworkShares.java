@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NetworkShares {
 
-  /** The place of a subscription; newer ones have higher numbers. */
+  /** A subscription's source network and sequence number. */
   record Place(ClientNetwork network, long number) {}
 
   private static final class Provider {

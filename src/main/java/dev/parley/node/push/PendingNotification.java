@@ -15,7 +15,10 @@ import java.util.Set;
  */
 final class PendingNotification {
 
-  /** The maximum number of chats in a batch; a further chat begins another batch. */
+  /**
+   * The maximum number of chats per batch. A flood from strangers can reach it, and then a new
+   * batch starts.
+   */
   private static final int MAX_CHATS = 64;
 
   final Address user;
@@ -27,7 +30,9 @@ final class PendingNotification {
     this.user = user;
   }
 
-  /** @param hasWaited whether the user has had the time to read the message */
+  /**
+   * @param hasWaited whether the grace period for reading the message in an open client has passed
+   */
   void add(Notification notification, boolean hasWaited) {
     chats.merge(
         notification.chat(), notification, (old, next) -> old.hlc() > next.hlc() ? old : next);

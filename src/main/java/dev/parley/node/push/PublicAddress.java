@@ -26,9 +26,9 @@ public final class PublicAddress {
       case 0 -> false;
       // Carrier-grade NAT.
       case 100 -> (second & 0xc0) != 64;
-      // Protocol assignments and examples.
+      // Ranges reserved for IETF protocol assignments and documentation.
       case 192 -> second != 0 || third != 0 && third != 2;
-      // Benchmarks and examples.
+      // Ranges reserved for benchmarking and documentation.
       case 198 -> (second & 0xfe) != 18 && !(second == 51 && third == 100);
       case 203 -> second != 0 || third != 113;
       default -> first < 240;

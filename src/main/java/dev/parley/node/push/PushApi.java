@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.Authenticator;
@@ -17,6 +15,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Consumer;
+import static java.util.Objects.requireNonNull;
 
 /** Endpoints with which browsers ask for notifications by Web Push. */
 public final class PushApi {
@@ -125,8 +124,8 @@ public final class PushApi {
   }
 
   /**
-   * Responds after replicating the change to the pool, since the browser's next request may reach
-   * another node.
+   * Responds after replicating the subscriptions to the pool, since the browser's next request may
+   * reach another node.
    */
   private void answerShared(HttpCall call, JsonWriter json) {
     call.then(shared.share(call.credentials().user()), told -> call.answer(200, json));

@@ -71,7 +71,8 @@ final class PushClaims {
   }
 
   /**
-   * @param hasWaited whether the user has had the time to read the message
+   * Claims the right to send a push among the nodes of the pool.
+   * @param hasWaited whether the grace period for reading the message in an open client has passed
    */
   Future<Verdict> claim(Address user, Notification notification, boolean hasWaited) {
     Key key = Key.of(user, notification);

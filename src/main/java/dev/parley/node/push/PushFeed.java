@@ -43,10 +43,12 @@ final class PushFeed {
   private long lastNumber;
   private long session;
 
-  /** The number of the last {@link LiveEvents}. */
+  /** The sequence number of the last {@link LiveEvents} received. */
   private long received;
 
-  /** The number that {@link #received} must have reached at the next check. */
+  /**
+   * The sequence number that {@link #received} must reach by the next check, or events were lost.
+   */
   private long expected;
 
   PushFeed(EventsClient feed, BiConsumer<Address, Event> handler) {
@@ -58,7 +60,7 @@ final class PushFeed {
     return feed.listen(this::live);
   }
 
-  /** Follows these users from now on, and no others. */
+  /** Replaces the set of users whose events are followed. */
   void follow(Set<Address> wanted) {
     for (Stream stream : List.copyOf(users.values())) {
       if (!wanted.contains(stream.user)) {
@@ -70,7 +72,7 @@ final class PushFeed {
     wanted.forEach(this::add);
   }
 
-  /** Follows this user too. */
+  /** Starts following a user's events. */
   void add(Address user) {
     if (!users.containsKey(user)) {
       Stream stream = new Stream(user);
@@ -160,7 +162,7 @@ final class PushFeed {
     onWritten.run();
   }
 
-  /** Reads all streams again if the feed has forgotten them. */
+  /** Resumes all streams from their cursors if the event feed has started a new session. */
   private void checkSession(long current) {
     if (current != session) {
       session = current;

@@ -1,13 +1,12 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import static java.util.Objects.requireNonNull;
 
 /** Metrics of Web Push. */
 public final class PushMetrics {
@@ -17,7 +16,7 @@ public final class PushMetrics {
     SENT,
     /** The browser has no subscription any more. */
     GONE,
-    /** The push service refused the notification. */
+    /** The push service rejected the notification. */
     REFUSED,
     /** The push service was not reached. */
     UNREACHABLE

@@ -19,7 +19,7 @@ public record PushNetwork(
 
   static final int HTTPS = 443;
 
-  /** Public addresses only. */
+  /** The production configuration, which connects only to public IP addresses. */
   public static final PushNetwork PUBLIC =
       new PushNetwork(InetAddress::getAllByName, PublicAddress::test, HTTPS, null);
 

@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.push.PushMetrics.Result;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Sends notifications without content to push services (RFC 8030). Confined to one Vert.x context.
@@ -31,7 +30,7 @@ final class PushSender {
   private static final int TIMEOUT_MS = 10_000;
 
   /**
-   * The TTL of a push. A user who is offline for longer sees the messages on opening the web
+   * The TTL of a push. A user who is offline for longer sees the new messages when opening the web
    * client.
    */
   private static final long KEPT_SECONDS = TimeUnit.DAYS.toSeconds(1);

@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
@@ -36,6 +34,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Sends a push for each unread message in a conversation that its user has accepted, or that a
@@ -54,8 +53,8 @@ public final class PushVerticle extends VerticleBase {
   private static final int MAX_DELAYED = 100_000;
 
   /**
-   * The push rate limit per user, since push services limit how often a browser is woken. Faster
-   * messages share a push.
+   * The push rate limit per user, since push services throttle browser wake-ups. Faster messages
+   * are coalesced.
    */
   private static final int PER_SECOND = 1;
 
@@ -130,7 +129,7 @@ public final class PushVerticle extends VerticleBase {
     ticks.within(TICK_MS);
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
     vertx.setPeriodic(SAVE_MS, timer -> expire().eventually(this::save));
-    // Follow a new subscriber at once, or a message before the next tick would get no push.
+    // Follow a new subscriber immediately, or a message before the next tick would trigger no push.
     push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
     return feed.start();
   }
@@ -153,7 +152,9 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
-  /** Expires old subscriptions, except at a private node, where the roster bounds their number. */
+  /**
+   * Expires unused subscriptions, except at a private node, where the roster bounds their number.
+   */
   private Future<?> expire() {
     return isPrivate
         ? Future.succeededFuture()
@@ -193,7 +194,8 @@ public final class PushVerticle extends VerticleBase {
         takeMessage(user, message);
       }
     } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
-      // An open web client shows the new group, and its user may have joined there by a link.
+      // Notify only offline users: an open web client shows the new group, and its user may have
+      // joined there by a link.
       consider(user, new Notification(op.chat(), false, op.author(), null, op.hlc()), false);
     }
   }
@@ -204,7 +206,7 @@ public final class PushVerticle extends VerticleBase {
 
   private void takeMessage(Address user, Message message) {
     Notification notification = notificationOf(user, message);
-    // Sync can bring old messages.
+    // Skip old messages, which anti-entropy sync can deliver late.
     if (notification == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
       return;
     }

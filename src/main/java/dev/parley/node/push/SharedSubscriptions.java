@@ -25,8 +25,8 @@ public final class SharedSubscriptions {
   private final InstantSource clock;
 
   /**
-   * When the subscriptions of each user were changed, also if none is left. It is not saved: what a
-   * node reads from its file is older than what a running node knows.
+   * The last-write-wins version of each user's subscriptions, kept after deletion too. It is not
+   * persisted, so state loaded from disk loses to that of a running node.
    */
   private final Map<Address, Long> versions = new BoundedMap<>(2 * Subscriptions.MAX);
 
@@ -37,13 +37,16 @@ public final class SharedSubscriptions {
     pool.serve(Pool.Topic.SUBSCRIPTIONS, this::receive, this::markAll);
   }
 
-  /** Sends what has changed for a user. Completes when the other nodes have it. */
+  /**
+   * Replicates a user's changed subscriptions to the pool. Completes when the other nodes have
+   * them.
+   */
   Future<?> share(Address user) {
     JsonObject state = take(user);
     return state == null ? Future.succeededFuture() : send(new JsonArray().add(state));
   }
 
-  /** Sends all other changes, one batch after the other. */
+  /** Replicates all pending subscription changes to the pool, in sequential batches. */
   Future<?> shareAll() {
     JsonArray batch = new JsonArray();
     int chars = 0;

@@ -25,7 +25,7 @@ public record Subscription(Address user, URI endpoint) {
     return endpoint.getHost();
   }
 
-  /** Path and query. */
+  /** Returns the path and query of the push endpoint. */
   String target() {
     String path = endpoint.getRawPath().isEmpty() ? "/" : endpoint.getRawPath();
     return endpoint.getRawQuery() == null ? path : path + "?" + endpoint.getRawQuery();

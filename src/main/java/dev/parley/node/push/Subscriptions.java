@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * All subscriptions of a node, within limits. When the node is full, the network with the most
@@ -55,8 +54,9 @@ public final class Subscriptions {
   }
 
   /**
-   * A user's subscriptions, as sent to the other nodes of a pool.
-   * @param isEdited whether they were changed here, and not only renewed by a visit or requested
+   * A user's subscription state, as replicated within a pool.
+   * @param isEdited whether this node has modified it, rather than only recorded a visit or been
+   * asked for it
    */
   record Copy(List<String> lines, long seenMs, boolean isEdited) {}
 
@@ -296,7 +296,7 @@ public final class Subscriptions {
         .toList();
   }
 
-  /** The first line of a user ends with the user's mutes. */
+  /** Serializes a subscription. A user's first line also carries the user's mutes. */
   private String line(Browser browser, boolean isFirst) {
     Address user = browser.subscription.user();
     ClientNetwork network = browser.place.network();
@@ -319,7 +319,7 @@ public final class Subscriptions {
     return List.copyOf(unshared.keySet());
   }
 
-  /** Removes and returns a user's state that has yet to be sent to the pool. */
+  /** Returns a user's state for replication, and clears its dirty flag; null if it is not dirty. */
   synchronized @Nullable Copy takeUnshared(Address user) {
     Boolean isEdited = unshared.remove(user);
     Owner owner = owners.get(user);
@@ -337,7 +337,10 @@ public final class Subscriptions {
     return owner == null ? 0 : owner.newest().renewedMs;
   }
 
-  /** Takes the lines of another node, unless a change that was made here is still to be sent. */
+  /**
+   * Replaces a user's subscriptions with another node's, unless a local change is still
+   * unreplicated.
+   */
   synchronized void replace(Address user, List<String> lines) {
     if (unshared.getOrDefault(user, false)) {
       return;

@@ -38,7 +38,7 @@ public final class VapidKey {
   /** The length of the uncompressed point that ends the DER encoding of a public P-256 key. */
   private static final int POINT_BYTES = 65;
 
-  /** The lifetime of a VAPID token; RFC 8292 allows at most 24 hours. */
+  /** The lifetime of a VAPID token. RFC 8292 allows at most 24 hours. */
   private static final long VALID_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
   private final PrivateKey secret;
@@ -49,7 +49,7 @@ public final class VapidKey {
     this.publicKey = publicKey;
   }
 
-  /** Loads the key file, creating it if it is missing. Blocks on disk I/O. */
+  /** Loads the VAPID key, or generates and saves one. Blocks on disk I/O. */
   static VapidKey loadOrCreate(Path file) throws IOException {
     try {
       if (!Files.exists(file)) {
@@ -68,7 +68,7 @@ public final class VapidKey {
     }
   }
 
-  /** The key that follows from 32 secret bytes, so that several nodes can have the same. */
+  /** Derives a VAPID key from a 32-byte seed, so that several nodes can share it. */
   static VapidKey of(byte[] seed) {
     X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
     BigInteger scalar =
@@ -98,7 +98,9 @@ public final class VapidKey {
         + BASE64.encodeToString(point);
   }
 
-  /** The uncompressed point in base64url, as browsers take it. */
+  /**
+   * Returns the public key in the format that browsers expect: an uncompressed point in base64url.
+   */
   public String publicKey() {
     return publicKey;
   }

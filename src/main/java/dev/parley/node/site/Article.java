@@ -28,7 +28,8 @@ public record Article(
   public record Section(String anchor, int level, String title, String text) {}
 
   /**
-   * @param key the words after the fence, with dashes between them
+   * A language of the code examples.
+   * @param key the code fence's info string, with dashes between its words
    */
   public record Language(String key, String title) {}
 

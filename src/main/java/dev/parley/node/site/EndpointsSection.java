@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** All endpoints in a few words each, from the OpenAPI description. The core API comes first. */
+/**
+ * Generates the documentation's endpoint summary from the OpenAPI description, with the core API
+ * first.
+ */
 public final class EndpointsSection implements GeneratedSection {
 
   private static final List<String> METHODS = List.of("get", "put", "post", "delete");

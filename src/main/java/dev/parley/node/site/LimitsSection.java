@@ -4,7 +4,7 @@ import dev.parley.protocol.Limits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The limits of the protocol. */
+/** Generates the documentation's section on protocol limits. */
 public final class LimitsSection implements GeneratedSection {
 
   @Override

@@ -22,7 +22,9 @@ public final class Page {
   private static final int MIN_GZIP_BYTES = 1_024;
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
-  /** Where the web client and its service worker may connect. */
+  /**
+   * The CSP directive that lets the web client and its service worker connect to any HTTPS node.
+   */
   static final String ANY_NODE = "connect-src 'self' https:";
 
   /**
@@ -90,7 +92,7 @@ public final class Page {
     if (policy.equals(WORKER_POLICY)) {
       response.putHeader("service-worker-allowed", "/");
     }
-    // Also needed in a 304: browsers replace the headers of their cached copy.
+    // Send the CSP in a 304 too, since browsers update the headers of their cached copy.
     response.putHeader("content-security-policy", policyFor(routing.request().authority()));
     if (policy.equals(ClientFiles.POLICY)) {
       response.putHeader("permissions-policy", ClientFiles.PERMISSIONS);

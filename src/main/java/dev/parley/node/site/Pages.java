@@ -17,8 +17,8 @@ public final class Pages {
   private static final String SCRIPT_PATH = "/api/scalar.js";
 
   /**
-   * The reference has inline styles, and calls this node only. Its script is large and not ours:
-   * the sandbox stops it from reading the browser storage of this node's other pages.
+   * The CSP of the API reference, which has inline styles and calls only this node. The sandbox
+   * keeps its third-party script out of the browser storage of the node's other pages.
    */
   private static final String REFERENCE_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"

@@ -7,16 +7,16 @@ import java.net.URI;
 import java.util.regex.Pattern;
 
 /**
- * The web client's page for programs that show a card for a pasted link. They need an absolute URL
- * of its icon. Browsers cannot get that: the service worker and {@code parley verify} expect the
- * same bytes from every node.
+ * The web client's HTML for link-preview crawlers, which need an absolute icon URL. Browsers must
+ * not get this variant: the service worker and {@code parley verify} expect the same bytes from
+ * every node.
  */
 final class PreviewCard {
 
   private static final String ICON = "client/icon-512.png";
 
   /**
-   * Matches the user agents of link preview crawlers. Signal poses as WhatsApp, and iMessage as
+   * The user agents of link-preview crawlers. Signal identifies as WhatsApp, and iMessage as
    * Facebook's crawler.
    */
   private static final Pattern PROGRAMS =
@@ -25,8 +25,8 @@ final class PreviewCard {
   private PreviewCard() {}
 
   /**
-   * Whether a request is from a link preview crawler. {@code Sec-Fetch-Mode} rules out browsers,
-   * since the names of some phones end with "bot".
+   * Whether a request is from a link-preview crawler. {@code Sec-Fetch-Mode} rules out browsers,
+   * since some phone model names end in "bot".
    */
   static boolean isWanted(HttpServerRequest request) {
     String agent = request.getHeader(HttpHeaders.USER_AGENT);

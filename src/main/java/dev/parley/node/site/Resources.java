@@ -14,7 +14,7 @@ public final class Resources {
 
   private Resources() {}
 
-  /** The bytes of a file. Throws if the jar lacks it. */
+  /** Reads a resource, and throws if it is missing from the jar. */
   public static byte[] bytes(String path) {
     return find(path).orElseThrow(() -> new IllegalStateException("this jar lacks " + OWN + path));
   }

@@ -13,7 +13,10 @@ final class SearchIndex {
 
   static final String FILE = "docs-search.js";
 
-  /** Built from {@code docs-search.ts}. A jar without the web client lacks it. */
+  /**
+   * The search script, built from {@code docs-search.ts}. It is absent from a jar without the web
+   * client.
+   */
   private static final String CODE = "/web/client/" + FILE;
 
   private SearchIndex() {}

@@ -28,7 +28,7 @@ public final class SettingsSection implements GeneratedSection {
   @Override
   public String markdown() {
     String file = Resources.text("/docs/node.toml");
-    // The first comment is about the file.
+    // Skip the configuration file's header comment.
     file.substring(file.indexOf("\n\n") + 1).lines().forEach(this::add);
     endComment();
     return markdown.toString();

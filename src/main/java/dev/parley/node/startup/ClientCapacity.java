@@ -37,7 +37,7 @@ final class ClientCapacity {
     this.warning = warning;
   }
 
-  /** The options with as many connections as are possible. */
+  /** Returns the options with their connection limits lowered to fit the file descriptor limit. */
   NodeOptions fit(NodeOptions options) {
     warnOfHeap(options);
     long wanted = wanted(options);

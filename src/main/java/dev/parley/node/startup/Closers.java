@@ -27,7 +27,7 @@ public final class Closers {
     stack.push(closer);
   }
 
-  /** Deploys a verticle, which is undeployed in its turn. */
+  /** Deploys a verticle, and registers its undeployment. */
   Future<String> deploy(Vertx vertx, Deployable verticle) {
     return vertx
         .deployVerticle(verticle)
@@ -43,7 +43,7 @@ public final class Closers {
     return isClosing.get();
   }
 
-  /** Closes all resources, even if some fail. Never fails; later calls wait for the first. */
+  /** Closes all resources, and continues after failures. Idempotent; the future never fails. */
   public Future<Void> close() {
     if (isClosing.compareAndSet(false, true)) {
       AsyncLoop.whileTrue(() -> !stack.isEmpty(), this::closeNext).onComplete(closed);

@@ -1,11 +1,9 @@
 package dev.parley.node.startup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.certificates.CertificateVerticle;
 import dev.parley.node.certificates.CertificateVerticle.Listener;
+import dev.parley.node.certificates.CertificateVerticle;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.config.HostPort;
 import dev.parley.node.config.HttpsSettings;
@@ -37,6 +35,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /** Runs the HTTP server and keeps its certificates, if the process has the role http. */
 public final class HttpPart implements NodePart {
@@ -124,7 +123,9 @@ public final class HttpPart implements NodePart {
     return requireNonNull(service).certificates().first();
   }
 
-  /** Succeeds when others may be told the node's URL in place of the one that they know. */
+  /**
+   * Succeeds when the node's current URL works, and so may replace the previously published one.
+   */
   Future<Void> urlWorks() {
     return formerUrls.replaced();
   }
@@ -155,7 +156,7 @@ public final class HttpPart implements NodePart {
   private FormerUrls readFormerUrls() {
     FormerUrls read = FormerUrls.read(options.data(), options.membership().url());
     if (!options.http().https().isOn()) {
-      // The node cannot tell whether a web server has a certificate for the URL.
+      // Assume that the URL works: the node cannot check an external web server's certificate.
       read.confirmCurrent();
     }
     return read;
@@ -193,8 +194,9 @@ public final class HttpPart implements NodePart {
   }
 
   /**
-   * Returns the file for the operator whom a one-time code appoints. Only the store's process of a
-   * node that is not private has one; otherwise each process would appoint its own operator.
+   * Returns the file for the operator appointed by the one-time code; null disables the code. A
+   * private node has none, and in a cluster only the store process does, or each process would
+   * appoint its own operator.
    */
   private @Nullable Path operatorFile() {
     if (store.membership().isPrivate()) {
@@ -231,8 +233,8 @@ public final class HttpPart implements NodePart {
   }
 
   /**
-   * Saves the node's URL for commands. Without an own port, that is the URL at which the
-   * application has mounted the API.
+   * Saves the node's URL for CLI commands. Without its own port, that is where the application has
+   * mounted the API.
    */
   private @Nullable Void writeUrl() {
     if (options.http().listens()) {
@@ -243,15 +245,15 @@ public final class HttpPart implements NodePart {
     return null;
   }
 
-  /** Starts what supplies the HTTPS port, which listens by now, with certificates. */
+  /** Starts the certificate management for the HTTPS port, which is already listening. */
   private Future<?> keepCertificates(Closers closers) {
     HttpsOptions https = options.http().https();
     if (httpsPort() <= 0) {
       return Future.succeededFuture();
     }
     if (https.redirectPort() == port()) {
-      // Disable the redirect: Vert.x would share its port with the other server, and split the
-      // connections.
+      // Disable the redirect on a port that the node already uses: Vert.x would split its
+      // connections between both servers.
       https = https.withPorts(https.host(), https.port(), 0);
     }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
@@ -262,7 +264,7 @@ public final class HttpPart implements NodePart {
   }
 
   /**
-   * Adds the warnings that the store does not know, for whoever asks this process for its health.
+   * Serves this process's extension and certificate warnings on the event bus, for health checks.
    */
   private Future<Void> answerWarnings() {
     if (options.extensions().isEmpty() && certificates == null) {

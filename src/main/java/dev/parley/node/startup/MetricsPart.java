@@ -44,7 +44,7 @@ final class MetricsPart implements NodePart {
     return Future.succeededFuture();
   }
 
-  /** The meters of the JVM are left to the host. */
+  /** Mirrors one of the node's meters. JVM meters are left to the host application. */
   private synchronized void add(Meter meter) {
     if (!closed && meter.getId().getName().startsWith("parley.")) {
       mirrors.put(meter.getId(), mirror(meter));

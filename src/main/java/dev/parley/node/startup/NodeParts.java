@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the parts of a node. A part whose role the process lacks starts nothing, and answers
- * accordingly.
+ * Wires the parts of a node together. A part whose role the process does not have starts nothing.
  */
 public record NodeParts(
     KeyPart key,
@@ -48,7 +47,7 @@ public record NodeParts(
   }
 
   /**
-   * Returns the parts in start order. They stop in reverse, so that input ends before the writer is
+   * Returns the parts in startup order. Shutdown reverses it, so input stops before the writer is
    * drained.
    */
   public List<NodePart> inStartOrder() {

@@ -24,7 +24,7 @@ final class OpenFilesWatch {
     this.open = open;
   }
 
-  /** Checks until the current verticle is undeployed. */
+  /** Monitors the number of open files until the current verticle is undeployed. */
   static void start(Vertx vertx, LongSupplier limit, LongSupplier open) {
     OpenFilesWatch watch = new OpenFilesWatch(limit, open);
     vertx.setPeriodic(CHECK_MS, tick -> vertx.executeBlocking(watch::check));

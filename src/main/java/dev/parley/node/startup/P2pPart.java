@@ -66,7 +66,7 @@ public final class P2pPart implements NodePart {
     return new CannotStart(CannotStart.Reason.OTHER, "cannot start the role p2p: " + text, failure);
   }
 
-  /** Tells peers where people reach the node; null if this process cannot tell. */
+  /** Publishes the node's public URL to peers; null if this process does not know it. */
   void announce(@Nullable URI found) {
     url.complete(found);
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.startup;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -30,6 +28,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Determines the access mode, and runs the database, file storage and backups. A process without
@@ -164,7 +163,7 @@ public final class StorePart implements NodePart {
     return null;
   }
 
-  /** Gets the access mode from the store's process. No port is opened until the mode is known. */
+  /** Waits for the access mode from the cluster's store process, before any port is opened. */
   private Future<?> follow(Closers closers) {
     MembershipClient client = new MembershipClient(key.node());
     return client

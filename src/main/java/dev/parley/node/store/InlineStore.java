@@ -122,7 +122,7 @@ public final class InlineStore implements AutoCloseable {
     time.compare(clocks);
   }
 
-  /** Handles a query, with the type that the query's documentation names. */
+  /** Runs a store query. The result has the type that the query's documentation specifies. */
   public Object answer(Query query) {
     return query instanceof SyncQuery<?> asked ? sync.answer(asked) : reads.answer(query);
   }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One of the two nodes of a {@link Comparison}; its failures begin with its name. */
+/** One of the two nodes of a {@link Comparison}. Its error messages are prefixed with its name. */
 final class ComparedNode {
 
   private final String name;
@@ -40,7 +40,7 @@ final class ComparedNode {
 
   record Pair<A>(A left, A right) {}
 
-  /** Asks both nodes at the same time. */
+  /** Sends a request to both nodes concurrently. */
   static <A extends SyncResponse> Future<Pair<A>> both(
       ComparedNode left, ComparedNode right, SyncRequest<A> request) {
     Future<A> one = left.ask(request);
@@ -70,7 +70,7 @@ final class ComparedNode {
   /** A node's copy of a record, and the hash of its encoding. */
   record HashedCopy(Copy copy, Bytes hash) {}
 
-  /** The copies that the node has now, by key. */
+  /** Fetches the node's current copies of these records. */
   Future<Map<Hash, HashedCopy>> copies(Domain domain, List<Hash> keys) {
     return copies(domain, keys, new HashMap<>());
   }

@@ -86,7 +86,7 @@ public final class Comparison {
     }
   }
 
-  /** Takes the differences. The comparison waits until the future ends. */
+  /** Receives the differences found. The returned future applies backpressure to the comparison. */
   public interface Listener {
     Future<Void> differ(List<Difference> found);
   }
@@ -168,13 +168,13 @@ public final class Comparison {
             });
   }
 
-  /** The records that both nodes still keep. */
+  /** Returns the range that is within the retention of both nodes. */
   private Future<Range> kept(Domain domain) {
     Range all = span.in(domain);
     if (domain != Domain.FILES) {
       return Future.succeededFuture(all);
     }
-    // Digests first: a node without the domain does not know the request for its cutoff.
+    // Request digests first: a node without the domain does not understand the cutoff request.
     return ComparedNode.both(left, right, new SyncRequest.Digests(domain, List.of(all)))
         .compose(known -> ComparedNode.both(left, right, new SyncRequest.Cutoff(domain)))
         .map(pair -> all.since(Math.max(pair.left().cutoffMs(), pair.right().cutoffMs())));

@@ -64,7 +64,7 @@ final class DomainComparison {
         .map(done -> merge.total(days));
   }
 
-  /** Splits some days, and notes the parts that differ. */
+  /** Splits a span of days, and queues or records the parts whose digests differ. */
   private Future<Void> findDays(Days some, Deque<Days> longer) {
     int step = (some.end - some.first + Range.PARTS - 1) / Range.PARTS;
     List<Days> parts = new ArrayList<>();
@@ -141,7 +141,7 @@ final class DomainComparison {
     return answer.digests();
   }
 
-  /** Takes one item after the other, until there is none; a step may add more. */
+  /** Processes a work queue sequentially until it is empty. A step may add items. */
   private static <T> Future<Void> drain(Deque<T> open, Function<T, Future<Void>> step) {
     return AsyncLoop.whileTrue(() -> !open.isEmpty(), () -> step.apply(open.poll()));
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.sync;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -11,6 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only
@@ -53,7 +52,7 @@ final class FairQueue {
   }
 
   /**
-   * Starts waiting tasks. Uses a loop instead of recursion, because tasks may complete
+   * Starts queued tasks in a loop, since recursion could overflow the stack if they complete
    * synchronously.
    */
   private void startNext() {

@@ -21,7 +21,7 @@ final class FetchPhase implements RequestWindow.Source {
   private final TwoInFlight storing = new TwoInFlight();
   private int taken;
 
-  /** Keys that were requested and whose records did not arrive yet, and where those can be. */
+  /** The outstanding short keys, and the ranges that may still contain their records. */
   private long[] requested = NONE;
 
   @LateInit private List<Range> unsearched;
@@ -62,8 +62,8 @@ final class FetchPhase implements RequestWindow.Source {
       requested = NONE;
       return Future.succeededFuture(storing.run(() -> store(records)));
     }
-    // The response was cut, so the rest is requested again. It is computed before the workers are
-    // busy with the signatures.
+    // The response was truncated, so request the rest. Compute it before signature verification
+    // occupies the workers.
     unsearched = context.after(unsearched, records);
     Future<long[]> rest =
         context

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstSync {
 
-  /** The wait ends if no peer brings records for this long. */
+  /** The idle timeout of the initial sync: it ends if no peer delivers records for this long. */
   static final long QUIET_MILLIS = 10_000;
 
   /**
@@ -52,7 +52,7 @@ final class FirstSync {
     }
   }
 
-  /** Begins to wait. Call it once. */
+  /** Waits until the initial sync has finished or timed out. Call it once. */
   Future<Void> await(BooleanSupplier isFetching) {
     long startedAt = loop.now();
     activeAt = startedAt;

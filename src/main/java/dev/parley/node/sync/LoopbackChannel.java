@@ -8,7 +8,7 @@ import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
 import io.vertx.core.Future;
 
-/** Asks this node itself what it would answer a peer. */
+/** A sync channel to this node's own server, without a network. */
 final class LoopbackChannel implements SyncChannel {
 
   private final SyncServer server;

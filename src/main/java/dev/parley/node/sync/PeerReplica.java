@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The replica as one peer adds to it: counts its records, and slows it down above its limit.
- *
- * @param isPush whether the peer sends the records. They never wait, since that would delay the
- *     pushes of others
- * @param isUnlimited whether no limit applies to the peer now
+ * A per-peer view of the replica, which accounts the peer's records and throttles it above its
+ * bandwidth limit.
+ * @param isPush whether the peer pushes the records. Pushes never wait, since that would delay
+ * those of other peers
+ * @param isUnlimited whether the peer is currently exempt from the limit
  */
 record PeerReplica(
     Replica replica, Loop loop, String peer, boolean isPush, BooleanSupplier isUnlimited)

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Backoff;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerClocks;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Sync} knows about a connected peer. */
+/** The anti-entropy sync state of one connected peer. */
 final class PeerSync {
 
   /**
@@ -43,8 +43,8 @@ final class PeerSync {
   private static final Backoff AFTER_FAILURE = new Backoff(1_000, 32_000);
 
   /**
-   * The number of consecutive failed sessions that counts as a lasting failure. Fewer are normal
-   * when a peer restarts.
+   * The number of consecutive failed sessions that indicates a persistent problem, rather than a
+   * peer's restart.
    */
   private static final int LASTING_FAILURES = 3;
 
@@ -61,10 +61,13 @@ final class PeerSync {
   private final boolean tellsTime;
   private final boolean speaksTrees;
 
-  /** Whether the peer announces version 2, but does not support all requests of that version. */
+  /**
+   * Whether to fall back to sync version 1, because the peer advertises version 2 but does not
+   * support all its requests.
+   */
   private boolean needsTrees;
 
-  /** How far the peer's clock is ahead of the loop's monotonic clock. */
+  /** The offset of the peer's clock from the loop's monotonic clock. */
   private @Nullable Long clockOffset;
 
   private String lastSession = "";
@@ -132,7 +135,8 @@ final class PeerSync {
   }
 
   /**
-   * Whether the peer does not fetch what it is missing: it only answers, or others keep it busy.
+   * Whether to push records, because the peer does not pull them: it never initiates sync, or is
+   * busy with others.
    */
   boolean needsPush(Domain domain) {
     return last(domain).stalledSessions() == STALLED_SESSIONS_BEFORE_PUSH;
@@ -145,7 +149,10 @@ final class PeerSync {
         : new String[] {SyncProtocol.RANGES, SyncProtocol.TREES};
   }
 
-  /** Whether this node chose the peer. Anybody can make a node a peer by dialling it. */
+  /**
+   * Whether the connection is outbound. Inbound peers are less trusted, since anybody can dial a
+   * node.
+   */
   boolean isDialled() {
     return dialled;
   }
@@ -160,14 +167,14 @@ final class PeerSync {
     return last(domain).failures() == LASTING_FAILURES ? last(domain).failure() : null;
   }
 
-  /** Saves what the peer's clock shows now. */
+  /** Records the time that the peer has reported. */
   void clock(long peerMs, long loopNow) {
     clockOffset = peerMs - loopNow;
   }
 
   /**
-   * What the clocks of the peers show now; only of dialled peers, if there are any. The offsets are
-   * relative to the monotonic clock, because this node's wall clock may have been set since.
+   * Returns the peers' clock offsets, preferring outbound peers. They are kept relative to the
+   * monotonic clock, since the wall clock may have been adjusted.
    */
   static PeerClocks clocks(Collection<PeerSync> peers, long loopNow, long wallClock) {
     List<PeerSync> telling = peers.stream().filter(peer -> peer.tellsTime).toList();
@@ -181,7 +188,7 @@ final class PeerSync {
             .toList());
   }
 
-  /** How far the peer's clock is ahead of {@code wallClock}. */
+  /** Returns how far the peer's clock is ahead of {@code wallClock}. */
   @Nullable Long clockAhead(long loopNow, long wallClock) {
     return clockOffset == null ? null : clockOffset + loopNow - wallClock;
   }

@@ -88,7 +88,7 @@ final class PushPhase implements RequestWindow.Source {
         .recover(this::refused);
   }
 
-  /** Gives up records that the peer cannot store, since a smaller push would fail too. */
+  /** Abandons a push that the peer cannot store, since a smaller one would fail too. */
   private Future<Void> refused(Throwable failure) {
     if (!(failure instanceof Unavailable)) {
       return Future.failedFuture(failure);

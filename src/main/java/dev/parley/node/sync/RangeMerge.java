@@ -156,7 +156,7 @@ final class RangeMerge {
     return !same && first && !isChanging(one) && !isChanging(other);
   }
 
-  /** Whether a copy was written during the comparison, or may expire. */
+  /** Whether a record was written during the comparison, or may be expiring. */
   private boolean isChanging(@Nullable HashedCopy found) {
     return found != null
         && !span.contains(Range.position(found.copy().hlc(), new byte[Hash.LENGTH]));

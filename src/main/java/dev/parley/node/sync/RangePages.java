@@ -16,7 +16,7 @@ final class RangePages {
   private final ComparedNode node;
   private final Domain domain;
 
-  /** The part after the last record that was read. */
+  /** The unread remainder of the range. */
   private Range rest;
 
   private Iterator<byte[]> page = List.<byte[]>of().iterator();

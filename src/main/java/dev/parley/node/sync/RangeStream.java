@@ -29,7 +29,7 @@ final class RangeStream {
   private final long announced;
   private final TwoInFlight storing = new TwoInFlight();
 
-  /** The part whose records have not arrived yet. */
+  /** The remainder of the range, whose records have not arrived. */
   private Range rest;
 
   private long received;
@@ -60,7 +60,7 @@ final class RangeStream {
     };
   }
 
-  /** What remains to be streamed, if it was stopped. */
+  /** Returns a task for the remainder of a range whose streaming was stopped early. */
   Optional<RangeTask> rest() {
     long missing = Math.max(1, announced - received);
     return ended
@@ -72,7 +72,7 @@ final class RangeStream {
     return context.channel().ask(new SyncRequest.Scan(context.domain(), rest)).map(this::received);
   }
 
-  /** Ends when these records are stored. */
+  /** Handles a page of streamed records. Completes when they are stored. */
   private Future<Void> received(SyncResponse.Records answer) {
     List<byte[]> records = answer.records();
     if (records.isEmpty() && answer.more()) {

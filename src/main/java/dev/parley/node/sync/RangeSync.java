@@ -29,7 +29,10 @@ import java.util.Random;
  */
 final class RangeSync implements DomainSync {
 
-  /** How often failed ranges are tried again in smaller parts, to reach what is near the damage. */
+  /**
+   * The maximum number of retries of failed ranges in smaller parts, which recover the records
+   * around a corrupt block.
+   */
   static final int MAX_RETRIES = 256;
 
   /** A range whose digest cannot be read is not split below this. */
@@ -67,7 +70,7 @@ final class RangeSync implements DomainSync {
     return stats.report();
   }
 
-  /** If a range fails, the others are finished first, and then the future fails. */
+  /** Reconciles the domain. If a range fails, the others are finished before the future fails. */
   @Override
   public Future<SyncReport> run() {
     long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
@@ -99,8 +102,8 @@ final class RangeSync implements DomainSync {
   }
 
   /**
-   * Hello has only the cutoff of messages. That of files is asked for when the digests differ, so
-   * equal nodes save the request, and peers without the domain never get it.
+   * Clips the range to both nodes' file retention. Hello has only the message cutoff, so the file
+   * cutoff is requested lazily, when the digests differ.
    */
   private Future<Void> withoutExpiredFiles(Range compared) {
     if (domain != Domain.FILES || tasks.isEmpty()) {
@@ -209,8 +212,8 @@ final class RangeSync implements DomainSync {
   }
 
   /**
-   * Narrows a failure down: several ranges are tried one by one, and a single range in parts. What
-   * cannot be narrowed is given up. Other failures than those of one request end the comparison.
+   * Isolates a failure by retrying a batch's ranges individually, and a single range in parts. A
+   * range that cannot be split is abandoned. Failures of more than one request end the comparison.
    */
   private Future<Void> retry(List<RangeTask> failed, Throwable failure) {
     if (!(failure instanceof Unavailable)) {

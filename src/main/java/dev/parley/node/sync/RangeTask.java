@@ -6,11 +6,10 @@ import dev.parley.protocol.sync.Range;
 import java.util.List;
 
 /**
- * What remains to be done for a range.
- *
- * @param own how many records this node has in it; 0 before the comparison
- * @param theirs how many records the peer has in it; 0 before the comparison
- * @param alone whether it has failed together with other ranges, and is now tried without them
+ * A pending reconciliation step for one range.
+ * @param own this node's record count in it; 0 before the comparison
+ * @param theirs the peer's record count in it; 0 before the comparison
+ * @param alone whether it has failed in a batch, and is now retried by itself
  */
 record RangeTask(Action action, Range range, long own, long theirs, boolean alone) {
 
@@ -27,19 +26,27 @@ record RangeTask(Action action, Range range, long own, long theirs, boolean alon
     OFFER
   }
 
-  /** The records of both nodes in one sketch, so that its keys and symbols fit in memory. */
+  /**
+   * The maximum number of records of both nodes in one sketch, so that its keys and symbols fit in
+   * memory.
+   */
   static final int MAX_SKETCHED = SyncQuery.MAX_SCANNED;
 
   /**
    * The minimum number of records for streaming a range. Below it, one sketch of several ranges
-   * takes fewer round trips.
+   * needs fewer round trips.
    */
   static final int MIN_STREAMED = 1_000;
 
-  /** With more records than this for each difference, a split is cheaper than reading them. */
+  /**
+   * The ratio of records to differences above which splitting a range is cheaper than sketching it.
+   */
   private static final int RECORDS_PER_DIFFERENCE = 8_192;
 
-  /** A large range of more than a day is split before it is streamed, so its end comes first. */
+  /**
+   * The time span above which a large range is split before streaming, so that its newest records
+   * arrive first.
+   */
   private static final long STREAMED_MILLIS = Hlc.DAY_MS;
 
   static RangeTask compare(Range range, boolean alone) {

@@ -61,7 +61,7 @@ final class RangeTasks {
   }
 
   /**
-   * Whether the next task ends a batch. Streams may take long, so they never overtake a newer
+   * Whether a batch of tasks must end here. Streaming can be slow, so it never overtakes a newer
    * range.
    */
   private static boolean endsBatch(Action batch, Action next, long records) {
@@ -69,7 +69,7 @@ final class RangeTasks {
         || batch == Action.SKETCH && records > RangeTask.MAX_SKETCHED;
   }
 
-  /** How many records are missing here at least, as far as the open ranges were compared. */
+  /** Returns a lower bound on the records that this node is missing in the open ranges. */
   long missing() {
     return open.stream().mapToLong(task -> Math.max(0, task.theirs() - task.own())).sum();
   }

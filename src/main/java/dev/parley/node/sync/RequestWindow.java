@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestWindow {
 
+  /** The source of the pipelined items. */
   interface Source {
 
     /** Whether there is another item; not called while a request is outstanding. */
@@ -33,7 +34,10 @@ final class RequestWindow {
     this.source = source;
   }
 
-  /** Ends when all items are processed; after a failure, when those in flight are. */
+  /**
+   * Runs the pipeline until all items are processed. After a failure, it waits only for those in
+   * flight.
+   */
   static Future<Void> run(int maxInFlight, Source source) {
     RequestWindow pipeline = new RequestWindow(maxInFlight, source);
     pipeline.proceed();
@@ -41,7 +45,7 @@ final class RequestWindow {
   }
 
   /**
-   * Requests further items. Uses a loop instead of recursion, because futures may complete
+   * Requests further items in a loop, since recursion could overflow the stack if futures complete
    * synchronously.
    */
   private void proceed() {

@@ -6,7 +6,7 @@ import dev.parley.protocol.records.Domain;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what a session does in one domain. */
+/** The statistics of a sync session for one domain. */
 final class SessionStats {
 
   /** Receives what a session finds out about the peer. */
@@ -14,10 +14,10 @@ final class SessionStats {
 
     Listener NONE = new Listener() {};
 
-    /** Takes the time that the peer's clock shows now. */
+    /** Called with the time that the peer has reported. */
     default void peerClock(long peerMs) {}
 
-    /** Takes the result of storing some records of the peer. */
+    /** Called with the result of storing a batch of the peer's records. */
     default void stored(Stored records) {}
 
     /** Whether the peer has not pulled its missing records of a domain for several sessions. */
@@ -64,8 +64,8 @@ final class SessionStats {
   }
 
   /**
-   * Whether to stop now. A comparison that has not moved a record yet goes on: the next one would
-   * begin with the same steps, and never get further.
+   * Whether the domain's time slice is over. A comparison that has transferred nothing continues,
+   * or every session would repeat the same steps without progress.
    */
   boolean isOverdue() {
     return fetched.stored() + pushed > 0 && listener.isOverdue();

@@ -41,7 +41,10 @@ public final class SiblingPositions {
   private final EventBus bus;
   private final Addresses addresses;
 
-  /** Unlimited, since the limits on stream count and message length already bound the memory. */
+  /**
+   * An unlimited memory budget, since the limits on stream count and message length already bound
+   * the memory.
+   */
   private final MessageBudget budget = new MessageBudget(Long.MAX_VALUE);
 
   /** Starts answering siblings; must be called before the host listens. */
@@ -72,9 +75,8 @@ public final class SiblingPositions {
   }
 
   /**
-   * Asks a peer for its position, if it is a sibling. Never fails.
-   *
-   * @return takes the time before which the following session has fetched all HLC timestamps
+   * Requests a sibling's arrival log position before a sync session. Never fails.
+   * @return a callback for the time up to which that session has fetched all records
    */
   Future<LongConsumer> beforeSession(PeerId peer) {
     if (!isSibling.test(peer)) {

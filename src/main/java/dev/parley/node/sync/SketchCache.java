@@ -20,7 +20,7 @@ final class SketchCache {
   /** A range with its two bounds takes about 200 bytes. */
   private static final int ELEMENTS_PER_RANGE = 25;
 
-  /** The cache's capacity: 64 MB, or a sixteenth of a smaller heap. */
+  /** The sketch cache's capacity: 64 MB, or a sixteenth of a smaller heap. */
   private static final long MAX_ELEMENTS =
       Math.min(8_000_000, Runtime.getRuntime().maxMemory() / 16 / ELEMENT_BYTES);
 
@@ -28,13 +28,13 @@ final class SketchCache {
 
   private record Entry(Domain domain, List<Range> ranges, Sketch sketch, long expiresAt) {
 
-    /** The entry's memory, in elements. */
+    /** Returns the entry's memory usage, in units of sketch elements. */
     long size() {
       return sketch.size() + (long) ELEMENTS_PER_RANGE * ranges.size();
     }
   }
 
-  /** By session, the oldest entry first. */
+  /** The cached sketches by session, oldest first. */
   private final Map<Integer, Entry> entries = new LinkedHashMap<>();
 
   private long elements;

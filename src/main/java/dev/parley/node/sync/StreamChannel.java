@@ -1,13 +1,13 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;
@@ -30,12 +30,12 @@ final class StreamChannel implements SyncChannel {
   private static final int MAX_ANSWER_BYTES = 5 << 20;
 
   /**
-   * The response timeout, enough for the longest response over a slow connection or from a busy
-   * store.
+   * The response timeout, long enough for the largest response over a slow connection, or from a
+   * busy store.
    */
   private static final long TIMEOUT_MILLIS = 60_000;
 
-  /** The length in front of each frame. */
+  /** The size of a frame's length prefix. */
   private static final int PREFIX_BYTES = 4;
 
   private record Pending<A extends SyncResponse>(

@@ -40,8 +40,8 @@ public final class Sync implements PeerListener {
   private static final int MAX_FIRST_DELAY_MILLIS = 250;
 
   /**
-   * The maximum number of concurrent sessions: one that makes progress, plus stalled ones. Those
-   * with peers that have dialled this node do not count when a peer that it chose is next.
+   * The maximum number of concurrent sessions: one that makes progress, plus stalled ones. Sessions
+   * with inbound peers are ignored when an outbound peer is next.
    */
   private static final int MAX_SESSIONS = 3;
 
@@ -63,7 +63,10 @@ public final class Sync implements PeerListener {
   /** The running sessions, oldest first. */
   private final Map<PeerId, SyncSession> sessions = new LinkedHashMap<>();
 
-  /** Whether the first of {@link #peers} is next, before all urgent ones. */
+  /**
+   * Whether a periodic session is due, with the least recently synced peer and ahead of all urgent
+   * ones.
+   */
   private boolean tickDue;
 
   /** The peer whose session starts when the running bulk transfer ends. */
@@ -74,7 +77,7 @@ public final class Sync implements PeerListener {
       peer -> Future.succeededFuture(completeBeforeMs -> {});
   private boolean active;
 
-  /** Starts answering peers; must be called before the host listens. */
+  /** Registers the sync protocol's handlers. Must be called before the host listens. */
   public Sync(Host host, RecordVerifier verifier, SyncOptions options) {
     this.host = host;
     this.loop = host.loop();
@@ -97,7 +100,7 @@ public final class Sync implements PeerListener {
     positions = siblings::beforeSession;
   }
 
-  /** Begins to open sessions. */
+  /** Starts initiating sync sessions. */
   public void start() {
     active = true;
     compareClocks();
@@ -217,7 +220,7 @@ public final class Sync implements PeerListener {
     }
     if (tickDue) {
       PeerSync leastRecent = first(peers.values());
-      // While sessions run, the tick waits for the peers that they delay.
+      // Keep the periodic session due while running sessions block all peers.
       tickDue = leastRecent == null && !sessions.isEmpty();
       if (leastRecent != null) {
         return leastRecent;
@@ -351,18 +354,22 @@ public final class Sync implements PeerListener {
     return !peers.isEmpty() && peers.values().stream().noneMatch(PeerSync::wasEqual);
   }
 
-  /** Completes when a session has fetched all that a peer had, or waiting is of no use. */
+  /**
+   * Completes when a session has fetched all of a peer's records, or the initial sync times out.
+   */
   public Future<Void> firstSync() {
     return firstSync.await(
         () -> sessions.values().stream().anyMatch(one -> one.stored() > 0 && !one.isStalled()));
   }
 
-  /** What an operator should know about sessions that keep failing. */
+  /** Returns the warnings about persistently failing sync sessions. */
   public List<Warning> warnings() {
     return SyncWarning.of(peers.values());
   }
 
-  /** What the last session with a peer found; empty before the first. */
+  /**
+   * Returns the per-domain results of the last sync session with a peer; empty before the first.
+   */
   public List<NetworkState.DomainState> domainsOf(PeerId peer) {
     PeerSync known = peers.get(peer);
     return known == null ? List.of() : known.states();

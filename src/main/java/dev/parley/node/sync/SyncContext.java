@@ -27,13 +27,13 @@ record SyncContext(
     SessionStats stats) {
 
   /**
-   * The maximum number of responses that are requested or being stored, which keeps both nodes busy
-   * with little memory.
+   * The pipeline depth, in responses requested or being stored. It keeps both nodes busy and memory
+   * small.
    */
   static final int MAX_IN_FLIGHT = 4;
 
   /**
-   * The response size limit, with room for one extra record: some nodes truncate only after
+   * The largest accepted response. It allows one extra record, since some nodes truncate only after
    * exceeding the limit.
    */
   private static final long MAX_ANSWER_BYTES = SyncServer.MAX_RECORD_BYTES + Limits.RECORD_BYTES;

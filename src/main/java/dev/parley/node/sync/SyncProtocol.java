@@ -25,10 +25,10 @@ import java.util.function.Predicate;
 /** The anti-entropy sync protocol on a libp2p host, as both responder and initiator. */
 final class SyncProtocol {
 
-  /** Version 1, which compares trees. */
+  /** The protocol id of sync version 1, which compares Merkle trees. */
   static final String TREES = "/p2p-mes/sync/1.0.0";
 
-  /** Version 2, which compares ranges. */
+  /** The protocol id of sync version 2, which uses range-based set reconciliation. */
   static final String RANGES = "/p2p-mes/sync/2.0.0";
 
   /**
@@ -44,8 +44,8 @@ final class SyncProtocol {
   static final int SERVED = 3;
 
   /**
-   * Two requests of a stream at a time: one push is verified while another one is written. The
-   * timeout is twice that of the initiator.
+   * The responder's options. It handles two requests per stream, so that one push is verified while
+   * another is written. Its timeout is twice the initiator's.
    */
   private static final RequestOptions ANSWERING =
       new RequestOptions(Prefix.INT32, SyncCodec.MAX_FRAME, 120_000, 2);

@@ -1,15 +1,13 @@
 package dev.parley.node.sync;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
-import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.Replica.Stored;
+import dev.parley.node.replication.verification.Replica;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.sketch.Sketch;
 import dev.parley.node.sync.wire.ShortDigests;
@@ -27,6 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** Handles the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {
@@ -34,7 +33,7 @@ final class SyncServer {
   /** The error code for a request that is not understood. */
   static final String MALFORMED = "malformed";
 
-  /** The maximum bytes of records in one response. */
+  /** The maximum size of the records in one sync response. */
   static final int MAX_RECORD_BYTES = 4 << 20;
 
   private static final int FIRST_RECORD_BYTES = 256 << 10;
@@ -65,7 +64,7 @@ final class SyncServer {
      */
     private static final int MAX_READS = 2;
 
-    /** The number of concurrent pushes: one is verified while another is written. */
+    /** The concurrency limit for pushes: one is verified while another is written. */
     private static final int MAX_PUSHES = 2;
 
     static Shared of(
@@ -244,7 +243,7 @@ final class SyncServer {
                 return Future.succeededFuture(TOO_MANY);
               }
               Sketch sketch = new Sketch(found.shortKeys());
-              // Another Hello may have come meanwhile.
+              // Cache the sketch only if no new Hello has changed the salt meanwhile.
               if (saltOfKeys.equals(salt)) {
                 shared
                     .sketches()

@@ -40,7 +40,7 @@ final class SyncSession implements SessionStats.Listener {
   /** The time slice of one domain, after which it yields if it has transferred records. */
   private static final long DOMAIN_MILLIS = 25_000;
 
-  /** After this time the session ends; the next one continues from there. */
+  /** The maximum duration of a sync session. The next one resumes its work. */
   private static final long MAX_MILLIS = 120_000;
 
   private final Loop loop;
@@ -53,7 +53,6 @@ final class SyncSession implements SessionStats.Listener {
   private @Nullable StreamChannel channel;
   private long domainStartedAt;
 
-  /** The first failure. */
   private @Nullable Throwable failure;
 
   /** Whether the remaining domains are skipped. */
@@ -95,9 +94,8 @@ final class SyncSession implements SessionStats.Listener {
   }
 
   /**
-   * Fails after all domains were tried, if one of them has failed.
-   *
-   * @param prepared what must succeed first
+   * Syncs all domains. If one fails, the others are still tried before the future fails.
+   * @param prepared a precondition that must succeed first
    */
   Future<Void> run(SyncProtocol protocol, Future<Void> prepared) {
     // A domain that failed last time comes last, since it may use up the time of the session.
@@ -240,7 +238,7 @@ final class SyncSession implements SessionStats.Listener {
     return equal;
   }
 
-  /** Whether all was compared; otherwise the time ran out while records were being moved. */
+  /** Whether the session compared everything before its time ran out. */
   boolean isFinished() {
     return finished;
   }

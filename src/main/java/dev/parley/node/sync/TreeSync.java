@@ -2,8 +2,8 @@ package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;
@@ -32,10 +32,13 @@ final class TreeSync implements DomainSync {
   private static final int HASH = 32;
   private static final int CHILDREN = 256;
 
-  /** Buckets of one request; with a million records, each has 16 items. */
+  /**
+   * The maximum number of Merkle buckets per request. With a million records, each has about 16
+   * items.
+   */
   private static final int MAX_BUCKETS = 2_048;
 
-  /** Keys of one request; their records are a few megabytes. */
+  /** The maximum number of keys per request, whose records amount to a few megabytes. */
   private static final int MAX_KEYS = 8_192;
 
   private final Replica replica;
@@ -229,8 +232,8 @@ final class TreeSync implements DomainSync {
   }
 
   /**
-   * Removes the keys that a response covers. Records come in key order; an empty response covers
-   * all requested keys.
+   * Dequeues the keys that a response covers. Records arrive in key order, and an empty response
+   * covers all requested keys.
    */
   private static void removeAnswered(
       Deque<Hash> keys, List<Hash> some, SyncResponse.Records answer) {

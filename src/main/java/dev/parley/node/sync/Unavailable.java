@@ -21,12 +21,15 @@ final class Unavailable extends RuntimeException {
     return new Unavailable(cause.getMessage(), cause);
   }
 
-  /** The failure of a sketch whose ranges have got many records since they were counted. */
+  /** Returns the failure of a sketch whose ranges have grown much since they were counted. */
   static Unavailable changed() {
     return new Unavailable("a range has other records than were announced", null);
   }
 
-  /** The failure for an error response: of this class, unless the peer did not understand. */
+  /**
+   * Converts a peer's error response to an exception, which is an {@code Unavailable} unless the
+   * peer did not understand the request.
+   */
   static RuntimeException of(SyncResponse.Error error) {
     String message = "the peer says: " + error.message().replaceAll("\\p{C}", "?");
     return switch (error.code()) {

@@ -23,8 +23,8 @@ public final class CborInput implements AutoCloseable {
   private static final int KEY_BYTES = 64;
 
   /**
-   * Keys are not collected in Jackson's shared table, since strangers choose them. An envelope adds
-   * one level of nesting.
+   * Disables Jackson's shared symbol table, since keys are untrusted. The nesting limit allows one
+   * extra level for an envelope.
    */
   private static final CBORFactory FACTORY =
       CBORFactory.builder()
@@ -52,13 +52,13 @@ public final class CborInput implements AutoCloseable {
     }
   }
 
-  /** The number of entries that follow. */
+  /** Reads a map header, and returns its number of entries. */
   public int map() {
     expect(JsonToken.START_OBJECT, 0);
     return parser.getParsingContext().getExpectedLength();
   }
 
-  /** The number of items that follow. */
+  /** Reads an array header, and returns its number of items. */
   public int array() {
     expect(JsonToken.START_ARRAY, 0);
     return parser.getParsingContext().getExpectedLength();
@@ -66,7 +66,7 @@ public final class CborInput implements AutoCloseable {
 
   /** The key of a map's next entry. */
   public String key() {
-    // Jackson would turn a number or a byte string into a name.
+    // Require a text key, since Jackson would coerce a number or a byte string.
     require(heads.isText());
     expect(JsonToken.FIELD_NAME, KEY_BYTES);
     return read(CBORParser::currentName);

@@ -68,7 +68,7 @@ public final class CborOutput {
     return write(out -> out.writeFieldName(name));
   }
 
-  /** A key that is encoded already. */
+  /** Writes a pre-encoded map key. */
   public CborOutput key(SerializableString name) {
     return write(out -> out.writeFieldName(name));
   }
@@ -92,7 +92,9 @@ public final class CborOutput {
     return text(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A text that is UTF-8 already. Jackson writes that in one piece, unlike a long String. */
+  /**
+   * Writes a text string from UTF-8 bytes, which Jackson does not chunk as it does a long String.
+   */
   public CborOutput text(byte[] utf8) {
     return write(out -> out.writeUTF8String(utf8, 0, utf8.length));
   }
@@ -115,9 +117,9 @@ public final class CborOutput {
     return bytes.toByteArray();
   }
 
-  /** Ends the output with the items that it still lacks, which are CBOR already. */
+  /** Appends pre-encoded CBOR items, and returns the finished output. */
   public byte[] toArray(List<byte[]> lastItems) {
-    // Jackson cannot count items that it has not written.
+    // Disable auto-closing, whose item count would miss the pre-encoded items.
     generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
     write(CBORGenerator::close);
     lastItems.forEach(bytes::writeBytes);

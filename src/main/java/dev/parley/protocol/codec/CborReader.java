@@ -41,12 +41,12 @@ public final class CborReader {
     this.end = offset + length;
   }
 
-  /** The number of entries that follow. */
+  /** Reads a map header, and returns its number of entries. */
   public int map() {
     return count(MAP, 2);
   }
 
-  /** The number of items that follow. */
+  /** Reads an array header, and returns its number of items. */
   public int array() {
     return count(ARRAY, 1);
   }
@@ -70,7 +70,7 @@ public final class CborReader {
     return Arrays.copyOfRange(in, at - length, at);
   }
 
-  /** A text string whose UTF-8 was checked before, so it isn't checked again. */
+  /** Reads a text string without validating its UTF-8, for data that was validated before. */
   public byte[] trustedUtf8(int maxLength) {
     int length = length(TEXT, maxLength);
     at += length;

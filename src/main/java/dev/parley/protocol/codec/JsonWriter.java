@@ -115,7 +115,7 @@ public final class JsonWriter {
         .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
   }
 
-  /** A string that is UTF-8 already. */
+  /** Writes a string from UTF-8 bytes. */
   public JsonWriter utf8(byte[] value) {
     return write(() -> generator.writeUTF8String(value, 0, value.length));
   }
@@ -132,7 +132,7 @@ public final class JsonWriter {
     return utf8(Base64.getEncoder().encode(value.view()));
   }
 
-  /** A decimal string: a number in a JavaScript client would lose bits. */
+  /** Writes a long as a decimal string, since a JavaScript number would lose precision. */
   public JsonWriter decimal(long value) {
     return string(Long.toString(value));
   }
@@ -153,7 +153,7 @@ public final class JsonWriter {
     return write(generator::writeNull);
   }
 
-  /** A value that is JSON already. */
+  /** Writes a pre-encoded JSON value. */
   public JsonWriter json(Bytes value) {
     return write(
         () -> {

@@ -36,7 +36,10 @@ public record GroupOp(
     return of(op, op.terms());
   }
 
-  /** Leaves out the terms of a create or set_title that decide nothing, since they may be large. */
+  /**
+   * Converts an op without the terms of a create or set_title that do not affect authorization,
+   * since they may be large.
+   */
   public static GroupOp withoutPicture(MemberOp op) {
     boolean hasTitle = op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
     Terms deciding = Terms.NONE;
@@ -57,7 +60,8 @@ public record GroupOp(
         op.title(),
         op.prev(),
         terms,
-        // The extreme values mean "not a member" and "not revoked".
+        // Clamp the timestamp, since the extreme values are sentinels for "not a member" and "not
+        // revoked".
         Math.max(1, Math.min(op.hlc(), Grant.OPEN - 1)));
   }
 
@@ -65,7 +69,7 @@ public record GroupOp(
     return type == OpType.CREATE;
   }
 
-  /** Whether this op makes its target a member or admin. */
+  /** Whether the op makes its target a member or admin. */
   public boolean isAdd() {
     return type == OpType.ADD && !role.isLimited() || isCreate();
   }
@@ -75,7 +79,7 @@ public record GroupOp(
   }
 
   /**
-   * Whether this op can revoke its target's role as member or admin: a Remove, or an Add as member.
+   * Whether the op can revoke its target's role as member or admin: a Remove, or an Add as member.
    */
   public boolean isRevoking() {
     return type == OpType.REMOVE && !role.isLimited() || type == OpType.ADD && role == Role.MEMBER;
@@ -110,7 +114,7 @@ public record GroupOp(
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
   }
 
-  /** Whether this op can revoke {@code grant} of its target. */
+  /** Whether the op can revoke this grant of its target. */
   public boolean canRevoke(Grant grant) {
     return isRevoking() && (type == OpType.REMOVE || grant.isAdmin());
   }

@@ -208,7 +208,7 @@ final class GroupResolver {
     return terminators;
   }
 
-  // Which Adds are revoked.
+  // Revocation of Adds.
 
   private Map<Integer, Revoker> revoke(
       BitSet byAdmins, BitSet authorized, LimitedResolver limited, Bans bans) {

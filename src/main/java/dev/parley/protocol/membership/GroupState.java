@@ -1,7 +1,5 @@
 package dev.parley.protocol.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT), so
@@ -73,7 +72,7 @@ public record GroupState(
   }
 
   /**
-   * Returns a filter for the ops that may change settings. A listed group's node only manages
+   * Selects the ops that may change a group's settings. A listed group's node manages only its
    * members.
    */
   private Predicate<MemberOp> maySet(Collection<MemberOp> ops) {
@@ -140,7 +139,7 @@ public record GroupState(
     return Optional.empty();
   }
 
-  /** The group as people see it: the node that has created a listed group is no member of it. */
+  /** Returns the state that users see, without the node that maintains a listed group. */
   public GroupState withoutNode() {
     if (group == null || !group.isListed()) {
       return this;

@@ -124,7 +124,8 @@ final class LimitedResolver {
         all.hasNext(); ) {
       Map.Entry<Integer, LimitedAdd> entry = all.next();
       int index = entry.getKey();
-      // An op is younger than the Add that permits it, so this one is already decided.
+      // An op descends from the Add that permits it, so this Add's authorization is already
+      // decided.
       if (!byAdmins.get(index) && !authorized.get(index)) {
         all.remove();
         firstTerminators.remove(index);

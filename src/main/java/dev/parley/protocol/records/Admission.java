@@ -7,11 +7,11 @@ import java.time.Duration;
 /** The clock and retention rules: whether a record with a valid signature is accepted now. */
 public enum Admission {
   ACCEPTABLE,
-  /** The record's HLC timestamp is ahead of the local clock; the record may be accepted later. */
+  /** The record's HLC timestamp is ahead of the local clock; it may be accepted later. */
   TOO_NEW,
-  /** The record's HLC timestamp is too far from its signed time; the record is never accepted. */
+  /** The record's HLC timestamp is too far from its signed time; it is never accepted. */
   RESTAMPED,
-  /** The record's read position is later than the record itself, which is never accepted. */
+  /** The read mark's position is later than its own timestamp; it is never accepted. */
   NOT_YET_READ,
   /** A message or file record older than the cutoff of its domain. */
   AGED;
@@ -33,7 +33,10 @@ public enum Admission {
     return isPrivate && domain == Domain.MEMBERS;
   }
 
-  /** Applies the rules. Nodes agree, since the result depends on the arguments alone. */
+  /**
+   * Checks a record against the clock and retention rules. It is a pure function, so all nodes
+   * agree.
+   */
   public static Admission of(SignedRecord record, long nowMs, long cutoffMs, boolean isPrivate) {
     long physical = Hlc.physicalMs(record.hlc());
     if (Math.abs(physical - record.signed().originTs()) > Limits.MAX_HLC_DISTANCE_MS) {

@@ -98,7 +98,7 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return nowMs - Math.floorMod(nowMs, Hlc.HOUR_MS);
   }
 
-  /** The end of the message's signed content; empty for {@link #NONE}. */
+  /** Encodes the directive as the suffix of a message's signed content; empty for {@link #NONE}. */
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(encodedLength());
     if (until != 0) {
@@ -118,7 +118,6 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return isNone() ? 0 : 2 + to.size() * Address.LENGTH + erases.size() * Hash.LENGTH;
   }
 
-  /** Reads what {@link #encode} has written. */
   public static Directive decode(byte[] encoded) {
     if (encoded.length == 0) {
       return NONE;
@@ -150,7 +149,7 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return in;
   }
 
-  /** Adds the field to a JSON object. */
+  /** Writes the directive as a field of a JSON object. */
   public JsonWriter writeTo(JsonWriter json) {
     if (isAddressed()) {
       json.name("to").array();

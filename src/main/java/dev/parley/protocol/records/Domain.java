@@ -39,7 +39,7 @@ public enum Domain {
     return kind;
   }
 
-  /** Whether this domain's records are subject to retention. */
+  /** Whether the domain's records are subject to retention. */
   public boolean expires() {
     return this == MESSAGES || this == FILES;
   }

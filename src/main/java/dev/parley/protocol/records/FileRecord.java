@@ -28,10 +28,12 @@ public record FileRecord(
     implements SignedRecord {
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
+  /** Creates the record of a file sent in a dialog. */
   public static FileRecord dialog(Address peer, Hash fileId, long size, Signed signed) {
     return of(Ids.dmChat(signed.author(), peer), ChatKind.DM, peer, fileId, size, signed);
   }
 
+  /** Creates the record of a file sent to a group or channel. */
   public static FileRecord group(Hash chat, ChatKind kind, Hash fileId, long size, Signed signed) {
     return of(chat, kind, null, fileId, size, signed);
   }

@@ -11,8 +11,8 @@ import dev.parley.protocol.Ids;
  */
 public record FileRef(Address author, Hash id) implements Comparable<FileRef> {
   /**
-   * How a purge names the file. With the file id alone, a spammer could make an admin purge the
-   * file of somebody else, by naming it in a message.
+   * Returns the id by which a purge references the file. It includes the author, or a spammer could
+   * trick an admin into purging another user's file.
    */
   public Hash purgeId() {
     return Ids.fileRef(author, id);

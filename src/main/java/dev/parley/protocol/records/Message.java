@@ -29,7 +29,7 @@ public final class Message implements SignedRecord, SignedMessage {
   private final Signed signed;
   private final Hash id;
 
-  /** The content digest, computed lazily because reading a stored message doesn't need it. */
+  /** The content digest, computed lazily, since reading a stored message does not need it. */
   private @Nullable Hash digest;
 
   private Message(
@@ -55,6 +55,7 @@ public final class Message implements SignedRecord, SignedMessage {
     this.id = id;
   }
 
+  /** Creates a direct message. */
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
     return dialog(peer, type, text, control, Directive.NONE, signed);
   }
@@ -66,6 +67,7 @@ public final class Message implements SignedRecord, SignedMessage {
         chat, ChatKind.DM, peer, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
+  /** Creates a message to a group or channel. */
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
     return group(chat, kind, type, text, control, Directive.NONE, signed);

@@ -16,7 +16,7 @@ public record NetworkSettings(long messageDays, long fileDays, long quota, long 
   public static final NetworkSettings DEFAULTS =
       new NetworkSettings(365, 0, 1_000_000_000L, 100L << 20);
 
-  /** The terms of a configure. */
+  /** The terms that a configure op uses for network settings. */
   public static final List<Term> TERMS =
       List.of(Term.MESSAGE_DAYS, Term.FILE_DAYS, Term.QUOTA, Term.LARGEST_FILE);
 
@@ -25,7 +25,7 @@ public record NetworkSettings(long messageDays, long fileDays, long quota, long 
     return fileDays == 0 ? messageDays : fileDays;
   }
 
-  /** These settings after a configure with these terms. */
+  /** Returns these settings with a configure op's terms applied. */
   public NetworkSettings with(Terms terms) {
     return new NetworkSettings(
         terms.number(Term.MESSAGE_DAYS).orElse(messageDays),

@@ -12,13 +12,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of a private network says about itself in the blob of its {@link Identity}: a
- * sequence of items {@code u8 type, u8 length, value}. The node's peer id is the origin of that
- * record.
- *
- * @param name empty if it has none
- * @param url where clients reach it
- * @param addresses where nodes reach it, the best first: TCP multiaddresses without a peer id
+ * A private node's self-description, stored in the blob of its {@link Identity} as a sequence of
+ * {@code u8 type, u8 length, value}. The node's peer id is the origin of that record.
+ * @param name may be empty
+ * @param url the node's URL for clients
+ * @param addresses its TCP multiaddresses without a peer id, in order of preference
  */
 public record NodeIdentity(String name, @Nullable String url, List<String> addresses) {
 
@@ -45,9 +43,9 @@ public record NodeIdentity(String name, @Nullable String url, List<String> addre
   }
 
   /**
-   * The blob. It has little room, so the parts go in by importance: the first address, the URL, the
-   * name cut to 32 bytes, and the other addresses. A part that does not fit, or has no form here,
-   * is left out.
+   * Encodes the identity blob. Space is limited, so items are added by priority: the first address,
+   * the URL, the name truncated to 32 bytes, and the other addresses. An item that does not fit or
+   * cannot be encoded is omitted.
    */
   public Bytes encode() {
     List<String> tcp = addresses.stream().filter(ADDRESS.asMatchPredicate()).toList();

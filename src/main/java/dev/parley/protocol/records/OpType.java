@@ -9,7 +9,7 @@ public enum OpType {
   ADD,
   REMOVE,
   SET_TITLE,
-  /** Changes settings of a network. Without terms it only names other ops. */
+  /** Changes a network's settings. Without terms, the op only references other ops. */
   CONFIGURE,
   /** Makes all nodes of a network delete what its terms name. */
   PURGE;

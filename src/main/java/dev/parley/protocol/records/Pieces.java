@@ -10,10 +10,10 @@ public final class Pieces {
   public static final int MAX_PIECES = 8_192;
   public static final long MAX_SIZE = (long) PIECE_BYTES * MAX_PIECES;
 
-  /** What encryption adds to a slice. */
+  /** The size of the authentication tag that encryption adds to each piece. */
   public static final int TAG_BYTES = 16;
 
-  /** How much of a file a full piece holds. */
+  /** The plaintext bytes in a full piece. */
   public static final int SLICE_BYTES = PIECE_BYTES - TAG_BYTES;
 
   /** The last slice is filled with zeros to a multiple of this. */

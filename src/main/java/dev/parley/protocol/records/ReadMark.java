@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Hash key)
     implements SignedRecord {
 
-  /** Derives digest and key. */
+  /** Creates a read mark, and derives its digest and key. */
   public static ReadMark of(Hash chat, long position, Signed signed) {
     if (position < 0) {
       throw new Malformed("position", "is out of range");
@@ -23,7 +23,7 @@ public record ReadMark(Hash chat, long position, Signed signed, Hash digest, Has
     return new ReadMark(chat, position, signed, digest, Ids.read(chat, signed.author()));
   }
 
-  /** False for a position in the future, which would mark later messages as read. */
+  /** Whether the read position is not in the future, where it would mark later messages as read. */
   public boolean isWithin(long nowMs) {
     return Hlc.physicalMs(position) <= nowMs + Limits.MAX_DRIFT_MS;
   }

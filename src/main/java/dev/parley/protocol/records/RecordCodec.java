@@ -276,7 +276,7 @@ public final class RecordCodec {
     /** The maximum number of bytes of a string, or entries of a list. */
     private final int max;
 
-    /** Creates a field with the default length limit. The record checks the exact length. */
+    /** Declares a field with the default length limit. The record validates the exact length. */
     Field(Type type) {
       this(type, SHORT_BYTES);
     }

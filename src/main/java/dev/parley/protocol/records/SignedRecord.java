@@ -24,7 +24,9 @@ public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMa
    */
   boolean isAtLeastAsNewAs(SignedRecord other);
 
-  /** The length of the parts that can be long; everything else has about a kilobyte at most. */
+  /**
+   * Returns the size of the record's variable-length content. The rest is about a kilobyte at most.
+   */
   int contentBytes();
 
   /** A copy with the HLC timestamp that its origin assigns. */

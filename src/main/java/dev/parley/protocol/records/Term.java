@@ -10,7 +10,7 @@ public enum Term {
   EXPIRES(1, 8),
   /** A term of an invitation: how many may join by it. */
   USES(2, 4),
-  /** A term of an invitation: it lets nodes in, not people. */
+  /** A term of an invitation: it admits nodes instead of users. */
   FOR_NODES(3, 0),
   /**
    * For whom a node signed an op: the key whose successor an invitation is for, or the member who
@@ -35,9 +35,11 @@ public enum Term {
   ADMIN(12, 0),
   /** A term of a create that a node signed: everybody in its network may join. */
   LISTED(13, 0),
-  /** A term of a channel's create: nodes take the messages of all members, such as reactions. */
+  /**
+   * A term of a channel's create op: nodes accept responses, such as reactions, from all members.
+   */
   RESPONSES(14, 0),
-  /** A term of an invitation in the roster: who joins by it waits until an admin adds them. */
+  /** A term of an invitation in the roster: its invitees need an admin's approval. */
   APPROVAL(15, 0),
 
   // A term of a configure: see NetworkSettings.
@@ -69,12 +71,12 @@ public enum Term {
     this.length = length;
   }
 
-  /** The term's number on the wire. */
+  /** Returns the term's type number on the wire. */
   public int type() {
     return type;
   }
 
-  /** The length of the term's value in bytes; for a list, the length of one entry. */
+  /** Returns the length of the term's value in bytes; for a list, that of one entry. */
   public int length() {
     return length;
   }

@@ -38,12 +38,12 @@ public record Terms(Bytes bytes) {
     return value(term) != null;
   }
 
-  /** Whether the term is there, with any length. An empty list is there too. */
+  /** Whether the term is present with any length, including as an empty list. */
   public boolean mentions(Term term) {
     return items(bytes).containsKey(term.type());
   }
 
-  /** An unsigned number. One above {@link Long#MAX_VALUE} reads as that. */
+  /** Reads a term as an unsigned number, saturating at {@link Long#MAX_VALUE}. */
   public OptionalLong number(Term term) {
     byte[] value = value(term);
     if (value == null) {
@@ -66,7 +66,7 @@ public record Terms(Bytes bytes) {
     return value == null ? null : Hash.of(value);
   }
 
-  /** A value of any length, empty if it is absent. */
+  /** Returns a term's raw value; empty if it is absent. */
   public Bytes bytes(Term term) {
     byte[] value = items(bytes).get(term.type());
     return value == null ? Bytes.EMPTY : Bytes.of(value);
@@ -80,7 +80,7 @@ public record Terms(Bytes bytes) {
     return list(term, Hash::of);
   }
 
-  /** These terms with one that has no value. */
+  /** Returns a copy with a flag term added. */
   public Terms with(Term term) {
     return with(term, List.of());
   }

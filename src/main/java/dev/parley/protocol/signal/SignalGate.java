@@ -10,7 +10,9 @@ import java.util.Map;
  */
 public final class SignalGate {
 
-  /** The authors who are remembered. A forgotten one gets one signal through early. */
+  /**
+   * The number of authors that the throttle tracks. An evicted author can send one signal early.
+   */
   private static final int MAX_AUTHORS = 20_000;
 
   private final Map<Address, Long> lastTs = new BoundedMap<>(MAX_AUTHORS);

@@ -27,7 +27,7 @@ public final class Fingerprint {
     return fingerprint;
   }
 
-  /** {@code key[32] || fingerprint[8]}. */
+  /** Encodes a sync item: {@code key[32] || fingerprint[8]}. */
   public static byte[] item(byte[] key, int keyOffset, long fingerprint) {
     byte[] item = new byte[ITEM_LENGTH];
     System.arraycopy(key, keyOffset, item, 0, Hash.LENGTH);

@@ -72,7 +72,7 @@ public record Range(BigInteger from, BigInteger to) {
     return from.compareTo(position) <= 0 && position.compareTo(to) < 0;
   }
 
-  /** The range's duration in whole milliseconds. */
+  /** Returns the range's duration in whole milliseconds. */
   public long millis() {
     return to.subtract(from).shiftRight(BITS_AFTER_MS).longValue();
   }
@@ -83,7 +83,7 @@ public record Range(BigInteger from, BigInteger to) {
     return new Range(start, to.min(other.to).max(start));
   }
 
-  /** The positions after one position. */
+  /** Returns the part of this range after a position. */
   public Range after(BigInteger position) {
     return intersect(new Range(position.add(BigInteger.ONE), to));
   }
@@ -107,8 +107,8 @@ public record Range(BigInteger from, BigInteger to) {
   }
 
   /**
-   * All positions that begin with the digits which the positions of this range have in common. A
-   * block has 16 parts of equal size, and each of them is a block again.
+   * Returns the enclosing block: all positions with this range's common hexadecimal prefix. A block
+   * has 16 equal parts, each of which is a block.
    */
   public Range block() {
     int bits = partBits() + DIGIT_BITS;

@@ -26,7 +26,7 @@ public record EventPage(
     /** Too many records have arrived since. */
     TOO_MUCH;
 
-    /** The reason in JSON. */
+    /** Returns the name used in JSON. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -60,9 +60,9 @@ public sealed interface EventQuery
   record Checked(long session, long sent, String cursor) {}
 
   /**
-   * Hands a fresh and verified signal to the live streams of its chat. The response is a {@link
-   * Boolean}: false if it came too soon after its author's last one. Fails with {@link
-   * Refusal#NOT_MEMBER} or {@link Refusal#NOT_ADMIN} if the author may not write there.
+   * Delivers a verified typing signal to the event streams of its chat. The reply is a {@link
+   * Boolean}: false if the signal was throttled. Fails with {@link Refusal#NOT_MEMBER} or {@link
+   * Refusal#NOT_ADMIN} if the author may not post there.
    */
   record Relay(Signal signal) implements EventQuery {}
 
@@ -79,8 +79,8 @@ public sealed interface EventQuery
   }
 
   /**
-   * Says that the store has all that a sibling had at a {@link Position#cursor}. There is no
-   * response.
+   * Reports that the store has caught up with a sibling's arrival log up to a {@link
+   * Position#cursor}. There is no reply.
    */
   record Confirm(String peerId, String cursor) implements EventQuery {}
 

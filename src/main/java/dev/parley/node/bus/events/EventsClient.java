@@ -49,7 +49,7 @@ public final class EventsClient {
     return consumer.completion();
   }
 
-  /** Undoes {@link #listen}, for a caller whose verticle goes on. */
+  /** Unregisters the consumer of live events, for a caller whose verticle stays deployed. */
   public void stopListening() {
     consumer.unregister();
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LiveEvents(long number, List<Delivery> deliveries, List<Long> evicted) {
 
-  /** An event or a signal, and the streams that get it. The other of the two is null. */
+  /** Either an event or a typing signal, with the streams that receive it. */
   public record Delivery(@Nullable Event event, @Nullable Signal signal, List<Long> streams) {
 
     public Delivery(Event event, List<Long> streams) {

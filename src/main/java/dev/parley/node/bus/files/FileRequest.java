@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A request for the verticle that keeps the bytes of files. See {@link FilesClient}. */
 public sealed interface FileRequest {
 
-  /** The index that stands for the list of a file, where that of a piece is expected. */
+  /** The sentinel piece index that denotes a file's piece list. */
   int LIST = -1;
 
   /** Queries which pieces of a file are stored. The reply is {@link FileState}. */
@@ -18,8 +18,7 @@ public sealed interface FileRequest {
   record Read(LiveFile file, int index) implements FileRequest {}
 
   /**
-   * Stores a piece or the list. Answered by whether it was new.
-   *
+   * Stores a piece or the piece list. The reply is whether it was new.
    * @param hash the hash of the bytes if a client has sent them; null if a peer has
    */
   record Write(LiveFile file, int index, Bytes bytes, @Nullable Hash hash) implements FileRequest {}
@@ -30,6 +29,6 @@ public sealed interface FileRequest {
    */
   record Await(LiveFile file, int index) implements FileRequest {}
 
-  /** The reply is {@link FileStats}. */
+  /** Queries the file store's statistics. The reply is {@link FileStats}. */
   record Stats() implements FileRequest {}
 }

@@ -4,10 +4,9 @@ import dev.parley.protocol.Bytes;
 import java.util.BitSet;
 
 /**
- * What a node has of a file.
- *
- * @param pieces how many pieces the whole file has
- * @param stored a bit for each piece that the node has, as {@link BitSet#toByteArray} writes them
+ * Describes which pieces of a file a node stores.
+ * @param pieces the file's total number of pieces
+ * @param stored a bitmap of the stored pieces, in the format of {@link BitSet#toByteArray}
  */
 public record FileState(int pieces, boolean hasList, Bytes stored) {
 

@@ -3,9 +3,8 @@ package dev.parley.node.bus.files;
 import dev.parley.node.bus.LiveFile;
 
 /**
- * Published when a reader waits for something that the node is missing, and when the node has
- * dropped something that was damaged.
- *
- * @param index of the piece, or {@link FileRequest#LIST}
+ * Requests a priority download from peers. It is published when a reader waits for a missing piece,
+ * or a corrupt piece was dropped.
+ * @param index the piece's index, or {@link FileRequest#LIST}
  */
 public record FileWanted(LiveFile file, int index) {}

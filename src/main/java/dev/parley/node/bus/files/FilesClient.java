@@ -54,12 +54,12 @@ public final class FilesClient {
     return ask(new FileRequest.State(file));
   }
 
-  /** The list, null if the node is missing it. */
+  /** Reads a file's piece list from the local disk. */
   public Future<@Nullable Bytes> list(LiveFile file) {
     return piece(file, FileRequest.LIST);
   }
 
-  /** A piece, null if the node is missing it or the file has no such index. */
+  /** Reads a piece of a file from the local disk. */
   public Future<@Nullable Bytes> piece(LiveFile file, int index) {
     return this.<FileBytes>ask(new FileRequest.Read(file, index)).map(FileBytes::bytes);
   }
@@ -96,7 +96,7 @@ public final class FilesClient {
     return this.<FileBytes>ask(new FileRequest.Await(file, index)).map(FileBytes::bytes);
   }
 
-  /** Listens for what the node should fetch first. */
+  /** Subscribes to the requests for priority downloads. */
   public MessageConsumer<FileWanted> onWanted(Consumer<FileWanted> listener) {
     return bus.consumer(addresses.filesWanted(), message -> listener.accept(message.body()));
   }

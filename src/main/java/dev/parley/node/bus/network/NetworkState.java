@@ -104,16 +104,15 @@ public record NetworkState(
       domains = List.copyOf(domains);
     }
 
-    /** When the peer was last in sync with this node in all common domains. */
+    /** Returns when the peer was last in sync with this node in all common domains. */
     public long equalAt() {
       return domains.stream().mapToLong(DomainState::equalAt).min().orElse(0);
     }
   }
 
   /**
-   * What the last session with a peer found in a domain.
-   *
-   * @param equalAt when both nodes last had the same records
+   * The result of the last sync session with a peer, for one domain.
+   * @param equalAt when both nodes were last in sync
    * @param missingHere how many records only the peer had
    * @param missingThere how many records only this node had
    */

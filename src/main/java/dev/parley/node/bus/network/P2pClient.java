@@ -60,7 +60,7 @@ public final class P2pClient {
     if (known != null && nanoTime.getAsLong() - knownAt < FRESH_NANOS) {
       return Future.succeededFuture(known);
     }
-    // Set before the callback, which runs at once if the bus fails at once.
+    // Assign the pending request before adding its callback, which may run synchronously.
     asking =
         currentState(STATE_TIMEOUT_MS)
             .otherwise(busy -> known == null ? NetworkState.ALONE : known);
@@ -97,7 +97,7 @@ public final class P2pClient {
     return fetch(domain, List.of(key));
   }
 
-  /** Asks for several records in one query, and tells whether any of them arrived. */
+  /** Fetches several records from peers in one query, and returns whether any arrived. */
   public Future<Boolean> fetch(Domain domain, List<Hash> keys) {
     return state()
         .compose(

@@ -22,7 +22,7 @@ public sealed interface PeerCommand {
     INVALID,
     /** No such peer. */
     UNKNOWN,
-    /** The peer's entry comes from the settings, so no command can change it. */
+    /** The peer is configured in the settings, so no command can change it. */
     IN_SETTINGS,
     /** Another command of this kind is running, or the list of peers is full. */
     BUSY,

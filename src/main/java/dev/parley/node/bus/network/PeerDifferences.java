@@ -5,12 +5,11 @@ import dev.parley.protocol.records.Domain;
 import java.util.List;
 
 /**
- * What differs between this node and a peer.
- *
- * @param fromMs older messages were not compared, because they may be deleted
+ * The differences between this node's replica and a peer's.
+ * @param fromMs older messages were not compared, because they may have expired
  * @param toMs newer records were not compared, because they may still be in transit
  * @param records some records that differ, newest day first
- * @param complete whether these are all of them
+ * @param complete whether {@code records} lists all differences
  */
 public record PeerDifferences(
     long fromMs,

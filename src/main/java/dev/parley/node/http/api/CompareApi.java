@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** The endpoint {@code POST /compare}, by which a device finds the pages that it must fetch. */
+/**
+ * The endpoint {@code POST /compare}, by which a device finds which pages of its message history
+ * differ from the node's.
+ */
 public final class CompareApi {
 
   private static final int MAX_CHATS = 256;

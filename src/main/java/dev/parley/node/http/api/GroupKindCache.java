@@ -73,7 +73,7 @@ public final class GroupKindCache {
     throw Authenticator.notSigned(call);
   }
 
-  /** Continues if the chat is a group or a channel. */
+  /** Runs the next step if the chat is a group or a channel, and rejects the request otherwise. */
   void requireMessages(HttpCall call, Hash chat, Runnable next) {
     with(
         call,
@@ -97,7 +97,8 @@ public final class GroupKindCache {
   }
 
   /**
-   * Continues with the kind. If there is no such group, the error is the same as for non-members.
+   * Looks up a chat's kind for the next step. An unknown group gets the same error as a non-member,
+   * which hides whether it exists.
    */
   private void with(HttpCall call, Hash chat, Consumer<ChatKind> next) {
     ChatKind kind = known.getIfPresent(chat);
@@ -109,7 +110,7 @@ public final class GroupKindCache {
         reader.kindOf(new Query.KindOf(chat)),
         found -> {
           if (found == null) {
-            // The store knows whether the group was purged.
+            // Let the store choose the error, since it knows whether the group was purged.
             refuse(call, chat, HttpError.by(Refusal.NOT_MEMBER));
             return;
           }

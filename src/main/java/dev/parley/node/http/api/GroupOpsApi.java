@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Membership ops, alone or in batches, each with a signature and a result of its own. */
+/**
+ * The endpoint that submits membership ops. Each op of a batch has its own signature and result.
+ */
 public final class GroupOpsApi {
 
   /** Signatures verified per event loop turn. Without native code, 100 would block the loop. */
@@ -86,7 +88,10 @@ public final class GroupOpsApi {
     writes.answer(call, results);
   }
 
-  /** Submits an op. A stale op is only looked up, since it may be a retry after a lost response. */
+  /**
+   * Submits an op. One with a stale signed time is only looked up, since it may be a retry after a
+   * lost response.
+   */
   private Future<OpResult> submit(
       HttpCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
     Future<Outcome> submitted =

@@ -1,7 +1,5 @@
 package dev.parley.node.http.api;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.http.request.HttpError;
@@ -16,12 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** The JSON body of a request to send a message. */
 public record MessageBody(
     int type, String text, Bytes control, Directive directive, @Nullable Conditions conditions) {
 
-  /** The maximum number of identities in a precondition: the two users of a dialog. */
+  /**
+   * The maximum number of identity versions in a precondition: those of the two users of a dialog.
+   */
   private static final int MAX_IDENTITIES = 2;
 
   /** Reads a body that must have {@code text}. */

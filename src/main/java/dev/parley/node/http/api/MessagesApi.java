@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class MessagesApi {
 
   /**
-   * The size limit of a page of messages. Without it, 500 messages of up to 64 MiB in total would
-   * block the event loop.
+   * The size limit of a message page. Without it, 500 messages could reach 64 MiB and block the
+   * event loop.
    */
   private static final int MAX_PAGE_BYTES = 1024 * 1024;
 
@@ -169,7 +169,7 @@ public final class MessagesApi {
     return (next == null ? json.nullValue() : json.string(MessageCursor.format(next))).end();
   }
 
-  /** Estimates a page's JSON size generously, because a buffer that is too small must be copied. */
+  /** Estimates a page's JSON size, slightly high, so that the buffer need not grow. */
   private static int expectedSize(MessagesPage page) {
     int size = 64;
     for (Message message : page.messages()) {

@@ -156,15 +156,13 @@ public final class NodeApi {
       }
       json.endArray();
     }
-    // Warnings may name peers.
+    // Warnings can reveal peer ids, so their details follow the same visibility rule.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);
     json.field("peers", state.peers().size()).name("network");
     return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
   }
 
-  /**
-   * @param kept what the store keeps; null if the store has not responded yet
-   */
+  /** @param kept the retention and file size limits; null until the store has responded */
   private JsonWriter basics(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();

@@ -1,7 +1,5 @@
 package dev.parley.node.http.api;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -16,11 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * What became of one op of a request.
- *
- * @param outcome null if the store did not decide
+ * The result of one op in a batch request.
+ * @param outcome null if the store gave no outcome
  */
 public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpError error) {
 
@@ -53,7 +51,8 @@ public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpErr
   }
 
   /**
-   * Responds with all results, or with the first error if no op is new.
+   * Responds with the results of all ops. If no op is new, the first error becomes the response's
+   * error.
    * @param confirmed the ops that a sibling has confirmed
    */
   static void answer(HttpCall call, List<OpResult> results, Set<Hash> confirmed) {

@@ -4,10 +4,9 @@ import dev.parley.node.http.server.Cors;
 import dev.parley.protocol.NodeId;
 
 /**
- * Another node of an open network, at which clients go on when this one fails.
- *
- * @param url where clients reach it
- * @param id the peer id for which they sign there
+ * A failover node for the clients of an open network.
+ * @param url the node's URL
+ * @param id the peer id for which clients sign requests there
  */
 public record OtherNode(String url, NodeId id) {
 

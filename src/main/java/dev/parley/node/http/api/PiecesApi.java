@@ -1,7 +1,5 @@
 package dev.parley.node.http.api;
 
-import static dev.parley.node.bus.files.FileRequest.LIST;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Query;
@@ -26,6 +24,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import static dev.parley.node.bus.files.FileRequest.LIST;
 
 /** The endpoints under {@code /files}, by which clients upload and download the bytes of files. */
 public final class PiecesApi {
@@ -38,9 +37,8 @@ public final class PiecesApi {
   private static final int MAX_GATHERED = 32;
 
   /**
-   * What a path names.
-   *
-   * @param index of a piece, or {@code LIST} if the path has none
+   * The file and piece that a request path addresses.
+   * @param index the piece's index, or {@code LIST} if the path has none
    */
   private record Target(FileRef ref, int index) {}
 
@@ -131,7 +129,10 @@ public final class PiecesApi {
                 isNew -> call.answerNothing()));
   }
 
-  /** Waits for the list if another node may have got it. */
+  /**
+   * Stores an uploaded piece. Behind a load balancer, it waits for the piece list, which another
+   * node may have received.
+   */
   private Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
     return files
         .upload(file, index, bytes, hash)
@@ -145,8 +146,7 @@ public final class PiecesApi {
   }
 
   /**
-   * Looks up a live file and continues with it. A forbidden file gets the same error as a missing
-   * one.
+   * Looks up a file for the caller. An unauthorized file gets the same response as a missing one.
    */
   private void withFile(HttpCall call, Target target, Consumer<LiveFile> next) {
     call.then(

@@ -1,10 +1,5 @@
 package dev.parley.node.http.api;
 
-import static dev.parley.client.Procedures.await;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.base.Backoff;
@@ -34,11 +29,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import static dev.parley.client.Procedures.await;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 /**
- * Lets a client read its own writes at any sibling. The response to a write names the record in a
- * header, and the client sends that header with its next requests. A request waits until this node
- * has those records too. Confined to one event loop.
+ * Provides read-your-writes consistency across siblings. A write's response carries a token in a
+ * header, which the client sends with its next requests. Such a request waits until this node has
+ * the record too. Confined to one event loop.
  */
 public final class ReadYourWrites implements AccessControl {
 
@@ -61,8 +60,8 @@ public final class ReadYourWrites implements AccessControl {
   static final int MAX_WAITING_STRANGERS = 64;
 
   /**
-   * The writes that no request needs to wait for: the node has them, or has waited once in vain.
-   * Thread-safe.
+   * A cache of writes that no request needs to wait for, because they have arrived or a wait has
+   * timed out. Thread-safe.
    */
   public static final class Settled {
     private static final int MAX_REMEMBERED = 20_000;
@@ -206,7 +205,7 @@ public final class ReadYourWrites implements AccessControl {
 
   private Future<Void> await(HttpCall call, List<Query.Write> missing, boolean isStranger) {
     Object ip = clientIp.of(call.request());
-    // Not 503, for which a load balancer would take the node out of service.
+    // Avoid 503 here: a load balancer would take the node out of service.
     if (waitingByIp.getOrDefault(ip, 0) == MAX_WAITING_PER_IP) {
       throw HttpError.rateLimited("IP address", 0);
     }
@@ -240,13 +239,16 @@ public final class ReadYourWrites implements AccessControl {
     return connectedSiblings < siblings.addresses().size() ? SHORT_WAIT_MS : MAX_WAIT_MS;
   }
 
-  /** Polls the store. That costs nothing while nobody waits, unlike listening to every commit. */
+  /**
+   * One request's wait for its writes. It polls the store, which unlike a commit listener costs
+   * nothing while no request waits.
+   */
   private final class Wait {
     private final Address user;
 
     /**
-     * The elapsed wait, counted as the sum of the backoff delays so that a busy node does not time
-     * out before polling.
+     * The sum of the backoff delays. It replaces wall-clock time, so that a busy node does not time
+     * out before it has polled.
      */
     private long waitedMs;
 

@@ -57,9 +57,8 @@ public final class RecordJsonWriter {
   }
 
   /**
-   * A line of the inbox.
-   *
-   * @param withMessage false to leave out the newest message, as if it were too long
+   * Writes one inbox entry.
+   * @param withMessage false to omit the preview of the newest message
    */
   static void conversation(JsonWriter json, Conversation conversation, boolean withMessage) {
     json.object().field("chat_id", conversation.chat());
@@ -97,8 +96,7 @@ public final class RecordJsonWriter {
   }
 
   /**
-   * An op as an event.
-   *
+   * Writes a membership op as an event.
    * @param standing the receiver's role after the op, null if not a member
    */
   public static void op(JsonWriter json, MemberOp op, @Nullable Role standing) {
@@ -129,8 +127,7 @@ public final class RecordJsonWriter {
   }
 
   /**
-   * A read position.
-   *
+   * Writes a read mark as an event.
    * @param peer the other user of the dialog
    */
   public static void read(JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 /** The endpoints by which users check whether their records are stored. */
 public final class RecordsApi {
 
-  /** The maximum number of ids in one question for missing records. */
+  /** The maximum number of ids in one request for missing records. */
   private static final int MAX_IDS = 2_000;
 
   private static final int MAX_FILES = 256;

@@ -53,8 +53,8 @@ public final class ReplicationWaiter {
   }
 
   /**
-   * The copy that the store has of a client's record. That of a repeat may be signed for another
-   * node, or be a newer version. It is null if the store has none.
+   * Returns the stored copy of a client's record. After a retry, it may be signed for another node,
+   * or be a newer version.
    */
   Future<@Nullable SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
     return outcome.status() == Outcome.Status.STORED
@@ -83,8 +83,8 @@ public final class ReplicationWaiter {
   }
 
   /**
-   * Maps an event-bus failure to a result. A missing handler means that the node lacks the role
-   * {@code p2p}.
+   * Maps an event bus failure to a replication result. A node without the role {@code p2p} has no
+   * consumer.
    */
   private static ConfirmResult resultOf(Throwable failure) {
     return failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.TIMEOUT

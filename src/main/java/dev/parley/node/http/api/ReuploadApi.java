@@ -41,7 +41,7 @@ public final class ReuploadApi {
   private static final int MAX_RECORDS = 100;
   private static final String MALFORMED = "malformed";
 
-  /** A record as the request has it. */
+  /** An unparsed record from the request body. */
   private record Entry(Domain domain, Hash id, byte[] json) {}
 
   /** An entry with its verified record, or else with the code of its refusal. */
@@ -70,7 +70,7 @@ public final class ReuploadApi {
     List<Entry> entries = read(call.body());
     authenticator.chargeBatch(call, entries.size());
     Address caller = call.credentials().user();
-    // On a worker, one request at a time for each event loop.
+    // Verify the signatures on a worker, one request at a time per event loop.
     call.then(
         context.executeBlocking(() -> entries.stream().map(one -> check(one, caller)).toList()),
         checked -> {
@@ -82,7 +82,10 @@ public final class ReuploadApi {
         });
   }
 
-  /** The ops, then the messages. Only their ids are read here, so that each can fail alone. */
+  /**
+   * Splits the body into ops and then messages. Only their ids are parsed here, so that a malformed
+   * record fails alone.
+   */
   private static List<Entry> read(byte[] body) {
     List<Entry> entries = new ArrayList<>();
     List<Entry> messages = new ArrayList<>();

@@ -32,9 +32,7 @@ public final class SignalsApi {
         call -> relay(call, Signal.group(call.chatParameter(), call.credentials().toSigned())));
   }
 
-  /**
-   * Authenticates and relays a signal. The response does not reveal whether anybody received it.
-   */
+  /** Relays a typing signal. The response does not reveal whether anybody received it. */
   private void relay(HttpCall call, Signal signal) {
     SmallBody.empty(call);
     authenticator.requireSignal(call, signal);

@@ -40,7 +40,7 @@ public final class UsersApi {
    */
   private static final int IDENTITIES_PER_TOKEN = 16;
 
-  /** When a page of the inbox has this size, its remaining lines leave out their messages. */
+  /** The size of an inbox page beyond which its remaining entries omit their message previews. */
   static final int FULL_INBOX_BYTES = 640 * 1024;
 
   private final Authenticator authenticator;

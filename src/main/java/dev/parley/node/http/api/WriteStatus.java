@@ -8,7 +8,7 @@ import dev.parley.node.http.request.Wait;
  * the HTTP status.
  */
 enum WriteStatus {
-  /** A second node was asked for, and none has confirmed the record. */
+  /** Replication was requested, but no sibling has confirmed the record. */
   NOT_REPLICATED(202, "committed"),
   REPLICATED(201, "replicated"),
   COMMITTED(201, "committed"),
@@ -24,8 +24,8 @@ enum WriteStatus {
   }
 
   /**
-   * Derives a write's status. A retry with {@code wait=replicated} is treated like the first
-   * attempt, whose replication may have failed.
+   * Determines a write's status. A retry with {@code wait=replicated} is treated like the first
+   * attempt, which may not have replicated.
    */
   static WriteStatus of(Outcome outcome, Wait wait, boolean isConfirmed) {
     boolean isKnown = outcome.status() == Outcome.Status.KNOWN;

@@ -26,7 +26,7 @@ final class WriteTokens {
 
   private WriteTokens() {}
 
-  /** Parses the write tokens of a request, skipping unknown kinds of record. */
+  /** Parses a request's write tokens, and skips those of unknown record kinds. */
   static List<Query.Write> read(MultiMap headers) {
     String header = headers.get(HEADER);
     if (header == null || header.isEmpty()) {

@@ -76,8 +76,8 @@ public final class Authenticator {
   }
 
   /**
-   * Throws unless the user signed the request for a piece or a list. Only the IP address pays for
-   * it, so that a large file does not use up the tokens for its user's messages.
+   * Authenticates a request for a file's piece or piece list. Only the per-IP rate limit applies,
+   * so that a large file does not exhaust the user's tokens for messages.
    */
   public void requirePieceRequest(HttpCall call) {
     verifyRequest(call);
@@ -164,10 +164,9 @@ public final class Authenticator {
   }
 
   /**
-   * Charges a verified request that does the work of several. The IP address pays too, since users
-   * cost nothing.
-   *
-   * @param requests how many it counts as, including the one that is paid already
+   * Charges a batch request to the rate limits of both the user and the IP address, since user keys
+   * are free to create.
+   * @param requests the batch's weight, including the one request already charged
    */
   public void chargeBatch(HttpCall call, int requests) {
     if (requests > 1) {
@@ -177,10 +176,9 @@ public final class Authenticator {
   }
 
   /**
-   * Charges a verified request for the most work that it may cause, even if that leaves a debt. It
-   * pays in advance, or any number of such requests could run at once.
-   *
-   * @return gives back the tokens that it has not used
+   * Charges a request's worst-case work to the rate limits in advance, overdrawing them if
+   * necessary. Otherwise any number of such requests could run concurrently.
+   * @return a callback that refunds the unused tokens
    */
   public IntConsumer chargeWork(HttpCall call, int tokens) {
     Object ip = clientIp.of(call.request());

@@ -1,7 +1,5 @@
 package dev.parley.node.http.events;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.events.EventPage;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** The event streams of one event loop, which share a listener at the store's event feed. */
 public final class EventStreams {
@@ -40,7 +39,7 @@ public final class EventStreams {
   /** Heartbeats are spread over this many ticks. */
   private static final int SPREAD_TICKS = 3;
 
-  /** The ticks between two {@code node} events that tell only the progress of replication. */
+  /** The minimum ticks between two {@code node} events that report only replication progress. */
   private static final int STATUS_TICKS = 8;
 
   private final Vertx vertx;
@@ -62,13 +61,13 @@ public final class EventStreams {
   private final Alarm ticks;
   private final Alarm checks;
 
-  /** Streams that wait for a page. */
+  /** The streams that wait for a page of missed events. */
   private final Deque<ServerSentEvents> waiting = new ArrayDeque<>();
 
   /** Streams whose last read failed. They are retried at the next tick. */
   private final List<ServerSentEvents> failed = new ArrayList<>();
 
-  /** The latest node status, first fetched when a stream is read. */
+  /** The node's status, loaded lazily for the first stream. */
   private @Nullable NodeStatus status;
 
   private long lastNumber;
@@ -77,10 +76,12 @@ public final class EventStreams {
   private long unsent;
   private long session;
 
-  /** The number of the last {@link LiveEvents}. */
+  /** The sequence number of the last {@link LiveEvents} received. */
   private long received;
 
-  /** The number that {@link #received} must have reached at the next check. */
+  /**
+   * The sequence number that {@link #received} must reach by the next check, or events were lost.
+   */
   private long expected;
 
   private boolean hadEvents;
@@ -233,7 +234,7 @@ public final class EventStreams {
   private void ask(ServerSentEvents stream) {
     reads++;
     long number = stream.number();
-    // The first page begins with the state of the node.
+    // Refresh the node's status first, since a new stream starts with it.
     Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
     prepared
         .compose(known -> feed.read(number, stream.user(), stream.cursor(), stream.maxMissed()))
@@ -329,7 +330,7 @@ public final class EventStreams {
     expected = answer.sent();
   }
 
-  /** Reads all streams again if the feed has forgotten them. */
+  /** Resumes all streams from their cursors if the event feed has started a new session. */
   private void checkSession(long current) {
     if (current != session) {
       session = current;

@@ -33,7 +33,7 @@ final class EventWriter {
     return write(event.cursor(), event.record().domain().kind(), json(event));
   }
 
-  /** An event, or a signal. A signal has no cursor, since it cannot be read again. */
+  /** Writes an event or a typing signal. A signal has no cursor, since it cannot be replayed. */
   EventWriter delivery(Delivery delivery) {
     if (delivery.event() != null) {
       return event(delivery.event());
@@ -48,12 +48,17 @@ final class EventWriter {
     return write(cursor, "ready", new JsonWriter(80).object().field("node", node).end());
   }
 
-  /** The state of the node. It has no cursor, since each stream begins with the current one. */
+  /**
+   * Writes the node's status. It has no cursor, since every stream starts with the current status.
+   */
   EventWriter node(NodeStatus status) {
     return write("node", status.toJson());
   }
 
-  /** Says that the client must read its lists again. */
+  /**
+   * Writes the {@code resync} event: the stream cannot be resumed, so the client must reload its
+   * state.
+   */
   EventWriter resync(String cursor, Resync reason) {
     return write(cursor, "resync", reason(reason));
   }
@@ -96,7 +101,7 @@ final class EventWriter {
   private static JsonWriter json(Event event) {
     SignedRecord record = event.record();
     JsonWriter json = new JsonWriter(RECORD_BYTES + 4 * record.contentBytes() / 3);
-    // An expression, so that the compiler asks for every kind.
+    // A switch expression makes the compiler check that all domains are covered.
     Runnable write =
         switch (record.domain()) {
           case MESSAGES -> () -> RecordJsonWriter.message(json, (Message) record);

@@ -47,7 +47,7 @@ public final class EventsApi {
     streams.open(call.exchange(), ip, call.credentials().user(), cursor, maxMissed);
   }
 
-  /** The client's last position; null for a new client. */
+  /** Returns the cursor from which the client resumes its event stream; null for a new client. */
   private static @Nullable String cursor(HttpCall call) {
     String after = call.query().text("after");
     if (after != null) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FanOut {
 
-  /** Writes between two pauses: a few milliseconds. */
+  /** The number of writes before yielding the event loop. */
   private static final int MAX_WRITES = 250;
 
   private final Vertx vertx;
@@ -25,7 +25,7 @@ final class FanOut {
   private final Deque<Batch> waiting = new ArrayDeque<>();
   @LateInit private Delivery delivery;
 
-  /** The text of the event, null until a stream needs it. */
+  /** The current event, encoded lazily and once for all streams. */
   private @Nullable SharedChunk text;
 
   private Iterator<Long> receivers = List.<Long>of().iterator();

@@ -17,10 +17,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the event {@code node} says, so that clients need not poll {@code GET /node}.
- *
- * @param limits null if the store has not responded yet
- * @param replicated for each peer, the time up to which it is known to have the same messages
+ * The payload of the {@code node} event, which saves clients from polling {@code GET /node}.
+ * @param limits null until the store has responded
+ * @param replicated each peer's replication watermark: the time up to which it has the same
+ * messages
  */
 public record NodeStatus(
     String version,
@@ -30,12 +30,12 @@ public record NodeStatus(
 
   private static final int MAX_PEERS = 100;
 
-  /** Whether this status differs from an earlier one in more than the progress of replication. */
+  /** Whether the status has changed in more than replication progress. */
   boolean isUrgentAfter(NodeStatus earlier) {
     return catchingUp != earlier.catchingUp || !Objects.equals(limits, earlier.limits);
   }
 
-  /** Whether this status is likely to change even while no record arrives. */
+  /** Whether the status is likely to change even while no record arrives. */
   boolean dependsOnPeers() {
     return catchingUp || !replicated.isEmpty();
   }
@@ -52,7 +52,7 @@ public record NodeStatus(
     return json.endArray().end();
   }
 
-  /** Asks the store and the network, at most once a second. Confined to one Vert.x context. */
+  /** Loads the node's status, and caches it for a second. Confined to one Vert.x context. */
   public static final class Source {
     private final NodeDescription node;
     private final P2pClient network;
@@ -72,7 +72,7 @@ public record NodeStatus(
       return node.id().toString();
     }
 
-    /** Returns the latest node status. Never fails. */
+    /** Returns the node's status. The future never fails. */
     Future<NodeStatus> latest() {
       Future<NetworkState> state = network.state();
       Future<StoreCondition.Limits> kept = limits.latest();

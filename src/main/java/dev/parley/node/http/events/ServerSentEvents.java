@@ -1,7 +1,5 @@
 package dev.parley.node.http.events;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
@@ -14,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The server-sent events (SSE) stream of one client, which is the last hop of a message.
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerSentEvents {
 
   private enum State {
-    /** Waits for a page. */
+    /** The stream waits for a page of missed events. */
     READING,
     /** Waits until the client has received the written data, then reads the next page. */
     DRAINING,
@@ -136,6 +135,7 @@ final class ServerSentEvents {
     }
   }
 
+  /** Writes a page of missed events. */
   void page(EventPage page) {
     if (exchange.isAnsweredByApplication()) {
       closed();
@@ -179,7 +179,7 @@ final class ServerSentEvents {
     response.write(text);
   }
 
-  /** Writes a signal. A slow client never gets it. */
+  /** Writes a typing signal, or drops it under backpressure. */
   void signal(SharedChunk text) {
     if (response.isFlushed() && !streams.isFull()) {
       streams.metrics().sent(1);

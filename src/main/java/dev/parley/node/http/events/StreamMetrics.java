@@ -20,7 +20,7 @@ public final class StreamMetrics {
     LIMIT,
     REMOVED;
 
-    /** The reason in JSON. */
+    /** Returns the name used in JSON. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

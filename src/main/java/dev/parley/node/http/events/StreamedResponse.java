@@ -41,7 +41,7 @@ final class StreamedResponse {
     this.onProgress = onProgress;
   }
 
-  /** Whether there is a response already, so that it is too late for an error. */
+  /** Whether the response has started, so that an error status can no longer be sent. */
   boolean hasBegun() {
     return begun;
   }
@@ -53,8 +53,7 @@ final class StreamedResponse {
     if (exchange.isMounted()) {
       return;
     }
-    // Free the request headers, up to 8 KiB, which would stay in memory as long as the response
-    // lasts.
+    // Free the request headers, which would pin up to 8 KiB for the stream's lifetime.
     Http2Limits.clearHeaders(exchange.request());
     if (exchange.ownsConnection()) {
       // Send "Connection: close", or a proxy would reuse the connection while it is being closed.

@@ -6,16 +6,15 @@ import dev.parley.node.pool.Pool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the HTTP server needs from the rest of the node.
- *
- * @param key the node's own key, which signs the invitations that members ask for
- * @param peers takes the WebSockets of other nodes
+ * The HTTP server's dependencies on the rest of the node.
+ * @param key the node's key, which signs the invitations that members request
+ * @param peers accepts the WebSockets of other nodes
  * @param pool the other nodes behind the same load balancer
  */
 public record AccessControlOptions(
     @Nullable SigningKey key, JoinListener joins, PeerAcceptor peers, Pool pool) {
 
-  /** For a node that is not private, and has no peers. */
+  /** The options of a node that is not private, and has no peers. */
   public static final AccessControlOptions NONE =
       new AccessControlOptions(null, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
 }

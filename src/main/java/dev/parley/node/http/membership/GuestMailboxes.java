@@ -56,7 +56,7 @@ public final class GuestMailboxes {
     pool.serve(Pool.Topic.MAILBOX, this::merge, () -> addresses().forEach(this::share));
   }
 
-  /** Starts to copy the changes of other processes. */
+  /** Subscribes to the mailbox changes of the cluster's other processes. */
   Future<Void> listen() {
     return vertx
         .eventBus()

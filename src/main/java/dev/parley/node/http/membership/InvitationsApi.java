@@ -29,7 +29,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows links: one to its holder, and those of a chat to their makers and its admins. */
+/**
+ * The endpoints that describe an invite link to its holder, and list a chat's invitations for their
+ * creators and its admins.
+ */
 public final class InvitationsApi {
 
   /** The first 16 bytes of a group's id, or more of them. */

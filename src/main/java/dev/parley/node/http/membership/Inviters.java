@@ -11,7 +11,7 @@ import io.vertx.core.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the holder of a link who made it, and so whom to ask for a new one. */
+/** Looks up who created an invite link, so that its holder knows whom to ask for a new one. */
 record Inviters(ReaderClient reader, Members members) {
 
   /** Returns a writer for the JSON field {@code inviter}, which is null for the root key. */

@@ -28,8 +28,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The endpoint {@code POST /join}. The writer decides whether a link is live. This class keeps the
- * order: the roster first, and the group only for somebody who is then in the network.
+ * The endpoint {@code POST /join}. The writer decides whether an invite link is valid. This class
+ * submits the roster join first, and the group join only if the user is then a member of the
+ * network.
  */
 public final class JoinApi {
 

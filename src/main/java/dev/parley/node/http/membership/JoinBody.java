@@ -48,16 +48,17 @@ record JoinBody(Address link, List<MemberOp> ops) {
     }
   }
 
+  /** Returns the op that joins the network's roster. */
   @Nullable MemberOp roster() {
     return ops.stream().filter(op -> op.kind() == ChatKind.NETWORK).findAny().orElse(null);
   }
 
-  /** The op for a group or channel. */
+  /** Returns the op that joins a group or channel. */
   @Nullable MemberOp group() {
     return ops.stream().filter(op -> op.kind() != ChatKind.NETWORK).findAny().orElse(null);
   }
 
-  /** Returns the op for a given author, whom the body may name later. */
+  /** Parses an op into a function of its author, whose field may come later in the body. */
   private static Function<Address, MemberOp> readOp(HttpCall call, JsonReader in) {
     Hash chat = null;
     ChatKind kind = null;

@@ -9,8 +9,8 @@ public interface JoinListener {
   JoinListener NONE = () -> Future.succeededFuture();
 
   /**
-   * Is called on any event loop when a person is in the roster by a link, and again if the client
-   * repeats its request. The client gets its answer when the future is complete.
+   * Called on any event loop after a user has joined the roster by an invite link, and again on a
+   * retry. The HTTP response waits for the returned future.
    */
   Future<Void> joined();
 }

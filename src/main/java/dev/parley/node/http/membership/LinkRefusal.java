@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a known link does not let somebody in: the {@code reason} of {@code invitation_ended}. */
+/** Why an invite link rejects a join: the {@code reason} of {@code invitation_ended}. */
 enum LinkRefusal {
   EXPIRED(Refusal.INVITATION_EXPIRED),
   USED_UP(Refusal.INVITATION_USED_UP),
@@ -28,7 +28,7 @@ enum LinkRefusal {
     this.refusal = refusal;
   }
 
-  /** Maps a refusal of the store to its reason, if the refusal concerns the link. */
+  /** Maps a store refusal to a link refusal; returns null if it does not concern the link. */
   static @Nullable LinkRefusal of(@Nullable Refusal refusal) {
     return Stream.of(values())
         .filter(reason -> refusal != null && reason.refusal == refusal)

@@ -69,14 +69,14 @@ public final class Members {
     return version != null && version >= roster().lastRemoval();
   }
 
-  /** Whether a user is not a person of the network. */
+  /** Whether a user is not a member of the private network. */
   public Future<Boolean> isOutsider(ReaderClient reader, Address user) {
     return isCached(user)
         ? Future.succeededFuture(false)
         : outsiders(reader, List.of(user)).map(found -> !found.isEmpty());
   }
 
-  /** Asks the store which of these users are not people of the network. */
+  /** Queries which of these users are not members of the private network. */
   Future<Set<Address>> outsiders(ReaderClient reader, List<Address> users) {
     long version = roster().version();
     return reader

@@ -66,7 +66,7 @@ public final class NodeOrigins {
       return Future.succeededFuture();
     }
 
-    /** Reloads the origins from the nodes' identities. A failure keeps the previous ones. */
+    /** Reloads the nodes' CORS origins. A failure keeps the previous ones. */
     private void refresh() {
       List<Hash> ids =
           members.roster().nodes().stream().map(node -> Ids.identity(node.address())).toList();

@@ -76,8 +76,8 @@ public final class PrivateAccessControl implements AccessControl {
   }
 
   /**
-   * Charges the IP address of a rejected request for its body, which had to be read and hashed
-   * before authentication. Later bodies are then rate-limited before they are read.
+   * Penalizes an IP address for a rejected request. A body must be read and hashed before
+   * authentication, so its cost is charged afterwards, and later bodies are then rejected unread.
    */
   private void penalize(HttpCall call, ErrorCode code) {
     boolean mayBeForged = code.status() <= 401;

@@ -25,11 +25,11 @@ public final class RosterVerticle extends VerticleBase {
 
   /**
    * The interval of the periodic check for removed users, which covers failed checks and streams
-   * that had just begun.
+   * that raced with one.
    */
   private static final long CHECK_MS = 1_000;
 
-  /** The number of checks without a removal or a failure after which the idle interval applies. */
+  /** The number of uneventful checks after which the longer idle interval applies. */
   private static final int QUICK_CHECKS = 30;
 
   private static final long IDLE_CHECK_MS = 10_000;

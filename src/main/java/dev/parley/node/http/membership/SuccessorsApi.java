@@ -1,7 +1,5 @@
 package dev.parley.node.http.membership;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
@@ -44,10 +42,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
- * Lets in the key that a leave names as its successor, and lists such leaves. The writer decides
- * whether a successor may come in. Confined to one event loop.
+ * The lock-out endpoints: admit the successor key that a leave names, and list such leaves. The
+ * writer authorizes the admission. Confined to one event loop.
  */
 public final class SuccessorsApi implements Successors {
   private final Authenticator authenticator;
@@ -161,7 +160,7 @@ public final class SuccessorsApi implements Successors {
                     : reader.roster().compose(roster -> invite(roster, leave, successor)));
   }
 
-  /** Invites the successor with a throwaway invitation key, which never leaves this node. */
+  /** Admits a successor through an ephemeral invitation key, which never leaves this node. */
   private Future<Void> invite(RosterSummary roster, MemberOp leave, Address successor) {
     if (!leave.chat().equals(roster.id())) {
       return Future.succeededFuture();

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  */
 public final class DataApi {
 
-  /** The maximum number of records in one request. */
+  /** The maximum number of records per request. */
   public static final int MAX_RECORDS = 512;
 
   private static final String RECORDS = "records";

@@ -7,7 +7,7 @@ import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
 import dev.parley.protocol.codec.JsonWriter;
 import java.time.LocalDate;
 
-/** Writes what differs between the node and a peer. */
+/** Writes the differences between this replica and a peer's as JSON. */
 final class DifferencesJson {
 
   private static final int MAX_DAYS = 100;

@@ -26,10 +26,10 @@ import java.util.concurrent.TimeUnit;
 /** Checks the node's health every ten seconds, and reports its problems to operators. */
 public final class HealthVerticle extends VerticleBase {
 
-  /** Asks for the state as JSON. */
+  /** The event bus request for the health overview as JSON. */
   static final String OVERVIEW = "overview";
 
-  /** Asks for the diagnostic text to attach to a bug report. */
+  /** The event bus request for the diagnostic text of a bug report. */
   static final String REPORT = "report";
 
   static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);

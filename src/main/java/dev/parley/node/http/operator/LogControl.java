@@ -2,7 +2,7 @@ package dev.parley.node.http.operator;
 
 import java.util.List;
 
-/** Changes how much a program logs. Thread-safe. */
+/** Reads and sets the process's log level. Thread-safe. */
 public interface LogControl {
 
   List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");

@@ -40,7 +40,9 @@ public final class OperatorAccess {
     return true;
   }
 
-  /** Like {@link #admits}, for what only somebody with the node's key file may do. */
+  /**
+   * Like {@link #admits}, but requires the operator key that is derived from the node's key file.
+   */
   boolean admitsMachine(HttpCall call) {
     if (!admits(call)) {
       return false;

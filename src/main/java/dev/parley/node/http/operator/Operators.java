@@ -30,10 +30,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Operators {
 
-  /** Wrong codes that one IP address may enter until the node is restarted. */
+  /** The limit on wrong one-time codes per IP address, until the node restarts. */
   static final int MAX_ATTEMPTS = 10;
 
-  /** Wrong codes from all IP addresses together. The chance of guessing the code is 1 in 10^14. */
+  /**
+   * The limit on wrong one-time codes from all IP addresses, which keeps the chance of guessing at
+   * about 1 in 10^14.
+   */
   static final int MAX_ATTEMPTS_OF_ALL = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Operators.class);
@@ -105,7 +108,7 @@ public final class Operators {
     return options.log();
   }
 
-  /** Whether a code may be entered. */
+  /** Whether the one-time operator code can still be redeemed. */
   synchronized boolean isOpen() {
     return code != null && attemptsOfAll < MAX_ATTEMPTS_OF_ALL;
   }

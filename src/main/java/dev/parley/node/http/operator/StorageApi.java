@@ -140,7 +140,7 @@ public final class StorageApi {
     json.field("bytes", peer.bytes()).field("stranger_bytes", peer.strangerBytes()).end();
   }
 
-  /** Derives a peer's address; empty unless its key is a secp256k1 key. */
+  /** Derives the address of a peer's key; empty unless it is a secp256k1 key. */
   private static Optional<Address> addressOf(NetworkState.Contact peer) {
     try {
       return Optional.ofNullable(Signatures.addressOf(NodeId.parse(peer.id())));

@@ -75,7 +75,7 @@ public record Credentials(
 
   /** Whether a signed time is within the window around now. */
   public static boolean isFresh(long ts, long nowMs) {
-    // Both are positive, so the difference cannot overflow.
+    // Both timestamps are positive, so their difference cannot overflow.
     return Math.abs(ts - nowMs) <= Limits.REQUEST_WINDOW_MS;
   }
 

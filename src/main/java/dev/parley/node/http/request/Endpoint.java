@@ -92,7 +92,7 @@ public enum Endpoint {
   STYLE(HttpMethod.GET, "/style.css", Access.PAGE),
   ICON(HttpMethod.GET, "/favicon.svg", Access.PAGE);
 
-  /** What a request must be signed with. */
+  /** The authentication that an endpoint requires. */
   public enum Access {
     /** No signature is required. */
     OPEN,
@@ -142,14 +142,14 @@ public enum Endpoint {
     return access == Access.REQUEST || access == Access.RECORD;
   }
 
-  /** Whether a signature is optional: the response then says more. */
+  /** Whether authentication is optional. An authenticated request gets a more detailed response. */
   public boolean maySign() {
     return this == NODE || this == READY;
   }
 
   /**
-   * Whether the endpoint manages one node, so that requests must be signed for that node and not a
-   * sibling.
+   * Whether the endpoint administers this node. Its requests must be signed for this node, not for
+   * a sibling.
    */
   public boolean isForOperators() {
     return template.startsWith(OPERATOR.template);

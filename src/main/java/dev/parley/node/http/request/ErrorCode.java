@@ -75,7 +75,7 @@ public enum ErrorCode {
     return title;
   }
 
-  /** The code in JSON. */
+  /** Returns the name used in JSON. */
   @Override
   public String toString() {
     return text;

@@ -1,7 +1,5 @@
 package dev.parley.node.http.request;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
@@ -11,6 +9,7 @@ import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 public final class HttpError extends RuntimeException {
@@ -26,7 +25,7 @@ public final class HttpError extends RuntimeException {
 
   private final transient List<String> list;
 
-  /** Tells the cases of a code apart. */
+  /** A machine-readable subcode of the error. */
   private final @Nullable String reason;
 
   private HttpError(ErrorCode code, @Nullable String field, String detail, int retryAfterSeconds) {
@@ -50,7 +49,7 @@ public final class HttpError extends RuntimeException {
     this.reason = reason;
   }
 
-  /** This error with a {@code reason}, a word by which programs tell the cases of a code apart. */
+  /** Returns a copy with a {@code reason}, a machine-readable subcode. */
   public HttpError withReason(String word) {
     return new HttpError(code, field, getMessage(), retryAfterSeconds, listName, list, word);
   }
@@ -313,10 +312,7 @@ public final class HttpError extends RuntimeException {
     return writeDetails(json);
   }
 
-  /**
-   * Writes the fields {@code reason}, {@code unseen} and {@code changed}, where this error has
-   * them.
-   */
+  /** Writes the error's optional fields {@code reason}, {@code unseen} and {@code changed}. */
   public JsonWriter writeDetails(JsonWriter json) {
     if (reason != null) {
       json.field("reason", reason);

@@ -29,7 +29,7 @@ public final class JsonReader implements AutoCloseable {
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          // Interned names from clients would fill the memory.
+          // Do not intern field names, or clients could exhaust the memory.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -124,7 +124,7 @@ public final class JsonReader implements AutoCloseable {
     return items;
   }
 
-  /** Passes over the value of the current field. */
+  /** Skips the value of the current field. */
   public void skip() {
     next();
     try {
@@ -134,7 +134,7 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
-  /** Where in the body the token begins that was read last. */
+  /** Returns the byte offset of the current token in the body. */
   public int offset() {
     return (int) parser.currentTokenLocation().getByteOffset();
   }
@@ -152,7 +152,7 @@ public final class JsonReader implements AutoCloseable {
     return text();
   }
 
-  /** A string that {@code parser} accepts. */
+  /** Reads a string, and converts it with {@code parser}. */
   public <T> T parsed(Function<String, T> parser) {
     try {
       return parser.apply(string());
@@ -180,7 +180,7 @@ public final class JsonReader implements AutoCloseable {
     throw invalid("must be one of " + allowed);
   }
 
-  /** An integer, also if written as {@code 1.0}. */
+  /** Reads an integer, and accepts forms such as {@code 1.0}. */
   public long number(long min, long max) {
     JsonToken token = next();
     try {

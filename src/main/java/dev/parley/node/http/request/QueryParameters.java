@@ -26,9 +26,7 @@ public final class QueryParameters {
 
   private final Map<String, String> values = new HashMap<>();
 
-  /**
-   * @param query what follows the question mark
-   */
+  /** @param query the raw query string, without the question mark */
   public QueryParameters(@Nullable String query, Set<String> known) {
     if (query == null || query.isEmpty()) {
       return;
@@ -113,7 +111,6 @@ public final class QueryParameters {
     throw HttpError.invalid("only", "must be accepted or requests");
   }
 
-  /** The raw value. */
   public @Nullable String text(String name) {
     return values.get(name);
   }
@@ -127,7 +124,7 @@ public final class QueryParameters {
     }
   }
 
-  /** The cursor of the previous page. */
+  /** Parses a fixed-size pagination cursor. */
   public @Nullable Bytes cursor(String name, int bytes) {
     return cursor(name, bytes, 1);
   }
@@ -138,7 +135,7 @@ public final class QueryParameters {
     return text == null ? null : parseCursor(name, text, bytes, maxParts);
   }
 
-  /** Parses the text of a multi-part pagination cursor. */
+  /** Parses a multi-part pagination cursor from its hex text. */
   public static Bytes parseCursor(String name, String text, int bytes, int maxParts) {
     int parts = text.length() / (2 * bytes);
     if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {

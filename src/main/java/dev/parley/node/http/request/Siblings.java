@@ -53,7 +53,7 @@ public final class Siblings {
     return !node.equals(self) && find(node.toString()) != null;
   }
 
-  /** Sets the nodes of the network. Those that are missing are no siblings from now on. */
+  /** Replaces the set of siblings with the network's current nodes. */
   public void replace(Collection<Address> nodes) {
     Set<Address> others =
         nodes.stream()

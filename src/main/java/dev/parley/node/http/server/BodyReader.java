@@ -110,7 +110,7 @@ public final class BodyReader {
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> exchange.abandon());
     if (!exchange.ownsConnection()) {
-      // A connection that this request does not own has no RequestTimeoutHandler, so start a timer.
+      // Time the body here, since this connection has no RequestTimeoutHandler.
       body.startTimer();
       exchange.onClose(body::cancelTimer);
     }
@@ -158,7 +158,7 @@ public final class BodyReader {
     private final Consumer<byte[]> whenComplete;
     private final int maxBytes;
 
-    /** Where a piece or a list is collected; null for JSON. */
+    /** The buffer for a binary body; null for JSON. */
     private byte @Nullable [] binary;
 
     private long timer = -1;

@@ -30,7 +30,7 @@ public final class ClientIp {
     return ip == null ? address(request.connection().remoteAddress()) : ip;
   }
 
-  /** The key of the other end of a connection, which may be a proxy. */
+  /** Returns the rate-limit key of a connection's remote address, which may be a proxy's. */
   public static Object of(SocketAddress remote) {
     return key(address(remote));
   }

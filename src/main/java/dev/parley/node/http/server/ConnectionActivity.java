@@ -1,6 +1,6 @@
 package dev.parley.node.http.server;
 
-/** What a connection is doing, so that an idle one can make room for a new one. */
+/** Reports whether a connection is idle, so that it can be evicted for a new one. */
 public interface ConnectionActivity {
 
   /** Whether no request is arriving or waits for its response. */

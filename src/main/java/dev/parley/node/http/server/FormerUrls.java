@@ -47,15 +47,14 @@ public final class FormerUrls {
     this.worked = worked;
   }
 
-  /** For a node without a public HTTPS URL. */
+  /** Returns an empty URL history, for a node without a public HTTPS URL. */
   public static FormerUrls none() {
     return new FormerUrls(null, null, List.of());
   }
 
   /**
-   * Blocks on disk I/O.
-   *
-   * @param url the node's URL; null if it has none
+   * Loads the node's URL history. Blocks on disk I/O.
+   * @param url the node's current URL
    */
   public static FormerUrls read(Path data, @Nullable URI url) {
     URI primary = url == null ? null : publicUrl(url.toString());
@@ -97,7 +96,7 @@ public final class FormerUrls {
     return worked.stream().filter(url -> !url.equals(primary)).limit(MAX_URLS).toList();
   }
 
-  /** The URLs from which people should move: none until the current one works. */
+  /** Returns the former URLs from which users should migrate; empty until the current one works. */
   public List<URI> toLeave() {
     return confirmed.future().isComplete() ? all() : List.of();
   }

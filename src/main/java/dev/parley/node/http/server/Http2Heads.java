@@ -77,7 +77,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
     stream.setProperty(key, new Head(headers, headerBytes, pathBytes));
   }
 
-  /** Releases the accounted memory of a request whose headers were cleared. */
+  /** Releases the memory accounted to a request's headers, after they were cleared. */
   void cleared(int id) {
     Http2Stream stream = connection.stream(id);
     Head head = stream == null ? null : stream.getProperty(key);
@@ -90,7 +90,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
   void closed(Http2Stream stream) {
     Head head = stream.removeProperty(key);
     if (head != null) {
-      // A cancelled request may stay in a queue for some seconds.
+      // Free the headers now, since a cancelled request may stay queued for seconds.
       head.headers.clear();
       all.releaseHead(owner, head.headerBytes + head.pathBytes);
     }

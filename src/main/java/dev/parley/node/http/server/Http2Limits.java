@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Http2Limits implements ConnectionActivity {
 
-  /** What a client may send of a body that the node is not reading yet. */
+  /** The flow-control window per stream, which bounds the unread bytes of a body. */
   static final int STREAM_WINDOW_BYTES = 65_535;
 
   private static final int CONNECTION_WINDOW_BYTES = 1024 * 1024;
@@ -41,7 +41,7 @@ public final class Http2Limits implements ConnectionActivity {
 
   private static final int RESET_SECONDS = 30;
 
-  /** How many pings, settings and tiny pieces of a body may come at once. */
+  /** The burst limit on PING, SETTINGS and tiny DATA frames. */
   private static final int MAX_SMALL_FRAMES = 200;
 
   /** The limit on unsent bytes. HTTP/2 flow control covers response bodies, but not headers. */
@@ -127,8 +127,8 @@ public final class Http2Limits implements ConnectionActivity {
   }
 
   /**
-   * Netty has applied the client's settings. Vert.x only keeps the latest ones, with any number of
-   * unknown entries. So it gets empty ones now, and no later ones.
+   * Makes Vert.x drop the client's SETTINGS, which may hold any number of unknown entries. Netty
+   * has already applied them.
    */
   private void forgetFirstSettings() {
     try {
@@ -156,7 +156,7 @@ public final class Http2Limits implements ConnectionActivity {
     return ip;
   }
 
-  /** Resets a stream, even after the end of its response was written, which Vert.x rejects. */
+  /** Resets a stream even after its response has ended, which Vert.x does not allow. */
   void reset(HttpServerRequest request, Http2Error reason) {
     int stream = (int) request.streamId();
     if (codec.connection().stream(stream) != null) {
@@ -184,7 +184,7 @@ public final class Http2Limits implements ConnectionActivity {
     if (unsentAtCheck > 0 && unsent >= unsentAtCheck && quiet >= idleNanos) {
       close();
     } else if (isIdle() && quiet >= idleNanos) {
-      // With GOAWAY, so that the client knows which requests it may send again.
+      // Close with GOAWAY, so that the client knows which requests it may retry.
       context.channel().close();
     } else {
       unsentAtCheck = unsent;

@@ -32,7 +32,7 @@ public record HttpLimits(
   /** The maximum size of a JSON body in a request; above it 413. */
   public static final int BODY_BYTES = 256 * 1024;
 
-  /** Heap that an idle connection takes, also one with an event stream. */
+  /** The heap usage of an idle connection, with or without an event stream. */
   public static final int CONNECTION_BYTES = 6 * 1024;
 
   /** The heap that an idle connection uses with TLS and HTTP/2. */

@@ -35,7 +35,7 @@ public final class HttpMetrics {
 
   private static final int STATUSES = 600;
 
-  /** Shown while the store does not respond. */
+  /** The placeholder statistics of an unresponsive store. */
   public static final StoreStats NO_STORE =
       new StoreStats(Collections.nCopies(Domain.values().length, 0L), 0, 0, 0, 0, false, List.of());
 

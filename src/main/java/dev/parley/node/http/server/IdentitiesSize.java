@@ -8,17 +8,17 @@ public final class IdentitiesSize {
   /** The maximum number of identities per request. */
   public static final int MAX_USERS = 256;
 
-  /** The minimum size of one user in the request: an address in quotes. */
+  /** The minimum request bytes per user: a quoted address. */
   private static final int ADDRESS_BYTES = 44;
 
   private IdentitiesSize() {}
 
-  /** The most that an identity takes in JSON. */
+  /** Returns an upper bound on an identity's JSON size. */
   public static int jsonBytes(int blobBytes) {
     return 512 + 4 * blobBytes / 3;
   }
 
-  /** The size with the longest identities of as many users as a body of this length can name. */
+  /** Returns the worst-case response size for a request body of this length. */
   static long longestResponse(long bodyBytes) {
     return Math.min(MAX_USERS, bodyBytes / ADDRESS_BYTES) * jsonBytes(Limits.BLOB_BYTES);
   }

@@ -296,8 +296,8 @@ public final class MemoryBudget {
   }
 
   /**
-   * A slow body of the address with the most, if that address has {@code kept} bytes of other
-   * bodies; otherwise null. So two addresses never displace each other in turn.
+   * Picks a slow upload to evict from the IP address with the most, provided that it retains {@code
+   * kept} bytes of other uploads. This keeps two addresses from evicting each other in turn.
    */
   private @Nullable Lease slowBodyAbove(long kept, long now) {
     Lease found = null;

@@ -1,7 +1,5 @@
 package dev.parley.node.http.server;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.netty.Channels;
 import dev.parley.protocol.Address;
 import io.netty.util.AttributeKey;
@@ -11,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Limits the open connections of one event loop, in total and per IP address. At the limit, a new
@@ -27,7 +26,10 @@ public final class OpenConnections {
   /** The connections attributed to one member; further ones count towards the per-IP limit. */
   private static final int MAX_OF_MEMBER = 64;
 
-  /** The channel attribute of a connection that still counts towards its IP address's limit. */
+  /**
+   * Marks a connection that counts towards its IP address's limit, because no member has
+   * authenticated on it.
+   */
   private static final AttributeKey<Client> ANONYMOUS =
       AttributeKey.valueOf(OpenConnections.class, "anonymous");
 
@@ -42,7 +44,7 @@ public final class OpenConnections {
     private final HttpConnection connection;
     private final ConnectionActivity activity;
 
-    /** An IP address, or a member. */
+    /** The IP address or member whose limit this connection counts towards. */
     private Object owner;
 
     Client(HttpConnection connection, Object ip, ConnectionActivity activity) {
@@ -76,8 +78,8 @@ public final class OpenConnections {
   }
 
   /**
-   * Adds a new connection. At a limit this closes an idle one. If none is idle, it closes one of
-   * whoever has the most, which may be the new one.
+   * Registers a new connection. At a limit it evicts an idle one, or else one of the owner with the
+   * most, which may be the new one.
    */
   public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
@@ -106,15 +108,13 @@ public final class OpenConnections {
       connection.close();
     } else {
       metrics.connectionReplaced();
-      // Forget the evicted connection now, not on close, so that it is not chosen twice.
+      // Unregister the evicted connection now, so that it is not chosen again before it has closed.
       forget(replaced);
       replaced.connection.close();
     }
   }
 
-  /**
-   * Attributes a connection to an authenticated member. Call this on the connection's event loop.
-   */
+  /** Attributes a connection to an authenticated member. Call it on the connection's event loop. */
   public static void usedBy(HttpConnection connection, Address member) {
     Client client = Channels.of(connection).attr(ANONYMOUS).get();
     if (client != null) {

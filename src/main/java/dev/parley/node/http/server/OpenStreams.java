@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the HTTP/2 streams of one event loop, and the memory of their request heads. No other
- * limit counts a stream whose client does not take its error, or the head of a request that waits.
- * At a limit, the IP address with the most loses its connection with the most.
+ * Limits the HTTP/2 streams of one event loop, and the memory of their request headers. No other
+ * limit covers a stream whose client never reads its error, or the headers of a queued request. At
+ * a limit, the heaviest connection of the heaviest IP address is closed.
  */
 public final class OpenStreams {
 
@@ -46,7 +46,7 @@ public final class OpenStreams {
     streams.subtract(connection, 1);
   }
 
-  /** Counts a head, or returns false if there is no room for it now. */
+  /** Reserves memory for a request's headers; returns false if the budget is exhausted. */
   boolean keepHead(Http2Limits connection, long bytes) {
     if (allHeadBytes + bytes > heads.max + heads.max / 2) {
       return false;

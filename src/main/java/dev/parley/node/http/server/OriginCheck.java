@@ -19,7 +19,7 @@ public final class OriginCheck {
 
   private static final CharSequence ORIGIN = HttpHeaders.createOptimized("origin");
 
-  /** Proves that a sandboxed page is one of the node's own. */
+  /** The header whose code proves that a sandboxed page is one of the node's own. */
   private static final CharSequence PAGE_CODE = HttpHeaders.createOptimized("x-page-code");
 
   /** Headers that proxies and tunnels add. */
@@ -39,8 +39,8 @@ public final class OriginCheck {
   }
 
   /**
-   * For the API of a node. A local node lets every key in, so it also rejects what a proxy or an
-   * application's server has brought from another machine.
+   * Creates the origin check for the API. A local node admits every key, so it also rejects
+   * requests that a proxy or an application's server has forwarded from another machine.
    */
   public static OriginCheck ofApi(boolean isLocalNode, Cors cors, String pageCode) {
     return new OriginCheck(isLocalNode, request -> isLocalNode, cors, pageCode);

@@ -7,10 +7,10 @@ import io.vertx.core.Future;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the connections on which other nodes ask for a WebSocket. Any event loop may call it. */
+/** Accepts the WebSocket upgrades of other nodes. May be called on any event loop. */
 public interface PeerAcceptor {
 
-  /** For a process that runs no libp2p host. */
+  /** Rejects all peers, in a process that runs no libp2p host. */
   PeerAcceptor NONE =
       refusing(
           "this process does not have the role p2p. Connect to the process of this node that has"
@@ -24,10 +24,9 @@ public interface PeerAcceptor {
   @Nullable HttpError refusal(boolean isDirect);
 
   /**
-   * Answers the upgrade, and owns the connection from then on.
-   *
-   * @param channel belongs to no event loop once it is there
-   * @param remote the peer's address, which is not the channel's behind a proxy
+   * Completes the WebSocket upgrade, and takes ownership of the connection.
+   * @param channel completes once the channel is deregistered from its event loop
+   * @param remote the peer's address, which behind a proxy differs from the channel's
    * @param key the request's Sec-WebSocket-Key
    */
   void accept(Future<Channel> channel, InetSocketAddress remote, String key);

@@ -28,7 +28,7 @@ public final class PeerUpgrades {
   private static final String KEY_HEADER = "Sec-WebSocket-Key";
   private static final String VERSION = "13";
 
-  /** 16 bytes in Base64. */
+  /** The format of Sec-WebSocket-Key: 16 bytes in Base64. */
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
 
   private final PeerAcceptor peers;

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class RateLimiter {
 
-  /** The maximum number of buckets. An evicted key starts again with a full bucket. */
+  /** The maximum number of token buckets. An evicted key restarts with a full bucket. */
   static final int MAX_KEYS = 65_536;
 
   private static final CharSequence POLICY = HttpHeaders.createOptimized("ratelimit-policy");
@@ -79,7 +79,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Returns tokens that were taken. */
+  /** Refunds tokens to a key's bucket. */
   public void giveBack(Object key, int tokens) {
     AtomicLong bucket = fullAt.getIfPresent(key);
     if (bucket != null) {

@@ -1,11 +1,9 @@
 package dev.parley.node.http.server;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.async.Alarm;
 import dev.parley.node.http.request.Credentials;
-import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.Endpoint.Access;
+import dev.parley.node.http.request.Endpoint;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Siblings;
@@ -23,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The entry point of every HTTP request on one event loop. It applies admission control, and then
@@ -68,7 +67,7 @@ public final class RequestPipeline {
   private final HttpLimits limits;
   private int inFlight;
 
-  /** What clients may have sent of the long bodies that wait for memory on HTTP/2. */
+  /** An upper bound on the buffered bytes of HTTP/2 bodies whose requests wait for memory. */
   private long unreadBytes;
 
   /**
@@ -140,7 +139,7 @@ public final class RequestPipeline {
     exchange.run(() -> admit(exchange, routed));
   }
 
-  /** Answers what the HTTP decoder could not read, and closes the connection. */
+  /** Rejects a request that the HTTP decoder could not parse, and closes the connection. */
   public void refuseInvalid(HttpServerRequest request) {
     request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     new HttpExchange(request, null, responses, metrics, missingStore)
@@ -283,10 +282,7 @@ public final class RequestPipeline {
         });
   }
 
-  /**
-   * Returns the extra memory for the response to a body: usually 0, since the response is shorter
-   * than the body.
-   */
+  /** Estimates the memory for a response, which is usually smaller than the request body. */
   private static long responseBytes(Endpoint endpoint, long bodyBytes) {
     return switch (endpoint) {
       case IDENTITIES -> IdentitiesSize.longestResponse(bodyBytes);
@@ -336,8 +332,8 @@ public final class RequestPipeline {
             user,
             bytes,
             body,
-            // Resume the request in a new event loop turn: its response may free memory for many
-            // others.
+            // Resume the request in a new event loop turn, since its response may free memory for
+            // many others.
             () -> {
               unreadBytes -= unread;
               context.runOnContext(turn -> granted(exchange, next));

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class RequestTimeoutHandler implements ConnectionActivity {
 
   /**
-   * The limit on unanswered pipelined requests at the HTTPS port. One read can bring hundreds, and
-   * browsers do not pipeline.
+   * The limit on pipelined requests on the HTTPS port, which no proxy protects. One read can
+   * contain hundreds, and browsers do not pipeline.
    */
   private static final int MAX_UNANSWERED = 3;
 
@@ -57,7 +57,7 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     return watch;
   }
 
-  /** Gives the request that is arriving on a connection its full time again. */
+  /** Restarts the timeout of the request that is arriving on a connection. */
   static void extend(HttpConnection connection) {
     Bytes handler = Channels.of(connection).pipeline().get(Bytes.class);
     if (handler != null) {

@@ -1,7 +1,5 @@
 package dev.parley.node.http.server;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
 import io.netty.handler.codec.http2.Http2Error;
@@ -19,6 +17,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Writes every response of one event loop, with the headers that all of them have. Closes the
@@ -178,11 +177,11 @@ public final class ResponseWriter {
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(last.length()));
     }
-    // Write before ending, since Vert.x refuses to reset an HTTP/2 stream after end().
+    // Write before ending, since Vert.x cannot reset an HTTP/2 stream after end().
     return response.write(last).compose(written -> response.end());
   }
 
-  /** Drops a response with all that is unsent. With HTTP/1 that takes closing the connection. */
+  /** Aborts a response, and discards its unsent data. With HTTP/1, this closes the connection. */
   static void abort(HttpServerRequest request) {
     if (BodyReader.isHttp1(request)) {
       Channels.abort(request.connection());

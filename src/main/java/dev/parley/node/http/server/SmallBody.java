@@ -5,7 +5,7 @@ import dev.parley.node.http.request.JsonReader;
 /** Reads request bodies that have at most one field. */
 public final class SmallBody {
 
-  /** The maximum length of the field, enough for any address of a peer or a push service. */
+  /** The maximum field length, enough for any peer address or push endpoint. */
   private static final int MAX_TEXT = 1_024;
 
   private SmallBody() {}

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 public final class WriteLimit {
 
-  /** What a record takes on the disk besides its content. */
+  /** The disk overhead of a record, excluding its content. */
   private static final int RECORD_BYTES = 512;
 
   /** An op takes up to this many times its JSON on the disk, and a request may have a hundred. */
@@ -43,7 +43,7 @@ public final class WriteLimit {
     return isOff;
   }
 
-  /** Counts a call that stores records. Throws if its IP address has written too much. */
+  /** Charges a write to its IP address's daily quota. Throws if that is exhausted. */
   public void charge(HttpCall call) {
     if (!call.endpoint().storesRecords()) {
       return;
@@ -57,10 +57,9 @@ public final class WriteLimit {
   }
 
   /**
-   * Counts a file in full when its record arrives, so that no upload is stopped halfway. Throws if
-   * the call's IP address has sent too many. If the call fails later, the file does not count.
-   *
-   * @return takes the charge back
+   * Charges a whole file to the IP address's quota when its record arrives, so that no upload stops
+   * halfway. Throws if the quota is exhausted. A failed call is refunded.
+   * @return a callback that refunds the charge
    */
   public Runnable chargeFile(HttpCall call, long size) {
     if (isOff || size == 0) {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Certificates {
 
-  /** Stands for the name in a handshake without one, which is how clients reach an IP address. */
+  /**
+   * The server name of a handshake without SNI, as from a client that connects to an IP address.
+   */
   public static final String NO_NAME = "";
 
   private final Promise<Void> first = Promise.promise();
@@ -28,7 +30,6 @@ public final class Certificates {
     first.tryComplete();
   }
 
-  /** Returns the certificate for new connections. */
   public @Nullable CertifiedKey current() {
     return current;
   }
@@ -58,7 +59,7 @@ public final class Certificates {
     challenge = null;
   }
 
-  /** Returns the certificate of the open ACME challenge. */
+  /** Returns the certificate of the pending ACME challenge. */
   @Nullable CertifiedKey challenge() {
     return challenge;
   }

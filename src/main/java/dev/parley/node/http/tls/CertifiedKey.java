@@ -38,7 +38,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     return name.toString();
   }
 
-  /** Leaves out the key, which is a secret. */
+  /** Omits the private key, so that it is never logged. */
   @Override
   public String toString() {
     return "certificate " + certificate().getSerialNumber().toString(16);

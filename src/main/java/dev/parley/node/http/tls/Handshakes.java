@@ -89,7 +89,7 @@ final class Handshakes {
     threads.execute(step);
   }
 
-  /** Drops the step of a closed connection, unless it has begun. */
+  /** Cancels the queued handshake task of a closed connection. */
   void cancel(Runnable step) {
     threads.remove(step);
   }
@@ -107,7 +107,10 @@ final class Handshakes {
     }
   }
 
-  /** Returns the connection that must go, if any: the oldest of the address that has the most. */
+  /**
+   * Registers a pending handshake. At the limit, returns the connection to evict: the oldest of the
+   * IP address with the most.
+   */
   private synchronized @Nullable Channel add(Channel channel, Pending added) {
     pending.put(channel, added);
     byIp.computeIfAbsent(added.ip, first -> new LinkedHashSet<>()).add(channel);

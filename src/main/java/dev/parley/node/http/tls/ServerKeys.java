@@ -22,7 +22,7 @@ final class ServerKeys extends X509ExtendedKeyManager {
   private final Certificates certificates;
 
   /**
-   * Pins the certificate across a handshake's three calls for alias, key and chain, so that a
+   * Pins the certificate across a handshake's calls for alias, key and chain, so that a concurrent
    * renewal cannot pair the old key with the new chain.
    */
   @SuppressWarnings("ThreadLocalUsage") // Each server has its own keys.

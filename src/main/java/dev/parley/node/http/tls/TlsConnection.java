@@ -27,7 +27,7 @@ final class TlsConnection extends SslHandler {
    */
   private static final int MAX_UNDECRYPTED_BYTES = 32 * 1024;
 
-  /** The messages that TLS itself may send. A handshake needs fewer than ten. */
+  /** The limit on outbound TLS protocol messages. A handshake needs fewer than ten. */
   private static final int MAX_TLS_MESSAGES = 64;
 
   private static final int HALF_A_RECORD = 8 * 1024;
@@ -119,7 +119,7 @@ final class TlsConnection extends SslHandler {
     @Override
     public void execute(Runnable step) {
       if (((SslHandler) context.handler()).handshakeFuture().isDone()) {
-        // A renegotiation of TLS 1.2: a second handshake, which no limit would count.
+        // Reject TLS 1.2 renegotiation, which would bypass the handshake limits.
         context.close();
         return;
       }
@@ -129,8 +129,8 @@ final class TlsConnection extends SslHandler {
   }
 
   /**
-   * Counts what is written without being application data. TLS 1.3 answers each request for a new
-   * key, so a client that asks without end and never reads could fill the memory.
+   * Limits outbound TLS protocol messages. TLS 1.3 responds to each KeyUpdate request, so a client
+   * that floods them and never reads could exhaust the memory.
    */
   private final class MessageLimit extends ChannelOutboundHandlerAdapter {
 
@@ -146,7 +146,7 @@ final class TlsConnection extends SslHandler {
     }
   }
 
-  /** Closes the connection of an authority, which only wants to see the certificate. */
+  /** Closes an ACME validation connection, which needs only the handshake. */
   private final class ChallengeEnd extends ChannelInboundHandlerAdapter {
 
     @Override

@@ -22,7 +22,7 @@ public final class TlsPort {
   private final Handshakes handshakes;
   private final SslContext context;
 
-  /** Blocks while Java loads its TLS. */
+  /** Blocks while the JDK initializes its TLS provider. */
   public TlsPort(
       Certificates certificates, HttpLimits limits, RateLimit perIp, HttpMetrics metrics) {
     this.limits = limits;
@@ -45,7 +45,9 @@ public final class TlsPort {
     return server;
   }
 
-  /** Call this when Vert.x reports a connection. From then on the limits of HTTP apply. */
+  /**
+   * Ends the handshake phase when Vert.x reports a connection. The HTTP limits apply from then on.
+   */
   public void opened(HttpConnection connection) {
     handshakes.end(Channels.of(connection));
   }

@@ -35,7 +35,7 @@ final class ConfirmProtocol {
 
   private ConfirmProtocol() {}
 
-  /** A record as a part of a request. */
+  /** Encodes one record of a replication request. */
   static byte[] encode(SignedRecord record) {
     byte[] encoded = RecordCodec.encode(record);
     return ByteBuffer.allocate(HEAD_BYTES + encoded.length)
@@ -45,7 +45,7 @@ final class ConfirmProtocol {
         .array();
   }
 
-  /** The records of a request, with null for each of a domain that this version lacks. */
+  /** Decodes a replication request. A record of an unknown domain becomes null. */
   static List<@Nullable SignedRecord> decode(byte[] request) {
     ByteBuffer in = ByteBuffer.wrap(request);
     List<SignedRecord> records = new ArrayList<>();

@@ -4,16 +4,16 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.MessageBudget;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** Stores the records that siblings send, and confirms them. Confined to the libp2p event loop. */
 public final class ConfirmServer {
 
-  /** Two streams per sibling: one in use, and one while that is being replaced. */
+  /** Allows two streams per sibling: the one in use, and briefly its replacement. */
   private static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
   /**
-   * The request options. The timeout exceeds a sibling's idle timeout, so that the sibling closes
-   * the stream first.
+   * The server's timeout exceeds a sibling's idle timeout, so that the sibling closes an idle
+   * stream first.
    */
   private static final RequestOptions REQUESTS =
       new RequestOptions(
@@ -58,7 +58,7 @@ public final class ConfirmServer {
     this.writer = writer;
   }
 
-  /** Registers the protocol. Must be called before the host listens. */
+  /** Registers the protocol handler. Must be called before the host listens. */
   public void start() {
     host.handle(ConfirmProtocol.ID, STREAMS, this::serve);
   }
@@ -73,8 +73,8 @@ public final class ConfirmServer {
   }
 
   /**
-   * Verifies and stores the records of a request. A failure resets the stream, which rejects all
-   * its records.
+   * Verifies, stores and acknowledges a sibling's records. A failure resets the stream, which
+   * rejects them all.
    */
   private Future<Buffer> answer(PeerId peer, Buffer request) {
     byte[] bytes = FramedStream.bytes(request);
@@ -102,7 +102,7 @@ public final class ConfirmServer {
         .otherwise(allRefused);
   }
 
-  /** Returns one status byte per record. {@code outcomes} covers only the valid records. */
+  /** Encodes one status byte per record. {@code outcomes} covers only the valid records. */
   private static byte[] answers(List<Verified> records, List<Outcome> outcomes) {
     byte[] answers = new byte[records.size()];
     Iterator<Outcome> outcome = outcomes.iterator();

@@ -99,8 +99,8 @@ public final class Confirmer {
   }
 
   /**
-   * Returns the link over this connection, replacing a link over an older one, which may hang after
-   * a sibling's restart.
+   * Returns the link over a sibling's current connection. After the sibling restarts, its old
+   * connection may still hang.
    */
   private SiblingLink linkOver(Connection connection) {
     return links.compute(

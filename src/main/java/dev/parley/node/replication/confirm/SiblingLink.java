@@ -54,7 +54,7 @@ final class SiblingLink {
     }
   }
 
-  /** Forgets a record that has its result, if it is not sent yet. */
+  /** Removes a completed record from the send queue. */
   void cancel(Unconfirmed record) {
     queue.remove(record);
   }

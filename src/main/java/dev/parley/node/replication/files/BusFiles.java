@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class BusFiles implements LocalFiles {
 
   /**
-   * A generous limit on pending event-bus requests, since the downloader and the file server limit
-   * their own.
+   * The limit on in-flight event bus requests. The downloader and the server also limit their own;
+   * each peer adds up to two.
    */
   private static final int MAX_IN_FLIGHT = 1_024;
 

@@ -46,7 +46,7 @@ final class Download {
     return file;
   }
 
-  /** Takes note of what the author has uploaded to this node meanwhile. */
+  /** Merges in the pieces that the author has uploaded to this node meanwhile. */
   void update(FileState state) {
     missing.and(state.missing());
     hasList |= state.hasList();
@@ -82,7 +82,9 @@ final class Download {
     return missing.get(index) && requireNonNull(offers.get(source)).get(index);
   }
 
-  /** What the peer should send next, the list first; or {@link #NONE}. */
+  /**
+   * Returns the next piece to request from a peer, starting with the piece list; or {@link #NONE}.
+   */
   int next(PeerDownloader source) {
     if (!hasList) {
       return claims.containsKey(FileRequest.LIST) ? NONE : FileRequest.LIST;
@@ -94,7 +96,10 @@ final class Download {
     return free.isEmpty() ? NONE : ahead >= 0 ? ahead : free.nextSetBit(0);
   }
 
-  /** What the peer should send now so that a reader gets this piece; or {@link #NONE}. */
+  /**
+   * Returns the piece or list to request from a peer on behalf of a waiting reader; or {@link
+   * #NONE}.
+   */
   int nextFor(PeerDownloader source, int wanted, long now) {
     int index = hasList ? wanted : FileRequest.LIST;
     Claim claim = claims.get(index);

@@ -68,7 +68,10 @@ final class Downloads {
     return wanted;
   }
 
-  /** Reads what the node has of a file, and tells the peer's source of the download. */
+  /**
+   * Handles a peer's offer of pieces: loads the file's local state, and adds the peer to its
+   * download.
+   */
   Future<Void> offered(PeerDownloader source, LiveFile file, BitSet pieces) {
     return files
         .state(file)
@@ -97,7 +100,7 @@ final class Downloads {
     download.claim(source, index, now);
   }
 
-  /** Checks and stores what a peer has sent. */
+  /** Verifies and stores a piece or piece list from a peer. */
   Future<?> store(Download download, int index, byte[] bytes) {
     FileRef ref = download.file().ref();
     return files

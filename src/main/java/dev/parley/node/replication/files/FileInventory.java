@@ -63,7 +63,7 @@ final class FileInventory {
 
   /**
    * @param wake called when a scan or a file may have become due earlier
-   * @param askForUntracked asks all peers for all that {@link #page} returns
+   * @param askForUntracked queries all peers for every file that {@link #page} returns
    */
   FileInventory(
       Loop loop, LocalFiles files, MissingFiles tracked, Runnable wake, Runnable askForUntracked) {
@@ -85,7 +85,7 @@ final class FileInventory {
     return tracked.bytes() + untracked.bytes;
   }
 
-  /** Looks at files that may have become live, or not live; at all files if the list is empty. */
+  /** Rechecks files whose records have changed. An empty list triggers a full scan. */
   void changed(List<FileRef> refs) {
     wake.run();
     if (refs.isEmpty() || changes.size() + refs.size() > MAX_CHANGES) {
@@ -113,7 +113,7 @@ final class FileInventory {
             });
   }
 
-  /** Looks at one file. The result is null unless it is live and incomplete. */
+  /** Rechecks one file, and returns it if it is live and incomplete. */
   Future<@Nullable LiveFile> check(FileRef ref) {
     return files
         .find(ref)

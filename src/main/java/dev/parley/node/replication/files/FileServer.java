@@ -4,8 +4,8 @@ import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
-import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.FramedStream.Prefix;
+import dev.parley.libp2p.request.FramedStream;
 import dev.parley.libp2p.request.MessageBudget;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileServer {
 
-  /** Two streams per peer: one in use, and one while that is being replaced. */
+  /** Allows two streams per peer: the one in use, and briefly its replacement. */
   static final StreamLimits STREAMS = new StreamLimits(2, 2);
 
-  /** The maximum number of concurrent requests on a stream; further ones stay unread. */
+  /** The pipelining limit per stream. Further requests stay unread, as backpressure. */
   static final int REQUESTS_PER_STREAM = 4;
 
   /** How many requests of all peers use the disk at a time. */
@@ -89,9 +89,7 @@ final class FileServer {
             });
   }
 
-  /**
-   * Handles a peer's request. Unreadable data is reported as missing, so the peer retries later.
-   */
+  /** Serves a file request. Unreadable data is reported as missing, so the peer retries later. */
   private Future<byte[]> answer(TransferRequest request) {
     if (request instanceof TransferRequest.Have have) {
       return AsyncLoop.map(have.refs(), this::held).map(TransferCodec::encodeHeld);

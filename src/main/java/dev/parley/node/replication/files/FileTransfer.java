@@ -83,8 +83,8 @@ public final class FileTransfer implements PeerListener {
   }
 
   /**
-   * Queries all peers, not only a file's origin: behind a load balancer, any peer may get pieces of
-   * an upload.
+   * Queries all peers for missing pieces, since behind a load balancer any of them may receive part
+   * of an upload.
    */
   public void askAllPeers() {
     asksAll = true;
@@ -102,7 +102,7 @@ public final class FileTransfer implements PeerListener {
     }
   }
 
-  /** Looks at files that may have become live, or not live; at all files if the list is empty. */
+  /** Rechecks files whose records have changed. An empty list triggers a full scan. */
   public void changed(List<FileRef> refs) {
     inventory.changed(refs);
   }
@@ -143,7 +143,7 @@ public final class FileTransfer implements PeerListener {
             });
   }
 
-  /** Asks only the origin as long as pieces keep coming, and everybody when they do not. */
+  /** Queries only the file's origin while the download progresses, and all peers when it stalls. */
   private void askFor(LiveFile file, boolean isActive) {
     PeerId originId = PeerId.of(file.origin().view());
     PeerDownloader origin = sources.get(originId);

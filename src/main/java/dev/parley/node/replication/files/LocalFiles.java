@@ -22,7 +22,6 @@ public interface LocalFiles {
 
   Future<FileState> state(LiveFile file);
 
-  /** A piece; null if the node is missing it. */
   Future<@Nullable Bytes> read(LiveFile file, int index);
 
   /** Checks a piece and stores it. Fails with the refusals of {@link FilesClient}. */

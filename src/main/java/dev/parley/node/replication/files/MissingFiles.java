@@ -24,8 +24,7 @@ final class MissingFiles {
   static final long MAX_BACKOFF_MILLIS = 3_600_000;
 
   /**
-   * A file for which it is time to ask.
-   *
+   * An incomplete file whose retry is due.
    * @param isActive whether it is new, or has made progress since it was last due
    */
   record Due(FileRef ref, boolean isActive) {}
@@ -56,7 +55,7 @@ final class MissingFiles {
     this.capacity = capacity;
   }
 
-  /** The bytes of the pieces that a node with this state lacks. */
+  /** Returns the total size of a file's missing pieces. */
   static long missingBytes(LiveFile file, FileState state) {
     BitSet missing = state.missing();
     long bytes = (long) missing.cardinality() * Pieces.PIECE_BYTES;

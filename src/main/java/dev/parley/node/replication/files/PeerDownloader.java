@@ -4,8 +4,8 @@ import dev.parley.base.Backoff;
 import dev.parley.base.async.AsyncLoop;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.request.RequestChannel;
@@ -33,9 +33,7 @@ final class PeerDownloader {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerDownloader.class);
 
-  /**
-   * The limit on downloads per peer. Files that readers await may exceed it, up to twice as many.
-   */
+  /** The limit on concurrent downloads from one peer. Files that readers wait for may double it. */
   private static final int MAX_DOWNLOADS = 128;
 
   private static final int FIRST_WINDOW = 2;
@@ -117,7 +115,7 @@ final class PeerDownloader {
     wake();
   }
 
-  /** Sends the requests that are possible, in the next turn of the loop. */
+  /** Schedules the sending of pending requests for the next event loop turn. */
   void wake() {
     if (!awake) {
       awake = true;
@@ -284,7 +282,8 @@ final class PeerDownloader {
     if (refusal == Refusal.WRONG_PIECE || cause instanceof Libp2pException) {
       failed(cause);
     } else if (refusal != Refusal.DISK_LOW) {
-      // This node or the file's author is the cause. The file is tried again when it is due.
+      // The peer is not at fault: this node or the file's author is. The file is retried when it is
+      // due.
       LOG.debug("cannot store a piece of {}: {}", download.file().ref(), cause.toString());
       leave(download);
     }
@@ -301,7 +300,10 @@ final class PeerDownloader {
     stop();
   }
 
-  /** Sends a request. The future never completes synchronously, so callers may be iterating. */
+  /**
+   * Sends a request to the peer. The future never completes synchronously, so callers may be
+   * iterating.
+   */
   private Future<byte[]> send(TransferRequest request) {
     if (channel == null || channel.isClosed()) {
       Connection connection = closed ? null : host.connection(peer);

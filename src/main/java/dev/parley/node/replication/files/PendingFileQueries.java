@@ -23,7 +23,7 @@ final class PendingFileQueries {
   private boolean sweepDue = true;
   private boolean isSweepNext;
 
-  /** Where the running sweep continues; null if none runs. */
+  /** The position at which the running sweep over incomplete files continues. */
   private @Nullable FileRef position;
 
   PendingFileQueries(FileInventory inventory) {
@@ -44,7 +44,7 @@ final class PendingFileQueries {
     }
   }
 
-  /** Starts a sweep, after the one that runs. */
+  /** Schedules a sweep over all incomplete files, after any running one. */
   void addAll() {
     sweepDue = true;
   }

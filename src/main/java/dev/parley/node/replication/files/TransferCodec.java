@@ -25,7 +25,7 @@ final class TransferCodec {
 
   static final int MAX_REQUEST_BYTES = 1 + MAX_FILES * REF_BYTES;
 
-  /** The maximum response size: one piece, which also fits the longest piece list. */
+  /** The maximum response size: one piece, which is also the size of the longest piece list. */
   static final int MAX_ANSWER_BYTES = Pieces.PIECE_BYTES;
 
   private static final byte HAVE = 0;

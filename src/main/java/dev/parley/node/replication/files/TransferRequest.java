@@ -4,7 +4,7 @@ import dev.parley.node.bus.files.FileRequest;
 import dev.parley.protocol.records.FileRef;
 import java.util.List;
 
-/** What one node asks another about files. */
+/** A request of the file transfer protocol. */
 sealed interface TransferRequest {
 
   /** Asks which pieces of these files the peer has. */

@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuestOps {
 
-  /** Ops that wait; with more, the oldest is dropped. An honest node needs a few dozen. */
+  /**
+   * The capacity of the op buffer; on overflow, the oldest op is dropped. An honest node needs a
+   * few dozen.
+   */
   private static final int MAX_WAITING = 1_024;
 
   private final Hash network;
@@ -54,7 +57,10 @@ final class GuestOps {
     this.verifier = verifier;
   }
 
-  /** Returns whether any op was new. Fails for a forged op, or one of another group. */
+  /**
+   * Buffers a peer's roster ops, and stores those that are allowed. Returns whether any was new.
+   * Fails for a forged op, or one of another group.
+   */
   Future<Boolean> take(List<byte[]> encoded) {
     return verifier
         .workers()
@@ -84,10 +90,7 @@ final class GuestOps {
             });
   }
 
-  /**
-   * Stores the buffered ops that are allowed, and repeats, since stored ops may appoint further
-   * admins.
-   */
+  /** Stores buffered ops until a fixed point, since each round may appoint further admins. */
   private Future<Boolean> storeAllowed(boolean anyNew) {
     return ofAdmins()
         .compose(ops -> ops.isEmpty() ? ownJoin() : Future.succeededFuture(ops))
@@ -96,7 +99,8 @@ final class GuestOps {
   }
 
   /**
-   * Returns the buffered ops of current admins, and the create, whose author the network id proves.
+   * Selects the buffered ops of current admins, and the create op, from whose author the network id
+   * derives.
    */
   private Future<List<MemberOp>> ofAdmins() {
     List<Address> authors = waiting.values().stream().map(MemberOp::author).distinct().toList();
@@ -172,7 +176,10 @@ final class GuestOps {
     return found;
   }
 
-  /** Stops at the first bad op, so a forger gets one signature checked. */
+  /**
+   * Verifies ops, and stops at the first invalid one, so that a forger costs only one failed
+   * signature check.
+   */
   private Map<Hash, RecordVerifier.Verified> verify(Collection<MemberOp> ops) {
     Map<Hash, RecordVerifier.Verified> verified = new HashMap<>();
     for (MemberOp op : ops) {

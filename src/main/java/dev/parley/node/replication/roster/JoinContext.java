@@ -21,8 +21,8 @@ record JoinContext(
   static final String PROTOCOL = "/parley/join/1.0.0";
 
   /**
-   * The options of join requests. The timeout is long, since the response to a {@link
-   * JoinRequest.Show} follows all ops.
+   * The join protocol's request options. The timeout is long, since a {@link JoinRequest.Show}
+   * completes only after all ops. Unadmitted peers have less time.
    */
   static final RequestOptions REQUESTS =
       RequestOptions.DEFAULT

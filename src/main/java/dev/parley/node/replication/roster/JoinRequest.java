@@ -15,7 +15,7 @@ sealed interface JoinRequest {
   /** The maximum number of ids or ops in a request or a response. */
   int MAX_ITEMS = 256;
 
-  /** The ops of one request, without their lengths. */
+  /** The maximum total size of the ops in one request, excluding their length prefixes. */
   int MAX_OPS_BYTES = 60 << 10;
 
   int MAX_BYTES = 64 << 10;
@@ -23,9 +23,8 @@ sealed interface JoinRequest {
   Buffer encode();
 
   /**
-   * Asks to be admitted. The reply is one byte, a {@link Verdict}.
-   *
-   * @param proof shows the network id to who knows it, and to nobody else
+   * Requests admission. The reply is one byte, a {@link Verdict}.
+   * @param proof proves knowledge of the network id without revealing it
    * @param accepts whether the sender would admit the receiver
    */
   record Hello(Hash proof, boolean accepts) implements JoinRequest {
@@ -79,8 +78,8 @@ sealed interface JoinRequest {
   }
 
   /**
-   * Asks the receiver to show the ops that the sender is missing and may see. Answered afterwards,
-   * by the receiver's tips. Only admitted peers tell each other their tips.
+   * Requests the roster ops that the sender is missing and may see. The reply follows those ops,
+   * and has the receiver's tips. Only admitted peers exchange tips.
    */
   record Show(List<Hash> tips) implements JoinRequest {
     @Override

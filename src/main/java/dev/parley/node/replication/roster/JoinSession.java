@@ -3,8 +3,8 @@ package dev.parley.node.replication.roster;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Guest;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.replication.roster.JoinRequest.Verdict;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class JoinSession {
 
-  /** The maximum number of requests that an unadmitted peer may send without bringing a new op. */
+  /** The limit on an unadmitted peer's requests since it last delivered a new op. */
   private static final int MAX_REQUESTS = 24;
 
   /** The state shared by all join sessions. */
@@ -187,7 +187,10 @@ final class JoinSession {
             });
   }
 
-  /** Shows the roster to a node that rejects this one, and a removed node only its removal. */
+  /**
+   * Sends the roster's ops to a node that rejects this one. A removed node is sent only its
+   * removal.
+   */
   private Future<Void> show() {
     if (hasShown) {
       return Future.succeededFuture();

@@ -28,7 +28,7 @@ final class JoinSessions implements JoinSession.Shared {
 
   private static final long SAME_PEER_LINE_MILLIS = 3_600_000;
 
-  /** Peers whose last lookup and last line are remembered. */
+  /** The number of peers for which the times of the last lookup and log line are cached. */
   private static final int MAX_REMEMBERED = 256;
 
   private final JoinContext context;
@@ -54,7 +54,7 @@ final class JoinSessions implements JoinSession.Shared {
     }
   }
 
-  /** Returns the session of a connection that is neither admitted nor closed. */
+  /** Returns a connection's admission handshake; null once the connection is admitted or closed. */
   @Nullable JoinSession of(Connection connection) {
     return sessions.get(connection);
   }

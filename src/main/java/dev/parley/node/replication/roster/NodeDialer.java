@@ -2,8 +2,8 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.base.Backoff;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.address.Multiaddr;
@@ -31,7 +31,7 @@ final class NodeDialer implements PeerListener {
   private static final int MAX_DIALS = 8;
   private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
-  /** How long a connection must last to reset the backoff. */
+  /** The minimum lifetime of a connection that resets the dial backoff. */
   private static final long STABLE_MILLIS = 10_000;
 
   /** The number of failed dials before one is logged. A single failure may be just a restart. */

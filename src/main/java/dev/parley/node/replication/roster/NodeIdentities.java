@@ -34,7 +34,7 @@ final class NodeIdentities {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeIdentities.class);
 
-  /** Identities that are read at once; a larger network takes turns. */
+  /** The number of identities read per refresh. A larger network is read in rotation. */
   private static final int PAGE = 64;
 
   private static final int PAGE_BYTES = 1 << 20;
@@ -128,7 +128,8 @@ final class NodeIdentities {
     long now = context.verifier().nowMs();
     isOwnCurrent =
         stored != null && stored.blob().equals(blob) && stored.signed().origin().equals(node);
-    // An older identity would not replace the stored one, so it waits for the clock.
+    // Publish only when the clock has passed the stored identity's time, since an older identity
+    // would not replace it.
     if (isOwnCurrent || stored != null && stored.signed().originTs() >= now) {
       return Future.succeededFuture();
     }

@@ -25,7 +25,7 @@ record OwnAddresses(Host host, RosterOptions options) {
     own.removeIf(address -> !address.isTcp() || !isPublished(address));
     Reach scope = shared(widest(own.stream()));
     if (!options.announced() && widest(own.stream()) != Reach.SAME_MACHINE && !own.isEmpty()) {
-      // Behind a router, the host of the URL is on no interface of this machine.
+      // Add the public URL's host, which behind NAT is on no local interface.
       atUrl(own.get(0).port())
           .filter(address -> Reach.of(address) == Reach.ANYWHERE)
           .ifPresent(address -> own.add(0, address));
@@ -46,15 +46,17 @@ record OwnAddresses(Host host, RosterOptions options) {
     return Reach.of(address).isSharedWith(narrowest());
   }
 
-  /** Whether an address is not more local than this node is. */
+  /**
+   * Whether a published address may be dialled: its scope must be at least as wide as this node's.
+   */
   boolean mayDial(Multiaddr address) {
     Reach own = widest(Stream.concat(host.addresses().stream(), atUrl(1).stream()));
     return isPublished(address) && Reach.of(address).isSharedWith(shared(own));
   }
 
   /**
-   * Returns the narrowest scope of addresses to publish. Loopback qualifies only while no other
-   * machine is known.
+   * Returns the narrowest address scope worth publishing. Loopback qualifies only while the network
+   * spans one machine.
    */
   private Reach narrowest() {
     boolean spansMachines =

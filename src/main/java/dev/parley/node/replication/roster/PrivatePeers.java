@@ -62,7 +62,7 @@ public final class PrivatePeers implements AdmissionPolicy {
 
   private long windowEnd;
 
-  /** Must be called before the host listens. It admits nobody until it has read the roster. */
+  /** Must be called before the host listens. No peer is admitted until the roster is loaded. */
   public PrivatePeers(
       Host host, RosterOptions options, RosterStore store, RecordVerifier verifier) {
     this.host = host;
@@ -91,7 +91,6 @@ public final class PrivatePeers implements AdmissionPolicy {
     return nodes.refresh().onSuccess(read -> tick());
   }
 
-  /** Takes the roster that the store has published. */
   public void rosterChanged(RosterSummary roster) {
     nodes.update(roster);
   }
@@ -165,8 +164,8 @@ public final class PrivatePeers implements AdmissionPolicy {
   }
 
   /**
-   * Returns the addresses to dial for each node, including an introducer's initial ones, which may
-   * be the only ones that work.
+   * Returns the dial addresses of all nodes. An introducer's initial addresses are kept, since they
+   * may be the only reachable ones.
    */
   private Map<PeerId, Set<Multiaddr>> addressesOfNodes() {
     Map<PeerId, Set<Multiaddr>> found = new LinkedHashMap<>();

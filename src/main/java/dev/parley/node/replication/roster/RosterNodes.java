@@ -48,9 +48,7 @@ final class RosterNodes {
   private boolean hasAdd;
   private boolean hasCompared;
 
-  /**
-   * @param onChange is called when the responses of this class may have changed
-   */
+  /** @param onChange called when the set of accepted peers may have changed */
   RosterNodes(RosterStore store, PeerId self, List<PeerId> introducers, Runnable onChange) {
     this.store = store;
     this.self = addressOf(self);
@@ -74,7 +72,7 @@ final class RosterNodes {
     }
   }
 
-  /** Asks the store, whose published roster may still be in transit. */
+  /** Reloads the roster from the store, since a published update may still be in transit. */
   Future<Void> refresh() {
     return store.<RosterSummary>query(new Query.CurrentRoster()).compose(this::update);
   }
@@ -112,7 +110,8 @@ final class RosterNodes {
         introducers.remove(keys.get(i));
       }
     }
-    // In the first comparison this node's add may arrive before that of the introducer.
+    // Trust the introducers until the first roster sync ends, since this node's add may arrive
+    // before theirs.
     if (hasAdd && (hasCompared || !isNew)) {
       introducers.clear();
     }

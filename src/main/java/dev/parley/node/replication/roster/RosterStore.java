@@ -20,7 +20,7 @@ import java.util.List;
 /** The store of this node. Futures complete on the loop of the caller. */
 public interface RosterStore {
 
-  /** Answers with the type that the query's documentation names. */
+  /** Runs a store query. The result has the type that the query's documentation specifies. */
   <T> Future<T> query(Query query);
 
   /** Stores a record that this node has signed, as a client's. */

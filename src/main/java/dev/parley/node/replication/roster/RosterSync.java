@@ -58,7 +58,7 @@ final class RosterSync {
         .mapEmpty();
   }
 
-  /** Returns this node's tips, once the peer has them. */
+  /** Sends a peer the roster ops that it is missing, and returns this node's tips. */
   private Future<List<Hash>> show(Connection connection, List<Hash> theirs) {
     return nodes
         .tipsFor(connection.remotePeer())
@@ -70,8 +70,8 @@ final class RosterSync {
   }
 
   /**
-   * Handles a request of an admitted peer. Its ops are not filtered, since it could send them by
-   * sync too.
+   * Handles a roster request of an admitted peer. Its ops are not filtered, since it could send any
+   * op by sync too.
    */
   Future<Buffer> answer(Connection connection, JoinRequest request) {
     if (request instanceof JoinRequest.Show show) {

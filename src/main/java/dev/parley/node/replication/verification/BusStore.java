@@ -3,8 +3,8 @@ package dev.parley.node.replication.verification;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
-import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.bus.network.PeerClocks;
@@ -27,8 +27,8 @@ public final class BusStore implements RecordStore {
   private final boolean isPrivate;
 
   /**
-   * The retention cutoffs, cached for a few seconds. A stale one is harmless, since the store
-   * applies its own too.
+   * The retention cutoffs, cached for a few seconds. A stale value is harmless, since the store
+   * applies its own.
    */
   private final Map<Domain, Long> cutoffs = new ConcurrentHashMap<>();
 

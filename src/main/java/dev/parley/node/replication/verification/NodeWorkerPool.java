@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** The thread pool of one node; several nodes in one Vert.x do not share it. */
 public final class NodeWorkerPool implements WorkerPool, AutoCloseable {
 
-  /** Tasks that may wait. Each holds one gossip message or a few records. */
+  /** The task queue's capacity. Each task holds one gossip message or a few records. */
   private static final int QUEUE = 4_096;
 
   private static final int IDLE_SECONDS = 30;

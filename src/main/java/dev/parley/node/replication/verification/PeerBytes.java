@@ -28,7 +28,10 @@ public final class PeerBytes {
   /** The maximum number of tracked peers; the least recently active is evicted. */
   private static final int MAX_PEERS = 1_024;
 
-  /** Authors that wait for their lookup; the bytes of further ones count as no stranger's. */
+  /**
+   * The maximum number of authors awaiting a roster lookup. The bytes of further ones are not
+   * attributed to strangers.
+   */
   private static final int MAX_AUTHORS = 65_536;
 
   private static final int AUTHORS_AT_ONCE = 1_000;

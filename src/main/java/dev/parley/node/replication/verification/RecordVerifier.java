@@ -1,7 +1,5 @@
 package dev.parley.node.replication.verification;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
@@ -24,6 +22,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Authenticates records from peers: checks their timestamps and signatures on a worker pool, and
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordVerifier implements Replica {
 
-  /** Records that one task verifies: a few milliseconds of CPU. */
+  /** The number of records that one worker task verifies. */
   private static final int CHUNK = 64;
 
   private final RecordStore store;
@@ -94,8 +93,8 @@ public final class RecordVerifier implements Replica {
   }
 
   /**
-   * Verifies a record that gossip is about to bring too, on the calling worker. The record is still
-   * new for gossip then, which passes on only new ones.
+   * Verifies a record on the calling worker without marking it as seen, so that gossip still
+   * forwards it when it arrives there too.
    */
   public Verified verifyAheadOfGossip(SignedRecord record) {
     return verify(record, false);
@@ -105,7 +104,7 @@ public final class RecordVerifier implements Replica {
     return verify(record, true);
   }
 
-  /** Checks the clock first, because that is cheap. */
+  /** Verifies a record: first its timestamps, which is cheap, and then its signature. */
   private Verified verify(SignedRecord record, boolean marksSeen) {
     return switch (Admission.of(
         record, store.nowMs(), store.cutoffMs(record.domain()), isPrivate())) {
@@ -191,7 +190,7 @@ public final class RecordVerifier implements Replica {
   }
 
   /**
-   * Accounts the new records to a peer. Each is charged its content plus an equal share of the
+   * Accounts new records to a peer. Each is charged its content plus an equal share of the encoding
    * overhead.
    */
   private long countNew(List<Verified> records, List<Outcome> outcomes, String peer, long bytes) {
@@ -236,7 +235,7 @@ public final class RecordVerifier implements Replica {
     return peerBytes;
   }
 
-  /** Verifies on all cores. */
+  /** Verifies records in parallel on the worker pool, and stores the valid ones. */
   private Future<Stored> verifyAndStore(
       Domain domain,
       List<byte[]> records,

@@ -28,7 +28,7 @@ public interface Replica {
     return 0;
   }
 
-  /** Records of the domain from before this time are deleted; 0 if they never are. */
+  /** Returns the domain's retention cutoff; 0 if its records never expire. */
   long cutoffMs(Domain domain);
 
   long nowMs();

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Cache of valid signatures in two generations, of which the older one is dropped. Thread-safe. */
 final class SignatureCache {
 
-  /** Entries of a generation, a few hundred bytes each. */
+  /** The number of entries per cache generation, at a few hundred bytes each. */
   private static final int GENERATION = 16_384;
 
   /** The signature and all that it covers; the HLC timestamp is not covered. */
@@ -23,9 +23,12 @@ final class SignatureCache {
     }
   }
 
+  /** The result of a signature check. */
   enum Result {
     VALID,
-    /** Valid, and seen before: perhaps of a copy with another HLC timestamp. */
+    /**
+     * The signature is valid and was seen before, possibly on a copy with another HLC timestamp.
+     */
     CACHED,
     INVALID
   }
@@ -33,7 +36,7 @@ final class SignatureCache {
   private final Signatures signatures;
   private final LongAdder checks = new LongAdder();
 
-  /** The value says whether the record counts as seen. */
+  /** The current cache generation. Each value says whether the record is marked as seen. */
   private volatile ConcurrentHashMap<Entry, AtomicBoolean> young = new ConcurrentHashMap<>();
 
   private volatile ConcurrentHashMap<Entry, AtomicBoolean> old = new ConcurrentHashMap<>();
@@ -43,7 +46,8 @@ final class SignatureCache {
   }
 
   /**
-   * @param marksSeen false leaves the record new for the next check, which is saved the work
+   * Verifies a record's signature, using the cache.
+   * @param marksSeen false to cache the result but still report the record as new at the next check
    */
   Result check(SignedRecord record, boolean marksSeen) {
     Entry entry = Entry.of(record);

@@ -34,7 +34,7 @@ public final class Damage {
 
   private final Path directory;
 
-  /** Damaged tables with their column families. */
+  /** Maps each corrupt SST file to its column family. */
   private final Map<String, String> tables = new LinkedHashMap<>();
 
   /** The number of missing acknowledged records: 0 if unknown, null if none is missing. */
@@ -87,7 +87,9 @@ public final class Damage {
     return sound;
   }
 
-  /** Ends the warning: a peer has the same records, or the operator accepts the loss. */
+  /**
+   * Clears the data-loss warning, after a sync with a peer or when the operator accepts the loss.
+   */
   public synchronized void setComplete() {
     missing = null;
     save();
@@ -102,7 +104,7 @@ public final class Damage {
     return news;
   }
 
-  /** Removes tables that are not in use any more. */
+  /** Forgets corrupt SST files that are no longer in use. */
   synchronized void retainTables(Collection<String> used) {
     if (tables.keySet().retainAll(used)) {
       save();

@@ -247,7 +247,7 @@ public final class Database implements AutoCloseable {
     return damage;
   }
 
-  /** The logs of the last process. */
+  /** Returns the recovery state of the previous run's write-ahead logs. */
   public LogRecovery recovery() {
     return requireNonNull(recovery);
   }
@@ -277,7 +277,7 @@ public final class Database implements AutoCloseable {
     return rocks.getLatestSequenceNumber();
   }
 
-  /** The tables in use, with their column families. */
+  /** Maps each live SST file to its column family. */
   public Map<String, String> tables() {
     Map<String, String> tables = new TreeMap<>();
     for (LiveFileMetaData table : rocks.getLiveFilesMetaData()) {
@@ -311,7 +311,8 @@ public final class Database implements AutoCloseable {
     List<byte[]> values = new ArrayList<>(getReadable(family, keys));
     for (int i = 0; i < values.size(); i++) {
       if (values.get(i) == null) {
-        // Only the read of a single key tells a corrupt row from a missing one.
+        // Retry with a point lookup, since multi-get cannot distinguish a corrupt row from a
+        // missing one.
         values.set(i, get(family, keys.get(i)));
       }
     }
@@ -393,7 +394,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Writes a batch of rows that are not counted. */
+  /** Writes a batch without updating the record count. */
   public void write(WriteBatchWithIndex batch) throws RocksDBException {
     try {
       withRetries(() -> rocks.write(write, batch));
@@ -410,7 +411,6 @@ public final class Database implements AutoCloseable {
     return batch.getFromBatchAndDB(rocks, handle(family), point, key);
   }
 
-  /** Reads a value about the database itself. */
   public byte @Nullable [] metadata(byte[] name) {
     try {
       return rocks.get(name);

@@ -92,7 +92,7 @@ final class DatabaseCheck {
     return Arrays.equals(format, layout.formatBytes());
   }
 
-  /** The format that the database names; null if it names none or cannot be read. */
+  /** Reads the database's format version; null if it is absent or unreadable. */
   byte @Nullable [] storedFormat() {
     try (Options plain = new Options();
         RocksDB rocks = RocksDB.openReadOnly(plain, directory.toString())) {

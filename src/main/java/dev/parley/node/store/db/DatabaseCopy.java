@@ -34,8 +34,7 @@ public final class DatabaseCopy {
   }
 
   /**
-   * Cuts an unfinished write off the end of a log; leaves other files alone.
-   *
+   * Truncates a torn write at the end of a write-ahead log. Other files are ignored.
    * @return whether the file has changed
    */
   public boolean trim(String name) throws IOException {

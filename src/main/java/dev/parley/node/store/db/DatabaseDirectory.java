@@ -43,8 +43,8 @@ public final class DatabaseDirectory {
   }
 
   /**
-   * Opens the state of one moment for reading, which stays readable whatever a running node writes
-   * or deletes. It creates no file.
+   * Opens a read-only snapshot, which stays readable whatever a running node writes or deletes. It
+   * creates no file.
    */
   public static Database openSnapshot(StoreOptions options, DatabaseLayout layout) {
     Path directory = options.directory();
@@ -65,7 +65,8 @@ public final class DatabaseDirectory {
       List<Path> tables = DatabaseFiles.of(directory, DatabaseFiles.TABLE);
       try {
         Database database = Database.openReadOnly(options, layout, true);
-        // If the node has deleted a log meanwhile, its writes may be missing between the others.
+        // Retry if the node has deleted a write-ahead log meanwhile, which could leave a gap in the
+        // writes.
         if (logs.stream().allMatch(Files::exists)) {
           return database;
         }

@@ -25,9 +25,7 @@ final class DatabaseFiles {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+");
   private static final Pattern OPTIONS = Pattern.compile("OPTIONS-\\d+");
 
-  /**
-   * The name of the first manifest. It exists alone if a process died while creating the database.
-   */
+  /** RocksDB's initial manifest. It exists alone if a process died while creating the database. */
   private static final String FIRST_MANIFEST = "MANIFEST-000001";
 
   private static final int CURRENT_BYTES = 64;

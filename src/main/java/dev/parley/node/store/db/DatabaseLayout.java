@@ -23,7 +23,7 @@ public record DatabaseLayout(
     }
   }
 
-  /** A layout that can upgrade no older one. */
+  /** Creates a layout without migrations. */
   public DatabaseLayout(int format, List<? extends Family> families) {
     this(format, families, List.of());
   }
@@ -37,7 +37,7 @@ public record DatabaseLayout(
     /** The length of the key prefix for the bloom filter; 0 for none. */
     int prefixLength();
 
-    /** Whether a damaged column family is rebuilt at startup. */
+    /** Whether this column family is rebuilt at startup if it is corrupt. */
     default boolean isRebuiltAtStart() {
       return false;
     }

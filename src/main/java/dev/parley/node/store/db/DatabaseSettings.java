@@ -34,17 +34,19 @@ final class DatabaseSettings implements AutoCloseable {
 
   private static final int BLOOM_BITS = 10;
 
-  /** This share of a memtable gives 10 bits to each row of 64 bytes. */
+  /** The memtable's bloom filter ratio, which gives 10 bits to each 64-byte row. */
   private static final double MEMTABLE_BLOOM_RATIO = 0.02;
 
-  /** The share of the cache in which rows don't displace indexes and filters. */
+  /**
+   * The block cache's high-priority share, in which data blocks cannot evict indexes and filters.
+   */
   private static final double INDEX_CACHE_RATIO = 0.5;
 
   /** Lets RocksDB choose the number of the cache's shards. */
   private static final int DEFAULT_SHARDS = -1;
 
   /**
-   * The size at which the manifest is rewritten. Each start replays it, and the default is a
+   * The size limit of the manifest, which is replayed at startup and by default grows to a
    * gigabyte.
    */
   private static final long MANIFEST_BYTES = 1 << 20;
@@ -127,7 +129,7 @@ final class DatabaseSettings implements AutoCloseable {
             .setBlockCache(cache)
             .setBlockSize(BLOCK_BYTES)
             .setFormatVersion(6)
-            // A cache miss then reads 4 KiB of a table's index or filter, not all of it.
+            // Partition indexes and filters, so that a cache miss reads only 4 KiB of them.
             .setIndexType(IndexType.kTwoLevelIndexSearch)
             .setPartitionFilters(true)
             .setPinTopLevelIndexAndFilter(true)

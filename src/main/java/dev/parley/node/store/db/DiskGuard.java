@@ -52,7 +52,10 @@ public final class DiskGuard {
     this.lock = identityOfLock();
   }
 
-  /** The identity (inode) of the lock file; null if it is missing or the system has none. */
+  /**
+   * Returns the lock file's identity (inode), by which a deleted or replaced database directory is
+   * detected.
+   */
   private @Nullable Object identityOfLock() {
     try {
       Path file = database.directory().resolve("LOCK");
@@ -77,7 +80,7 @@ public final class DiskGuard {
     }
   }
 
-  /** Checks before a write, unless that was done a moment ago. */
+  /** Checks the disk before a write, unless the last check is recent. */
   void checkIfDue() {
     if (System.nanoTime() - checkedAt >= TimeUnit.MILLISECONDS.toNanos(CHECK_MS)) {
       check();
@@ -91,7 +94,7 @@ public final class DiskGuard {
     return health.isWritable() || health.hasDiskSpace() && mayUseReserve();
   }
 
-  /** Whether only the reserve is free. */
+  /** Whether free disk space is down to the reserved minimum. */
   public boolean isFull() {
     return !health.hasDiskSpace();
   }
@@ -110,7 +113,7 @@ public final class DiskGuard {
     return Math.max(2 * reserve, Math.min(diskBytes / 10, 8 * reserve));
   }
 
-  /** Marks that something is written, so the next sync isn't skipped. */
+  /** Marks the write-ahead log as dirty, so that the next fsync is not skipped. */
   public void writing() {
     unsynced = true;
     syncSoon();

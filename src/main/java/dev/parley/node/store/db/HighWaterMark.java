@@ -90,7 +90,10 @@ public final class HighWaterMark implements AutoCloseable {
     return Files.exists(directory.resolve(FILE));
   }
 
-  /** Reads what the database must contain after a start; {@link Mark#NONE} if unknown. */
+  /**
+   * Reads the last acknowledged write, which the database must contain at startup; {@link
+   * Mark#NONE} if unknown.
+   */
   public static Mark read(Path directory) {
     return read(directory, bootOfMachine());
   }

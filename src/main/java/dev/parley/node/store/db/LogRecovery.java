@@ -40,7 +40,10 @@ public final class LogRecovery {
     acknowledged = HighWaterMark.read(directory);
   }
 
-  /** Checks the write-ahead logs for damage. Must be called before RocksDB opens the directory. */
+  /**
+   * Inspects the write-ahead logs, and preserves corrupt ones. Must be called before RocksDB opens
+   * the directory.
+   */
   static LogRecovery prepare(Path directory) {
     LogRecovery recovery = new LogRecovery(directory);
     List<Path> logs = DatabaseFiles.of(directory, DatabaseFiles.LOG);
@@ -71,7 +74,7 @@ public final class LogRecovery {
                 directory.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock alone = other.tryLock();
         FileChannel cut = FileChannel.open(log, StandardOpenOption.WRITE)) {
-      // Without the lock, another process may be writing the end at this moment.
+      // Truncate only under the lock, since another process may otherwise be appending.
       if (alone != null) {
         cut.truncate(WalFile.read(log, batch -> {}).soundLength());
       }
@@ -118,7 +121,7 @@ public final class LogRecovery {
     return Files.exists(unread);
   }
 
-  /** What the database must contain after the start. */
+  /** Returns the last acknowledged write, which the database must contain at startup. */
   public Mark acknowledged() {
     return acknowledged;
   }

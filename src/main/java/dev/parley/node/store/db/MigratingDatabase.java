@@ -54,7 +54,7 @@ public final class MigratingDatabase implements AutoCloseable {
     Path directory = options.directory();
     settings = new DatabaseSettings(options);
     scan = settings.own(new ReadOptions().setTotalOrderSeek(true).setFillCache(false));
-    // After a crash the migration begins again, so it needs no log.
+    // Disable the WAL, since a migration restarts from scratch after a crash.
     write = settings.own(new WriteOptions().setDisableWAL(true));
     List<String> names = new ArrayList<>(List.of(DEFAULT));
     stored.families().forEach(family -> names.add(family.columnName()));

@@ -17,7 +17,7 @@ public final class NativeDirectory implements AutoCloseable {
   private static final String PREFIX = "parley-native-";
   private static final String ROOT = "root";
 
-  /** The free space required for unpacking: twice the size of all libraries. */
+  /** The free space required for unpacking: twice the size of all native libraries. */
   private static final long NEEDED_BYTES = 32L << 20;
 
   private static final FileAttribute<?> OWNER_ONLY =
@@ -61,8 +61,8 @@ public final class NativeDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates a uniquely named directory. Avoids the JDK's temporary names, whose random generator
-   * slows down short commands.
+   * Creates a temporary directory without the JDK's name generator, whose initialization slows down
+   * short commands.
    */
   private static Path create(Path parent) throws IOException {
     Path path = parent.resolve(PREFIX + ProcessHandle.current().pid() + "-" + System.nanoTime());
@@ -74,7 +74,7 @@ public final class NativeDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Deletes the directory; loaded libraries don't need their files. */
+  /** Deletes the directory; loaded libraries no longer need their files. */
   @Override
   public void close() throws IOException {
     delete(path);

@@ -38,7 +38,7 @@ public final class PinnedFiles implements AutoCloseable {
   /** An open file. Only the bytes up to the size of its version belong to the checkpoint. */
   public record Pinned(Version version, FileChannel channel) {}
 
-  /** What must be the same before and after the files are opened. */
+  /** The database state that must stay unchanged while a checkpoint's files are opened. */
   private record State(Object directory, Version manifest, List<Path> logs) {}
 
   /**
@@ -49,8 +49,7 @@ public final class PinnedFiles implements AutoCloseable {
       Pattern.compile("LOCK|WRITTEN|LOG(\\.old\\..*)?|(OPTIONS|MANIFEST)-\\d+|.*\\.(dbtmp|new)");
 
   /**
-   * The maximum number of tables to pin at once, so that a backup does not exhaust the node's file
-   * descriptors.
+   * The limit on pinned SST files, so that a node's own backup cannot exhaust its file descriptors.
    */
   private static final int OPEN_TABLES = 128;
 
@@ -68,7 +67,7 @@ public final class PinnedFiles implements AutoCloseable {
     return Files.exists(directory.resolve(CURRENT));
   }
 
-  /** The tables that are there now, also unfinished and obsolete ones. */
+  /** Lists the current SST files, including unfinished and obsolete ones. */
   public static List<Version> tables(Path directory) throws IOException {
     return versions(directory).stream().filter(Version::isTable).toList();
   }
@@ -158,7 +157,7 @@ public final class PinnedFiles implements AutoCloseable {
           versions.add(version(name, attributes));
         }
       } catch (NoSuchFileException obsolete) {
-        // If the checkpoint needs the file, the manifest has changed too.
+        // The file was deleted. If the checkpoint needs it, the changed manifest causes a retry.
       }
     }
     return versions;

@@ -153,8 +153,8 @@ public final class Repair {
   }
 
   /**
-   * Rejects a database of another format. Reads the format from the tables, since the manifest may
-   * be lost.
+   * Rejects a database of another format, whose rows would be misread. The format is read from the
+   * SST files, since the manifest may be lost.
    */
   private void requireOwnFormat() {
     SortedSet<Integer> formats = new TreeSet<>();

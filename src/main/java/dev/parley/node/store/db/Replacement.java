@@ -46,7 +46,10 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
         name + kept);
   }
 
-  /** Resolves symbolic links, including one that dangles between the two renames of a swap. */
+  /**
+   * Resolves symlinks to the database, including one that dangles between the two renames of a
+   * swap.
+   */
   private static Path resolveLinks(Path directory) {
     try {
       if (Files.exists(directory)) {
@@ -65,7 +68,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     return Files.exists(finished) && !Files.exists(database);
   }
 
-  /** Fails if the database directory cannot be renamed, as with a mount point. */
+  /** Fails unless the database directory can be renamed, which a mount point cannot. */
   void requireSwap() {
     Path parent = database.getParent();
     if (parent == null || !mountOf(parent).equals(mountOf(database))) {
@@ -76,7 +79,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     }
   }
 
-  /** Returns a directory's file store; empty if the mount point is not listed, as in a chroot. */
+  /** Returns a directory's file store; empty if its mount point is not listed, as in a chroot. */
   private static Optional<FileStore> mountOf(Path directory) {
     try {
       return Optional.of(Files.getFileStore(directory));
@@ -183,10 +186,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     return database.resolveSibling(keptPrefix + number);
   }
 
-  /**
-   * Renames a directory and fsyncs the rename, so that a power failure cannot bring back the old
-   * database.
-   */
+  /** Renames atomically and fsyncs, so that a power failure cannot bring back the old database. */
   private static void rename(Path from, Path to) {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
@@ -196,7 +196,7 @@ record Replacement(Path database, Path unfinished, Path finished, String keptPre
     try (FileChannel parent = FileChannel.open(to.getParent())) {
       parent.force(true);
     } catch (IOException unsupported) {
-      // Windows cannot open a directory.
+      // Windows cannot open a directory to fsync it.
     }
   }
 }

@@ -10,17 +10,19 @@ public interface Salvage extends AutoCloseable {
   /** Whether the column family has to be copied, since it can't be computed from others. */
   boolean needs(Family family);
 
-  /** Takes a row of a table. It may be outdated, since tables may remain after a compaction. */
+  /**
+   * Salvages a row from an SST file. It may be outdated, since obsolete files can outlive a
+   * compaction.
+   */
   void row(Family family, byte[] key, byte[] value);
 
   /**
-   * Takes a change from a log, in its order.
-   *
+   * Salvages a change from a write-ahead log, in log order.
    * @param value null for a deletion
    */
   void change(Family family, byte[] key, byte @Nullable [] value);
 
-  /** Takes a batch of a log. */
+  /** Salvages a batch from a write-ahead log. */
   default void batch(LogBatch batch, IntFunction<Family> families) {
     batch.each(
         (number, key, value) -> {

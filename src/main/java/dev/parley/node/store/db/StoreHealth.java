@@ -38,12 +38,12 @@ public final class StoreHealth {
     return warnings;
   }
 
-  /** Whether so little is free that large messages are rejected. */
+  /** Whether free disk space is so low that large messages are rejected. */
   public boolean isDiskLow() {
     return freeBytes < lowFreeBytes;
   }
 
-  /** Whether at least half of the space is free that the store keeps in reserve. */
+  /** Whether at least half of the reserved disk space is free. */
   public boolean hasHalfOfReserve() {
     return freeBytes >= minFreeBytes / 2;
   }
@@ -122,7 +122,7 @@ public final class StoreHealth {
     undoVersion.incrementAndGet();
   }
 
-  /** Grows when the copies of purged records change. Their size may be the same as before. */
+  /** Returns a counter that increments whenever the undo copies of purged records change. */
   public long undoVersion() {
     return undoVersion.get();
   }

@@ -70,7 +70,7 @@ public final class TableFile implements AutoCloseable {
     return new String(reader.getTableProperties().getColumnFamilyName(), StandardCharsets.US_ASCII);
   }
 
-  /** The number of the table's column family in the log. */
+  /** Returns the id by which the write-ahead log references this table's column family. */
   int columnNumber() throws RocksDBException {
     return (int) reader.getTableProperties().getColumnFamilyId();
   }
@@ -100,7 +100,7 @@ public final class TableFile implements AutoCloseable {
     return damages;
   }
 
-  /** The damage at the iterator's position. */
+  /** Returns the corruption error at the iterator's position. */
   private static @Nullable String damage(SstFileReaderIterator rows) {
     try {
       rows.status();

@@ -64,8 +64,8 @@ public final class Upgrade {
     }
     DatabaseLock lock = DatabaseLock.of(directory);
     try {
-      // Read the format again: another process may have upgraded the database before this one had
-      // the lock.
+      // Check the format again under the lock: another process may have upgraded the database
+      // meanwhile.
       List<Migration> migrations = layout.migrationsFrom(check.storedFormat());
       if (!migrations.isEmpty()) {
         run(check.storedLayout(migrations.get(0).from()), migrations);

@@ -91,7 +91,8 @@ public final class WriteQueue<T> {
     waiting.add(request);
     if (waiting.size() == 1) {
       waitingSince = System.nanoTime();
-      // Runs after the requests that have arrived meanwhile, and takes all of them.
+      // Group commit: the drain runs after the requests already queued on the context, and commits
+      // them together.
       context.runOnContext(turn -> drain());
     }
   }

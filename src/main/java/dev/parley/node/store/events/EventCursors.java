@@ -64,9 +64,9 @@ final class EventCursors {
   }
 
   /**
-   * Notes that this node has all that a sibling had at a position. It holds for later cursors.
-   *
-   * @param position as the sibling has {@link #mixed} it
+   * Records that this node has caught up with a sibling's arrival log up to a position, which later
+   * cursors then include.
+   * @param position the position in the sibling's {@link #mixed} form
    */
   void confirm(String peerId, String position) {
     String its = tagOf(peerId);

@@ -1,12 +1,10 @@
 package dev.parley.node.store.events;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.events.Event;
-import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventPage.Resync;
+import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -41,6 +39,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Turns committed records into per-user events: it pushes new events to live streams, and replays
@@ -73,7 +72,7 @@ final class EventFeed {
 
   static final int SIGNAL_BURST = 8;
 
-  /** The groups whose rate of signals is remembered. */
+  /** The number of groups whose typing-signal rate is tracked. */
   private static final int MAX_SIGNAL_GROUPS = 4_096;
 
   private final TokenBuckets<Hash> signals =
@@ -95,7 +94,7 @@ final class EventFeed {
   /** The newest arrival that was processed for live streams. */
   private Arrival newest;
 
-  /** The number of the newest identity that is not found by the tag of a roster. */
+  /** The arrival number of the newest identity that is not indexed under the roster's tag. */
   private long newestIdentity;
 
   /**
@@ -239,7 +238,7 @@ final class EventFeed {
   }
 
   /**
-   * Whether an arrival is an identity without the roster's tag, by which all people of a private
+   * Whether an arrival is an identity without the roster's tag, by which all members of a private
    * network would find it.
    */
   private boolean isIdentityOutsideRoster(Arrival arrival) {
@@ -290,7 +289,8 @@ final class EventFeed {
         registry.member(subscriber, op.chat(), reads.roleOf(event, subscriber) != null);
       }
     } else if (event.record() instanceof ReadMark mark && event.kind() != ChatKind.DM) {
-      // The author is a member. If strangers sent many requests, this group may have been left out.
+      // Subscribe the read mark's author to the group, which a flood of message requests may have
+      // crowded out.
       Subscriber reader = registry.user(mark.author());
       if (reader != null) {
         registry.member(reader, mark.chat(), true);
@@ -307,7 +307,7 @@ final class EventFeed {
     return all;
   }
 
-  /** The subscribers who have a user as a co-member by a group. */
+  /** Returns the subscribers who share an accepted group with a user. */
   private Set<Subscriber> coMembers(Address user) {
     Set<Subscriber> found = new HashSet<>();
     Set<Hash> groups = partners.tryTake(1, clock.getAsLong()) ? chats.groups(user) : Set.of();

@@ -50,7 +50,7 @@ final class EventReads {
     chats = new InboxChats(database);
   }
 
-  /** A user with the groups whose events the user gets now. */
+  /** Creates a subscriber with the groups whose events the user currently receives. */
   Subscriber subscriber(Address user) {
     Set<Hash> followed = chats.groups(user);
     if (roster.statusOf(user).isPerson()) {
@@ -214,8 +214,8 @@ final class EventReads {
   }
 
   /**
-   * Whether a key is in the network or awaits approval. Other identities cause no events, since a
-   * hostile node can store any number of them.
+   * Whether a key's identity is broadcast to the network. Strangers are excluded, since a hostile
+   * node could flood them; users who await approval are included, since admins need their names.
    */
   private boolean isInNetwork(Address key) {
     RosterStatus rosterStatus = roster.statusOf(key);

@@ -86,8 +86,8 @@ public final class EventVerticle extends VerticleBase {
   }
 
   /**
-   * Records a sibling's position. The feed catches up first, since the position holds only for
-   * later arrivals.
+   * Records a sibling's position. The feed catches up first, since the position is valid only for
+   * later cursors.
    */
   private void confirm(EventQuery.Confirm confirm) {
     while (feed != null && feed.advance()) {}

@@ -1,16 +1,15 @@
 package dev.parley.node.store.events;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.events.Event;
-import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.node.bus.events.LiveEvents.Delivery;
+import dev.parley.node.bus.events.LiveEvents;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import static java.util.Objects.requireNonNull;
 
 /**
  * An HTTP event loop that receives live events for its streams. It may be slower than the writer,
@@ -58,12 +57,12 @@ final class Listener {
     return session;
   }
 
-  /** The number of the last message, 0 for none. */
+  /** Returns the sequence number of the last message to this listener, 0 for none. */
   long sent() {
     return sent;
   }
 
-  /** The subscribers of this listener's live streams, by stream number. */
+  /** Returns the subscribers of this listener's live streams, by stream number. */
   Map<Long, Subscriber> streams() {
     return streams;
   }

@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the events that a stream has missed since its cursor, page by page. */
 final class MissedEvents {
 
-  /**
-   * The maximum number of arrivals that may concern a stream; with more the client reads its lists
-   * again.
-   */
+  /** The maximum number of missed arrivals to replay. Beyond it, the client must resync. */
   static final int MAX_MISSED = 1 << 17;
 
   /** The maximum number of arrivals to read for a page, since some no longer produce an event. */

@@ -28,7 +28,9 @@ final class SignalRules {
     roster = new RosterRows(database);
   }
 
-  /** False for a signal that is too early. Throws if its author may not write in its chat. */
+  /**
+   * Returns false if a typing signal is throttled. Throws if its author may not post in the chat.
+   */
   boolean admit(Signal signal) {
     if (roster.id() != null && !roster.statusOf(signal.author()).isPerson()) {
       throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not in this network");

@@ -68,7 +68,7 @@ final class SubscriberRegistry {
     listeners.values().removeAll(silent);
   }
 
-  /** A user with live streams. */
+  /** Looks up a user who has live streams. */
   @Nullable Subscriber user(Address user) {
     return users.get(user);
   }

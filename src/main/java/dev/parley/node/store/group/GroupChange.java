@@ -30,7 +30,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
-/** Collects what one op changes in a group, and writes nothing before all of it is known. */
+/** Buffers the changes that one op makes to a group, and writes them only when all are known. */
 final class GroupChange {
 
   private final Database database;
@@ -80,7 +80,9 @@ final class GroupChange {
     listed.put(op.id(), op.target());
   }
 
-  /** Writes an op's rows at once; they depend on nothing else. */
+  /**
+   * Records immediately that an op waits for a missing ancestor; these rows depend on nothing else.
+   */
   void waits(Hash op, Hash missing) throws RocksDBException {
     replace(Map.of(), GroupRows.rowsOfWaiting(chat, op, missing));
   }

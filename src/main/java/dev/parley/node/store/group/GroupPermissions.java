@@ -62,7 +62,7 @@ final class GroupPermissions {
     this.isReplaying = isReplaying;
   }
 
-  /** The outcome if the op is rejected, otherwise null. */
+  /** Returns the rejection of the op; null if it is authorized. */
   @Nullable Outcome check() {
     Refusal refusal = refusal();
     if (refusal == Refusal.STALE_PREV) {
@@ -193,8 +193,8 @@ final class GroupPermissions {
    * Whether the op can terminate an admin grant of its target, even if the target has stepped down.
    */
   private boolean outranks(Seniority authority, MemberRow target) {
-    // Assume so if the target's grants overflow its row, or an admin could evade removal with many
-    // Adds.
+    // Assume seniority if the target's grants overflow its row, or an admin could evade removal
+    // with many Adds.
     return target.membership() == null
         || target.membership().grants().stream()
             .anyMatch(

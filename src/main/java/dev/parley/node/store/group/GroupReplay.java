@@ -48,7 +48,9 @@ public final class GroupReplay {
   /** A row that is to be written, or deleted if the value is null. */
   public record Change(Column column, byte[] key, byte @Nullable [] value) {
 
-    /** Whether the row only says what an op waits for. That depends on the order of arrival. */
+    /**
+     * Whether the row only records an op's missing ancestor, which depends on the order of arrival.
+     */
     public boolean isAboutWaiting() {
       return column == Column.MEMBERS
           && (key[GroupKeys.FORM] == GroupKeys.WAITING || key[GroupKeys.FORM] == GroupKeys.BLOCKED);

@@ -84,7 +84,8 @@ public final class GroupReplayQueue {
     this.warnings = warnings;
     this.written = written;
     long maxBytes = database.options().maxReplayBytes();
-    // A group that needs more moves to the slow lane, so two large ones never run at once.
+    // Give the quick lane an eighth of the memory. Larger groups move to the slow lane, so two
+    // never run at once.
     quick = new Lane(name + ".groups", maxBytes / 8);
     slow = new Lane(name + ".slow-groups", maxBytes);
     roster = new Lane(name + ".roster", maxBytes);

@@ -7,7 +7,7 @@ public final class GroupTooLarge extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
-  /** Who signed most of the ops that were loaded. */
+  /** The author of most of the loaded ops. */
   final transient Address mainAuthor;
 
   GroupTooLarge(Address mainAuthor) {

@@ -92,7 +92,7 @@ final class IncrementalUpdate {
         return adminsOp(authority);
       }
     }
-    // Anybody can sign thousands of ops without effect. They end here, and get no row.
+    // Unauthorized ops get no derived row, since anybody can sign thousands of them.
     LimitedAdd permit = permitOf(op);
     return permit != null ? limitedOp(permit) : known != null || leave();
   }
@@ -195,7 +195,8 @@ final class IncrementalUpdate {
     List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
     List<LimitedAdd> seenAdds = adds.stream().filter(add -> ancestors.contains(add.id())).toList();
     boolean seesAll = seenGrants.size() == grants.size() && seenAdds.size() == adds.size();
-    // If a role is revoked already, another op may lose its place in the list.
+    // Replay if a role is already revoked, since another op may then drop out of the list for
+    // clients.
     if (adds.size() > MAX_CHANGED
         || !seesAll && ancestors.unseen() == null
         || seenGrants.stream().anyMatch(grant -> grant.hasAuthority() || !grant.isOpen())

@@ -1,9 +1,7 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Invitation.State;
+import dev.parley.node.bus.Invitation;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
@@ -31,6 +29,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /** Reads invitations, and decides whether they are live. That depends on this node's clock. */
 public final class Invitations {
@@ -40,7 +39,7 @@ public final class Invitations {
 
   /**
    * An invitation's state.
-   * @param sinceMs when that state began; 0 for a live invitation
+   * @param sinceMs when it entered this state; 0 if it is live
    */
   private record Status(State state, long sinceMs) {}
 
@@ -117,7 +116,7 @@ public final class Invitations {
     Group group = rows.group(requireNonNull(add.group()));
     LimitedAdd there =
         group == null || group.kind() == ChatKind.NETWORK ? null : best(add.group(), add.key());
-    // Require the same author, or any admin of the group could make the link live again.
+    // Require the same author in the group, or any of its admins could revive the link.
     return there == null || !there.author().equals(add.author())
         ? new Status(State.REVOKED, Hlc.physicalMs(add.from()))
         : status(add.group(), there);
@@ -141,7 +140,7 @@ public final class Invitations {
         .orElse(adds.isEmpty() ? null : adds.get(0));
   }
 
-  /** Who made the link by which a user has the current role. */
+  /** Returns the creator of the invite link that granted a user's current role. */
   public @Nullable Address makerOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
     LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
@@ -177,8 +176,8 @@ public final class Invitations {
   }
 
   /**
-   * Returns a member's oldest adds, which suffice to prove the role; an op can reference only a
-   * few.
+   * Returns a member's oldest Adds, which suffice to prove the role; an op can reference only a few
+   * parents.
    */
   private static List<Hash> ownAdds(MemberRow member) {
     if (member.membership() == null) {
@@ -194,7 +193,7 @@ public final class Invitations {
   public Invitation.Offer offer(Query.InvitationOf asked) {
     Hash network = roster.current().id();
     Hash group = asked.group() == null ? null : rows.groupStartingWith(asked.group());
-    // Anybody can compute the key of a listed group's link, so that key opens nothing here.
+    // Ignore a listed group's link, whose key anybody can derive.
     Group found = group == null ? null : requireNonNull(rows.group(group));
     boolean isGroup = found != null && found.kind() != ChatKind.NETWORK && !found.isListed();
     return new Invitation.Offer(

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -18,6 +16,7 @@ import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
@@ -40,7 +39,7 @@ final class LimitedPermissions {
     this.op = op;
   }
 
-  /** The Add of the op's author in a limited role that the op references, null if there is none. */
+  /** Returns the referenced Add that makes the op's author an invitation or a node. */
   static @Nullable LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
     return op.prev().stream()
         .map(id -> rows.limited(chat, op.author(), id))
@@ -55,7 +54,7 @@ final class LimitedPermissions {
         || group.people() + newcomers <= Limits.GROUP_MEMBERS;
   }
 
-  /** The outcome if the op is not to be stored. */
+  /** Returns the outcome of a limited op that must not be stored; null if it is accepted. */
   @Nullable Outcome check(LimitedAdd add) {
     if (add.isRemovedBy(op) && !Invitations.hasPublicKey(rows, roster, chat, add)) {
       return add.isOpen() ? null : Outcome.known(op.id(), add.until());
@@ -80,7 +79,7 @@ final class LimitedPermissions {
     return refusal == null ? null : Outcome.refused(op.id(), refusal);
   }
 
-  /** Whether somebody who waits for approval now comes by a link that needs none. */
+  /** Whether a user who awaits approval now joins by a link that requires none. */
   private boolean endsWait(LimitedAdd link) {
     return chat.equals(roster.id())
         && roster.statusOf(op.target()) == RosterStatus.WAITING
@@ -124,8 +123,8 @@ final class LimitedPermissions {
   }
 
   /**
-   * Whether a removal bars the newcomer. A newer link readmits a user to a group, but never to the
-   * network.
+   * Whether an earlier removal bars this join. A newer link readmits a user to a group, but never
+   * to the network.
    */
   private boolean isRemoved(Hash where, LimitedAdd link) {
     Address newcomer = op.target();
@@ -162,9 +161,7 @@ final class LimitedPermissions {
             .anyMatch(ban -> ban != null && ban.depth() >= link.seniority().depth());
   }
 
-  /**
-   * Returns why a node's invitation is rejected. In the roster, a node may invite only successors.
-   */
+  /** Returns why a node's invitation is rejected. A node may invite only successor keys. */
   private @Nullable Refusal invitationRefusal(LimitedAdd node) {
     return node.isOpen() && op.replaces() != null && chat.equals(roster.id())
         ? new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op)

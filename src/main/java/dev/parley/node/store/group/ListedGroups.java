@@ -1,9 +1,7 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Task;
+import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -26,6 +24,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Handles the queries about listed groups. A node is a member of the groups that it has created, so
@@ -42,7 +41,7 @@ public final class ListedGroups {
    */
   private static final int STRANGERS_AT_ONCE = 20;
 
-  /** What the roster says of a key. */
+  /** A key's roster status, with all keys of the same user. */
   private record Person(RosterStatus rosterStatus, List<Address> keys) {}
 
   private final Database database;
@@ -109,8 +108,8 @@ public final class ListedGroups {
   }
 
   /**
-   * Returns a node's maintenance tasks. A node outside the roster gets none, since it cannot tell
-   * who is a member.
+   * Returns the maintenance tasks of a node's listed groups. A node outside the roster has none,
+   * since it cannot know the members.
    */
   public ListedGroup.Upkeep upkeep(Query.UpkeepOf asked) {
     List<Task> tasks = new ArrayList<>();
@@ -139,7 +138,10 @@ public final class ListedGroups {
     return database.get(Column.REPLAYS, chat.view()) != null;
   }
 
-  /** Returns false if the group may need more tasks in a moment. */
+  /**
+   * Collects a listed group's maintenance tasks. Returns false if the group must be checked again
+   * shortly.
+   */
   private boolean addTasks(
       Hash chat, ListedRules rules, Map<Address, Person> people, List<Task> tasks) {
     Optional.ofNullable(rules.groupTask()).ifPresent(tasks::add);

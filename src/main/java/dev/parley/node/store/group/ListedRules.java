@@ -1,11 +1,9 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Action;
 import dev.parley.node.bus.ListedGroup.State;
 import dev.parley.node.bus.ListedGroup.Task;
+import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupKeys;
@@ -30,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The membership and role rules of one listed group, documented in the protocol under "Listed
@@ -41,7 +40,7 @@ final class ListedRules {
   private static final int MAX_JOINS_PER_DAY = 3;
 
   /**
-   * The maximum number of a key's adds to inspect, since a hostile node can store any number of
+   * The maximum number of one key's adds to inspect, since a hostile node can store any number of
    * unauthorized ones.
    */
   private static final int MAX_CHECKED_ADDS = 4;
@@ -67,7 +66,8 @@ final class ListedRules {
   }
 
   /**
-   * Returns the rules of a chat, if it is a listed group that a node of the network has created.
+   * Returns a chat's rules; null unless it is a listed group that a node of the network has
+   * created.
    */
   static @Nullable ListedRules of(GroupRows rows, RosterRows roster, Hash chat) {
     GroupRow group = rows.row(chat);
@@ -207,7 +207,8 @@ final class ListedRules {
       return Refusal.INVITATION_REVOKED;
     }
     if (roster.statusOf(newcomer) == RosterStatus.ADMIN) {
-      // The group's own admins can reach each of the limits on purpose.
+      // Exempt the network's admins from the join limits, which the group's own admins could
+      // exhaust on purpose.
       return awaitsUnban(newcomer) ? Refusal.GROUP_BUSY : null;
     }
     if (isBanned(keysOf(roster, newcomer))) {
@@ -225,7 +226,7 @@ final class ListedRules {
     return LimitedPermissions.hasRoom(group, 1) ? null : Refusal.GROUP_FULL;
   }
 
-  /** A key, and then the earlier keys of the same person. */
+  /** Returns a key, followed by the same user's earlier keys. */
   static List<Address> keysOf(RosterRows roster, Address key) {
     return Stream.concat(Stream.of(key), roster.retired().earlierKeys(key).stream()).toList();
   }
@@ -249,15 +250,14 @@ final class ListedRules {
   }
 
   /**
-   * What the node must do about a member; null for nothing.
-   *
-   * @param keys the member's current key, and then the earlier ones
+   * Returns the pending maintenance task for a member.
+   * @param keys the member's current key, followed by the earlier ones
    */
   @Nullable Task taskFor(MemberRow member, RosterStatus rosterStatus, List<Address> keys) {
     Address key = keys.get(0);
     boolean isSenior = member.isAdmin() && requireNonNull(member.rank()).depth() == SENIOR_DEPTH;
     if (rosterStatus == RosterStatus.STRANGER || rosterStatus == RosterStatus.WAITING) {
-      // A missing op proves nothing: it may be late, or lost in a restore.
+      // Remove only on an unauthorized add: a missing add may just be late, or lost in a restore.
       return rosterStatus == RosterStatus.STRANGER && hasUnauthorizedAdd(key)
           ? task(Action.REMOVE_STRANGER, key)
           : null;

@@ -1,11 +1,9 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Submission;
 import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.bus.Submission;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
@@ -46,6 +44,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,
@@ -75,8 +74,8 @@ public final class MemberWrites {
     boolean again;
 
     /**
-     * The memory left for postponed ops. It is 0 until the replay begins, which reads all earlier
-     * ops from disk.
+     * The remaining buffer for postponed ops. It is 0 until the replay begins, which reads all
+     * earlier ops from disk.
      */
     long freeBytes;
 
@@ -166,7 +165,7 @@ public final class MemberWrites {
         : stored;
   }
 
-  /** The outcome for a client's op that is not to be stored. */
+  /** Authorizes a client's op. Returns its outcome if it must not be stored, and null otherwise. */
   private @Nullable Outcome check(Hash chat, GroupOp op, boolean undo) {
     if (!ListedRules.isByNodeIfItMustBe(groups, rosterRows, chat, op)) {
       return Outcome.refused(op.id(), Refusal.INVALID);
@@ -197,7 +196,7 @@ public final class MemberWrites {
         && (outcome == null || outcome.refusal() != groups.notMember(chat, op.author()))) {
       return Outcome.refused(op.id(), Refusal.GROUP_FROZEN);
     }
-    // The rows may lack uses of the link, or its revocation.
+    // During a replay, the derived rows may not reflect the link's uses or its revocation.
     return outcome == null && isLimited && isReplaying
         ? Outcome.refused(op.id(), Refusal.GROUP_BUSY)
         : outcome;
@@ -301,7 +300,7 @@ public final class MemberWrites {
         opPosition != null || GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
     boolean movesTime = matters && op.hlc() < held.hlc();
     if (movesTime || op.hlc() < held.hlc() && postponed.containsKey(op.chat())) {
-      // The op now takes effect earlier.
+      // Replay the group, since the op now has an earlier HLC timestamp.
       postpone(op.chat());
     }
     return Outcome.stored(op.key(), op.hlc());
@@ -343,7 +342,7 @@ public final class MemberWrites {
    */
   private boolean updateWithDescendants(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
-    // In this order, an op nearly always comes after its ancestors.
+    // In HLC order, an op nearly always comes after its ancestors.
     NavigableSet<MemberOp> released =
         new TreeSet<>(Comparator.comparingLong(MemberOp::hlc).thenComparing(MemberOp::key));
     List<Hash> waiting =
@@ -427,8 +426,8 @@ public final class MemberWrites {
   }
 
   /**
-   * Makes the derived rows of a group follow the deletion of its ops, by a replay. Without a Create
-   * a group has no such rows.
+   * Rebuilds a group's derived rows by a replay, after its ops were deleted. A group without a
+   * Create has none.
    */
   public void forgetGroup(Hash chat) throws RocksDBException {
     if (frozen.remove(chat) != null) {
@@ -459,7 +458,7 @@ public final class MemberWrites {
   }
 
   /**
-   * Marks a group's replay as running. Call this after the batch is written, and before the replay
+   * Starts buffering a group's new ops. Call it after the batch is written, and before the replay
    * reads the ops.
    */
   void beginReplay(Hash chat) {
@@ -468,7 +467,7 @@ public final class MemberWrites {
     postponed.put(chat, running);
   }
 
-  /** Gives up a replay that has written nothing, and asks for another one. */
+  /** Aborts a replay that has written nothing, and schedules another. */
   void repeatReplay(Hash chat) {
     postponed.put(chat, new Postponed());
     toReplay.add(chat);

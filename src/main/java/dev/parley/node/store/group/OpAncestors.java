@@ -50,7 +50,10 @@ final class OpAncestors {
     walk(named);
   }
 
-  /** Returns false if the walk cannot go on. */
+  /**
+   * Traverses the ancestors of these ops. Returns false if one is missing, or the limit is
+   * exceeded.
+   */
   private boolean walk(List<Hash> ids) {
     return ids.stream().allMatch(id -> opPosition(id) != null || visit(id));
   }
@@ -86,7 +89,7 @@ final class OpAncestors {
     return ids.stream().map(this::opPosition).toList();
   }
 
-  /** An ancestor that the node is missing, null if none was found. */
+  /** Returns an ancestor that the node is missing. */
   @Nullable Hash missing() {
     return missing;
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
@@ -30,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Loads and resolves the ops that can affect a group's state. Anybody can store any number of
@@ -228,7 +227,6 @@ final class ReplayLoader {
         + op.terms().bytes().length();
   }
 
-  /** Reads a stored op. */
   private @Nullable GroupOp stored(Hash id) {
     if (Thread.currentThread().isInterrupted()) {
       throw new CancellationException("interrupted while loading a group");

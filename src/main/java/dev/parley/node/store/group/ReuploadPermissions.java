@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -25,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and its
@@ -186,8 +185,8 @@ public final class ReuploadPermissions {
   public @Nullable Refusal precheck(MemberOp op) {
     Hash chat = op.chat();
     if (GroupOp.of(op).isGivingUp()) {
-      // After the leave, nobody could bring its author's earlier ops. A key that is out reads
-      // nothing meanwhile.
+      // Once an admin's leave is stored, that admin's earlier ops can no longer be re-uploaded.
+      // Deferring it is safe, since a key outside the network reads nothing.
       if (rows.role(chat, op.author()) == Role.ADMIN
           && !isInNetwork(op.author())
           && !hasAncestors(op)) {
@@ -235,7 +234,7 @@ public final class ReuploadPermissions {
     return !ancestors.isTooLarge() && revocableBy(op).anyMatch(ancestors::contains);
   }
 
-  /** Returns why a re-uploaded key change is rejected, by the same rules as for a new one. */
+  /** Authorizes a re-uploaded key change by the same rules as a new one. */
   public @Nullable Refusal ofKeyChange(MemberOp op) {
     GroupOp it = GroupOp.of(op);
     return op.chat().equals(roster.id()) && (it.successor() != null || it.replaces() != null)

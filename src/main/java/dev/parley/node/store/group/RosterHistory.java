@@ -1,7 +1,5 @@
 package dev.parley.node.store.group;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Column;
@@ -37,6 +35,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
 /** Handles {@link RosterQuery}s. Blocks on disk I/O. */
 public final class RosterHistory {
@@ -132,8 +131,8 @@ public final class RosterHistory {
   }
 
   /**
-   * Returns the joins of invited admins who await their appointment. A link with a second join,
-   * even an unauthorized one, appoints nobody: its holder can sign more.
+   * Returns the joins that await appointment as admins. A link with a second join, even an
+   * unauthorized one, appoints nobody, since its holder can sign more.
    */
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
@@ -210,8 +209,8 @@ public final class RosterHistory {
   }
 
   /**
-   * Sorts ops depth first, so that a join comes just before the admin's op that references it: the
-   * receiver must buffer the join until then.
+   * Sorts ops topologically, depth first, so that a join directly precedes the admin's op that
+   * references it. The receiver must buffer it until then.
    */
   private static List<Hash> inOrder(List<Hash> tips, Map<Hash, OpPosition> opPositions) {
     Set<Hash> ordered = new LinkedHashSet<>();
@@ -226,7 +225,7 @@ public final class RosterHistory {
   }
 
   /**
-   * Finds the ops that revoked a node's adds, by timestamp, since an add records only when it was
+   * Finds the ops that removed a node by their timestamps, since an add records only when it was
    * revoked.
    */
   private List<Hash> removalsOf(Address node) {

@@ -59,7 +59,7 @@ public final class RosterTracker {
     }
   }
 
-  /** Tells the listeners of the noted changes. Call it after they are written. */
+  /** Notifies the listeners of pending roster changes. Call it after they are written. */
   public void publish() {
     if (!isChanged) {
       return;

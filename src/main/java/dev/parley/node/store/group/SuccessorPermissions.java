@@ -97,7 +97,7 @@ final class SuccessorPermissions {
         : Refusal.NOT_INVITED;
   }
 
-  /** The leave of a key whose successor may come in now. */
+  /** Returns a key's lock-out op, if its successor may be admitted now. */
   private @Nullable MemberOp leaveToHonour(Address old, GroupOp now) {
     List<Hash> leaves = retired.leavesOf(old);
     // A leave that is not listed came after a removal, or its author's join is unauthorized.

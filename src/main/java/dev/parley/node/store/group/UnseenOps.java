@@ -43,10 +43,9 @@ final class UnseenOps {
   }
 
   /**
-   * The heads and their ancestors that are not ancestors of the new op.
-   *
+   * Returns the heads and their ancestors that are not ancestors of the new op.
    * @param heads all heads of the group
-   * @param named the ops that the new op references; each must have a place
+   * @param named the new op's parents; each must have a position in the graph
    * @return null if the search would visit too many ops
    */
   static @Nullable Set<Hash> of(

@@ -50,7 +50,9 @@ public final class AcceptedChats {
     batch.touch(Bytes.of(key));
   }
 
-  /** Marks a chat as not accepted. The batch must be written before the chat is looked up again. */
+  /**
+   * Clears a chat's accepted flag. The batch must be written before the chat is looked up again.
+   */
   void remove(Address user, Hash chat) throws RocksDBException {
     byte[] key = InboxKeys.accepted(user, chat);
     batch.delete(Column.USER_INBOX, key);

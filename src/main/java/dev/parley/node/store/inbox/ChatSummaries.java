@@ -41,7 +41,7 @@ final class ChatSummaries {
   private static final int UNREAD_CAP = 1_000;
 
   /**
-   * The maximum number of rows to read when counting, since own and control messages don't count.
+   * The maximum number of rows scanned for an unread count, which skips own and control messages.
    */
   private static final int MAX_COUNTED = 4_000;
 
@@ -75,7 +75,7 @@ final class ChatSummaries {
     }
   }
 
-  /** A cached count of a chat for a user. It is valid until the chat's recent messages change. */
+  /** A cached unread count for one user and chat, valid until the chat's recent messages change. */
   private record Counted(WeakReference<RecentMessages> newest, long position, Unread unread) {
 
     private boolean holds(RecentMessages now, long positionNow) {
@@ -113,8 +113,8 @@ final class ChatSummaries {
   }
 
   /**
-   * Reads a chat's recent messages with a new iterator, since an older one could put stale state in
-   * the cache.
+   * Reads a chat's recent messages with a fresh iterator, since an older snapshot could put stale
+   * data in the cache.
    */
   private RecentMessages readRecent(Hash chat, @Nullable Group group) {
     Preview last = null;

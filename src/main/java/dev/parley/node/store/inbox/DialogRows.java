@@ -106,7 +106,10 @@ public final class DialogRows {
     }
   }
 
-  /** Deletes from both lists, which is cheaper than reading which one has the row. */
+  /**
+   * Deletes a dialog's row from both inbox lists, which is cheaper than looking up which one has
+   * it.
+   */
   private void deleteRows(Address user, Hash chat, long hlc) throws RocksDBException {
     batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.DIALOGS, hlc, chat));
     batch.delete(Column.USER_INBOX, InboxKeys.row(user, InboxKeys.REQUESTS, hlc, chat));
@@ -130,7 +133,7 @@ public final class DialogRows {
   private Latest known(Hash chat) {
     Latest known = latest.get(chat);
     if (known == null) {
-      // Cached, because the first message of a dialog needs it twice.
+      // Cache the lookup, since a dialog's first message needs it twice.
       known = latestBut(chat, null);
       latest.put(chat, known);
     }

@@ -22,16 +22,16 @@ import java.util.zip.CRC32C;
  */
 public final class InboxKeys {
 
-  /** Accepted dialogs, with the other user. */
+  /** The inbox list of accepted dialogs. A row's value is the other user. */
   public static final byte DIALOGS = 0;
 
-  /** Accepted groups and channels, with the timestamp of joining. */
+  /** The inbox list of accepted groups and channels. A row's value is the join timestamp. */
   public static final byte GROUPS = 1;
 
-  /** Dialogs and groups that are not accepted, with the same values. */
+  /** The inbox list of message requests: dialogs and groups that are not accepted. */
   public static final byte REQUESTS = 2;
 
-  /** Chats that are accepted, with a checksum. */
+  /** The markers of accepted chats. A row's value is a checksum. */
   public static final byte ACCEPTED = 3;
 
   public static final int ROW_LENGTH = Address.LENGTH + 1 + 4 + Hash.LENGTH;
@@ -77,7 +77,7 @@ public final class InboxKeys {
     return ByteBuffer.allocate(4).putInt((int) crc.getValue()).array();
   }
 
-  /** The value of a group's row. */
+  /** Encodes a join timestamp as the value of a group's inbox row. */
   public static byte[] since(long hlc) {
     return ByteBuffer.allocate(Keys.HLC).putLong(hlc).array();
   }

@@ -58,7 +58,7 @@ final class InboxPage {
       return;
     }
     byte[] bytes = cursor.view();
-    // Timestamps aren't negative, so this comes after all of them.
+    // A negative cursor value is unsigned and above all timestamps, so clamp it.
     long place = Keys.longAt(bytes, 0);
     after = new Entry(place < 0 ? Long.MAX_VALUE : place, Keys.hash(bytes, Keys.HLC), false, null);
     lastSortedGroup = Keys.longAt(bytes, Keys.HLC + Hash.LENGTH);

@@ -1,7 +1,5 @@
 package dev.parley.node.store.inbox;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Notification;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.ChatSummaries.Budget;
@@ -20,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether an event deserves a notification: it must be an invitation or still unread, in a
@@ -78,7 +77,7 @@ public final class NotificationReads {
             .toList());
   }
 
-  /** Whether the notified add began the user's membership, and did not just change the role. */
+  /** Whether an add started the user's membership, rather than changed the role. */
   private static boolean beginsMembership(Chat chat) {
     return chat.notification().hlc() <= chat.since();
   }
@@ -114,8 +113,8 @@ public final class NotificationReads {
   }
 
   /**
-   * Whether the notified message was erased. That needs a push too, since a browser may still show
-   * the text.
+   * Whether a notification's message was deleted. The browser must be told, since it may be
+   * displaying the text.
    */
   private boolean isErased(Notification notification) {
     return DirectiveRows.isErased(

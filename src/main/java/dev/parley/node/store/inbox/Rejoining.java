@@ -9,9 +9,9 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 
 /**
- * A user accepts a group for one membership. Otherwise, whoever the user has left behind could add
- * the user again, and with them any number of co-members. The inbox only notes that a chat was
- * accepted once, so a later membership needs a read position that is not before its beginning.
+ * Scopes the acceptance of a group to one membership. Otherwise a group that the user has left
+ * could add the user again, and impose any number of co-members. The inbox records only that a chat
+ * was once accepted, so a later membership needs a read position at or after its start.
  */
 final class Rejoining {
 

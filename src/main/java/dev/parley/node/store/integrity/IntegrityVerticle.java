@@ -32,7 +32,7 @@ public final class IntegrityVerticle extends VerticleBase {
 
   private static final Logger LOG = LoggerFactory.getLogger(IntegrityVerticle.class);
 
-  /** The delay of the first round, since a start has enough work. */
+  /** The delay of the first checksum round, which keeps it out of the startup. */
   public static final long FIRST_ROUND_MS = 60_000;
 
   private static final long ROUND_MS = 86_400_000;
@@ -90,12 +90,12 @@ public final class IntegrityVerticle extends VerticleBase {
             .completion();
   }
 
-  /** Begins a round, unless one is under way. */
+  /** Starts a checksum round, unless one is running. */
   private void checkNow(Message<StoreCondition.CheckTables> request) {
     if (tables.isEmpty()) {
       database.damage().checking(true, System.currentTimeMillis(), 0, 0);
       vertx.cancelTimer(nextRound);
-      // The response must not wait for the first table.
+      // Start asynchronously, so that the reply does not wait for the first table.
       nextRound = vertx.setTimer(1, timer -> begin());
     }
     request.reply(null);

@@ -233,7 +233,10 @@ public final class Verifier {
     new GroupVerifier(database, this).run();
   }
 
-  /** Checks a column whose keys begin with the author, and are the places in the index. */
+  /**
+   * Verifies a column family whose keys begin with the author, and are the locators stored in the
+   * index.
+   */
   private void rowsOfAuthors(RecordTable table) {
     Column column = table.column();
     each(

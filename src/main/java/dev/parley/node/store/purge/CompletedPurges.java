@@ -38,7 +38,10 @@ public record CompletedPurges(Set<Hash> purges, long invalidations) {
     database.metadata(KEY, out.array());
   }
 
-  /** Lets all purges be swept again, as deleted records may have come back from damaged files. */
+  /**
+   * Resets the completed purges so that all are swept again, since salvage may have resurrected
+   * deleted records.
+   */
   public static void forget(Database database) throws RocksDBException {
     new CompletedPurges(Set.of(), 0).write(database);
   }

@@ -72,9 +72,8 @@ final class Eraser {
   }
 
   /**
-   * Returns how many records were deleted.
-   *
-   * @param before takes the records before they are deleted
+   * Deletes the purged records among these rows, and returns how many.
+   * @param before receives the records before they are deleted
    */
   int erase(List<Row> rows, Purges purges, Consumer<List<SignedRecord>> before)
       throws RocksDBException {
@@ -82,7 +81,7 @@ final class Eraser {
     for (Row row : rows) {
       SignedRecord record = decode(row);
       if (record != null && purges.covers(record, context)) {
-        // The create goes first, so that no group is seen with only some of its ops.
+        // Delete the create op first, so that no reader sees a group with only some of its ops.
         MemberOp create = record instanceof MemberOp op ? context.create(op.chat()) : null;
         if (create != null && purges.covers(create, context)) {
           byKey.putIfAbsent(create.key(), new Taken(row, create));
@@ -119,7 +118,7 @@ final class Eraser {
         default -> null;
       };
     } catch (Malformed damaged) {
-      // Skip the damaged row, which `parley verify` reports. It must not stop the purge.
+      // Skip the corrupt row, which must not stop the purge; `parley verify` reports it.
       return null;
     }
   }

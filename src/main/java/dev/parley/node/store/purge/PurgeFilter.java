@@ -35,7 +35,7 @@ public final class PurgeFilter implements Purges.Context {
     this.unswept = unswept;
   }
 
-  /** Whether a record must not be stored. */
+  /** Whether a purge covers a record, which then must not be stored. */
   public boolean covers(SignedRecord record) {
     return authorized.covers(record, this);
   }

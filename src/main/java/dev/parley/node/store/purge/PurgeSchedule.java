@@ -14,20 +14,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the steps of a {@link Purger} on the writer's thread, with pauses in which that is free for
- * sends, and answers the operator's request to delete the undo files.
+ * Schedules the steps of a {@link Purger} on the writer's thread, yielding to other writes in
+ * between. It also handles the operator's request to delete the undo files.
  */
 public final class PurgeSchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(PurgeSchedule.class);
 
-  /** How often the undo files are looked at, and a failed step is tried again. */
+  /** The interval for checking the undo files, and for retrying a failed purge step. */
   private static final long CHECK_MS = 10_000;
 
   /** The maximum delay between purge steps; otherwise the delay equals the last step's duration. */
   private static final long MAX_BACKOFF_MS = 50;
 
-  /** What the writer does after a step. */
+  /** The writer's callbacks for purge progress. */
   public interface Listener {
 
     void stepped() throws RocksDBException;
@@ -72,7 +72,7 @@ public final class PurgeSchedule {
     wake();
   }
 
-  /** Schedules a step, if there is something to do. */
+  /** Schedules a purge step if there is pending work. */
   public void wake() {
     if (purger.hasWork()) {
       schedule(1);
@@ -120,7 +120,7 @@ public final class PurgeSchedule {
     }
   }
 
-  /** Stops the steps. They go on after the next start. */
+  /** Stops purging. Unfinished work resumes at the next startup. */
   public Future<Void> stop() {
     stopped = true;
     vertx.cancelTimer(checks);

@@ -33,7 +33,7 @@ public final class PurgedFiles {
     this.undo = undo;
   }
 
-  /** Whether an undo file may have a record of this attachment. Blocks on disk I/O. */
+  /** Whether an undo file may contain this attachment's record. Blocks on disk I/O. */
   public synchronized boolean contains(FileRef ref) throws IOException {
     List<Path> files = undo.list();
     indexes.keySet().retainAll(files);
@@ -47,7 +47,7 @@ public final class PurgedFiles {
     return false;
   }
 
-  /** The files of one undo file. */
+  /** A Bloom filter of the attachments in one undo file. */
   private static final class Index {
 
     /**
@@ -69,7 +69,7 @@ public final class PurgedFiles {
     }
 
     /**
-     * Indexes the new part of an undo file. Stops where {@link UndoPass} does, and before a partly
+     * Indexes an undo file's new records. It stops where {@link UndoPass} does, and before a partly
      * written record.
      */
     void readMore(Path file) throws IOException {
@@ -102,7 +102,7 @@ public final class PurgedFiles {
           bits.set(bit(ref, which));
         }
       } catch (Malformed damaged) {
-        // An undo cannot restore this record either.
+        // Skip the malformed record, which an undo could not restore either.
       }
     }
   }

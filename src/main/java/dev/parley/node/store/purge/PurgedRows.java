@@ -21,7 +21,7 @@ public final class PurgedRows {
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Adds to the count of purged records that await compaction. Confined to the writer's thread. */
+  /** Adjusts the count of purged records that await compaction. Confined to the writer's thread. */
   public static void add(Database database, long records) throws RocksDBException {
     if (records != 0) {
       long sum = count(database) + records;

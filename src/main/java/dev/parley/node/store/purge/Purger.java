@@ -40,7 +40,7 @@ public final class Purger {
    */
   private static final int RESTORE_REST = 10;
 
-  /** Applies a record as one of another node. */
+  /** Applies a restored record as if it came from a peer. */
   public interface Writer {
     Outcome apply(SignedRecord record) throws RocksDBException;
   }
@@ -71,12 +71,13 @@ public final class Purger {
   private long restoreBeganMs;
   private long restedAtMs;
 
-  /** When the next restore is due. One is due at the start, since a crash may have ended one. */
+  /**
+   * When the next restore pass is due. One runs at startup, since a crash may have interrupted the
+   * last.
+   */
   private long restoreAtMs;
 
-  /**
-   * @param undo null to keep nothing
-   */
+  /** @param undo null to keep no copies of purged records */
   public Purger(
       Database database,
       Batch batch,
@@ -119,7 +120,8 @@ public final class Purger {
     done.retainAll(ids);
     long invalidations = roster.invalidations();
     if (invalidations != swept.invalidations() && authorized.coversStrangers()) {
-      // The records of somebody who is a stranger again may be anywhere.
+      // Repeat the purges of strangers, since a user whose add has become unauthorized may have
+      // records anywhere.
       done.removeAll(idsOf(ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).toList()));
       sweep = null;
     }
@@ -153,7 +155,7 @@ public final class Purger {
         || undo != null && nowMs.getAsLong() >= restoreAtMs;
   }
 
-  /** Whether a step has something to do, now or after a rest. */
+  /** Whether purge work is pending, now or after a cooldown. */
   public boolean isPending() {
     return hasWork() || undo != null && restoreAtMs != Long.MAX_VALUE;
   }
@@ -168,7 +170,7 @@ public final class Purger {
     }
   }
 
-  /** Lets the next step begin its pass again, as it must after a failed one. */
+  /** Restarts the current pass, as is required after a failed step. */
   public void rewind() {
     sweep = null;
     interruptRestore();

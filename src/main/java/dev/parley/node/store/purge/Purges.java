@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Purges {
 
-  /** What a purge of strangers needs to know of other records. */
+  /** The store lookups that a purge of strangers depends on. */
   public interface Context {
 
     /** Whether the key has no authorized add in the roster. */
@@ -101,7 +101,7 @@ public final class Purges {
   }
 
   /**
-   * Whether an op is purged. A group that survives keeps all its ops, since deleting a removal
+   * Whether a purge covers an op. A surviving group keeps all its ops, since deleting a removal
    * would readmit its target.
    */
   private boolean coversOp(MemberOp op, Context context) {

@@ -35,7 +35,7 @@ final class Sweep {
   private final Purges purges;
   private final Deque<Part> parts = new ArrayDeque<>();
 
-  /** The next key in the first of the parts; null at its start. */
+  /** The key at which the scan of the current part resumes; null at its start. */
   private byte @Nullable [] next;
 
   Sweep(Database database, Purges purges) {
@@ -81,8 +81,8 @@ final class Sweep {
   }
 
   /**
-   * The next rows, all of one column. A purge may name thousands of small groups, so a slice goes
-   * on past empty parts, and from the ops of one group to those of the next.
+   * Returns the next slice of rows, all from one column family. A slice spans empty parts and
+   * consecutive groups, since a purge may name thousands of small groups.
    */
   List<Row> slice() {
     List<Row> slice = new ArrayList<>();

@@ -1,9 +1,5 @@
 package dev.parley.node.store.purge;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.WRITE;
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.SecretFile;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.records.RecordCodec;
@@ -26,6 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The files with the records that purges deleted: one for each sweep, named by its time. A file is
@@ -65,7 +64,7 @@ public final class UndoFiles {
     this.spareBytes = spareBytes;
   }
 
-  /** Files that leave a tenth of the disk free, and twice the space that the store must have. */
+  /** Creates undo storage that leaves free a tenth of the disk, and twice the store's reserve. */
   public static UndoFiles in(Path directory, StoreOptions store, InstantSource time) {
     File disk = requireNonNull(directory.toAbsolutePath().getParent()).toFile();
     LongSupplier spare =
@@ -75,7 +74,7 @@ public final class UndoFiles {
     return new UndoFiles(directory, time::millis, spare);
   }
 
-  /** Lets the next records begin a new file. */
+  /** Starts a new undo file for the next saved records. */
   void beginSweep() {
     current = null;
     givenUp = false;
@@ -128,8 +127,8 @@ public final class UndoFiles {
   }
 
   /**
-   * Creates a new undo file. Older ones are never appended to, since a crash may have truncated
-   * their last record.
+   * Creates a new undo file. Older ones are never appended to, since a crash may have torn their
+   * last record.
    */
   private Path create() throws IOException {
     for (long time = nowMs.getAsLong(); ; time++) {
@@ -141,7 +140,7 @@ public final class UndoFiles {
     }
   }
 
-  /** The files, oldest first. */
+  /** Lists the undo files, oldest first. */
   List<Path> list() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -155,6 +154,7 @@ public final class UndoFiles {
     return String.valueOf(file.getFileName());
   }
 
+  /** Returns the total size of the undo files. */
   long bytes() throws IOException {
     return list().stream().mapToLong(file -> file.toFile().length()).sum();
   }

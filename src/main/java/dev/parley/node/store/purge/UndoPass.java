@@ -38,7 +38,7 @@ final class UndoPass {
 
   private static final Logger LOG = LoggerFactory.getLogger(UndoPass.class);
 
-  /** The records per step, whose signatures take a few milliseconds to verify. */
+  /** The records per restore step, which bounds the time spent verifying signatures. */
   private static final int SLICE_RECORDS = 64;
 
   private static final int SLICE_BYTES = 1 << 20;
@@ -51,7 +51,7 @@ final class UndoPass {
   private final Purger.Writer writer;
   private final Deque<Path> files;
 
-  /** The position in the first of the files, and whether that is still needed. */
+  /** The read offset in the current undo file, and whether that file must be kept. */
   private long position;
 
   private boolean needed;
@@ -81,7 +81,10 @@ final class UndoPass {
     return restored;
   }
 
-  /** Whether a group is back. Its ops that came before its create need another pass. */
+  /**
+   * Whether a group's create op was restored. Its ops that were read before the create need another
+   * pass.
+   */
   boolean restoredCreate() {
     return restoredCreate;
   }
@@ -145,7 +148,7 @@ final class UndoPass {
       }
       return true;
     } catch (EOFException | NoSuchFileException ended) {
-      // A record that a crash has cut off was not deleted from the database.
+      // A torn last record is harmless: it had not yet been deleted from the database.
       return false;
     }
   }

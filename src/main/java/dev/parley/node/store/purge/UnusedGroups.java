@@ -1,7 +1,5 @@
 package dev.parley.node.store.purge;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
@@ -18,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Finds the groups that a key has created and in which no other person of the network has written,
@@ -42,14 +41,14 @@ public final class UnusedGroups {
     this.roster = new RosterRows(database).id();
   }
 
-  /** Returns a page of unused groups; empty at a node that is not private. */
+  /** Returns a page of a creator's unused groups; empty at a node that is not private. */
   public Storage.Groups page(Query.UnusedGroups asked) {
     List<Storage.Group> found = new ArrayList<>();
     if (roster == null) {
       return new Storage.Groups(found, null);
     }
     Address creator = asked.creator();
-    // Whoever signs a create has accepted that chat.
+    // Scan the creator's accepted chats, since signing a create op accepts the chat.
     byte[] prefix = InboxKeys.prefix(creator, InboxKeys.ACCEPTED);
     Hash last = asked.after();
     try (RocksIterator rows = database.scan(Column.USER_INBOX)) {

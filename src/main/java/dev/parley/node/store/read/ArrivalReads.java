@@ -33,7 +33,7 @@ final class ArrivalReads {
   }
 
   Query.Arrivals.Page page(Query.Arrivals asked) {
-    // The cursor's own row is read with the others, so none can be deleted in between unnoticed.
+    // Read the cursor's own row in the same scan, to detect a concurrent truncation of the log.
     List<Arrival> arrivals = new ArrayList<>();
     long number = Arrival.numberIn(asked.after());
     if (number >= 0) {

@@ -24,7 +24,7 @@ import org.rocksdb.RocksIterator;
 /** Handles one {@link Compare}. It walks as {@link MessageReads} does, and decodes no message. */
 final class CompareReads {
 
-  /** What a chat costs besides its messages: a seek, and the rows of its group. */
+  /** The fixed cost of comparing a chat, in rows: a seek, and the rows of its group. */
   private static final int ROWS_PER_CHAT = 20;
 
   /** The message bytes that count as one more row of work, since they are read from disk too. */
@@ -124,7 +124,7 @@ final class CompareReads {
       if (!visibility.allows(key, head)) {
         return;
       }
-      // As in a list, a purged message takes a place in its page until it is deleted.
+      // As in a message list, a purged message occupies a slot in its page until it is deleted.
       free--;
       if (!purged.isHiding() || !purged.hides(MessageValue.read(key, rows.value()))) {
         count++;

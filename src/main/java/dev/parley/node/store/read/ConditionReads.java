@@ -1,7 +1,7 @@
 package dev.parley.node.store.read;
 
-import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Conditions.Part;
+import dev.parley.node.bus.Conditions;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.purge.PurgeFilter;
@@ -81,7 +81,9 @@ final class ConditionReads {
     return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).keyPrefix()).equals(chat);
   }
 
-  /** Whether a message is served to clients. A purged one is not, even before its deletion. */
+  /**
+   * Whether a message is stored and not purged. A purged one is hidden even before its deletion.
+   */
   private boolean isServed(Hash chat, Hash message) {
     if (!purged.isHiding()) {
       return has(chat, message);

@@ -34,13 +34,13 @@ public final class FileReads {
     this.purged = purged;
   }
 
-  /** Returns null if the file is not live, or the reader may not read it. */
+  /** Looks up a file; returns null if it is not live, or the reader is not authorized. */
   @Nullable LiveFile file(Query.FileOf asked) {
     FileRecord first = files.first(asked.ref());
     return first != null && isLive(first) && mayRead(asked.reader(), first) ? live(first) : null;
   }
 
-  /** Whether the node has no record of a file, and no purge says that it must not have one. */
+  /** Whether a file's record is missing, rather than purged. */
   boolean lacksRecord(FileRef ref) {
     return files.first(ref) == null && !purged.coversFile(ref);
   }

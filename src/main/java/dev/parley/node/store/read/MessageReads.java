@@ -42,11 +42,11 @@ final class MessageReads {
     @Nullable Message read(byte[] key, byte[] value);
   }
 
-  /** Gets the rows of one page. */
+  /** Collects the rows of one message page. */
   interface Page {
     boolean isFull();
 
-    /** Takes the row at the iterator, unless the list leaves it out. */
+    /** Adds the row at the iterator to the page, unless it is filtered out. */
     void add(byte[] key);
   }
 
@@ -95,9 +95,7 @@ final class MessageReads {
         : held.message();
   }
 
-  /**
-   * @param keyPrefix what all keys begin with; an HLC timestamp and an id follow
-   */
+  /** @param keyPrefix the common prefix of the keys, which an HLC timestamp and an id follow */
   private MessagesPage page(
       RocksIterator rows,
       byte[] keyPrefix,
@@ -192,7 +190,7 @@ final class MessageReads {
     if (range.after() == null) {
       return from;
     }
-    // After all messages with this cursor.
+    // Start after all messages that share this cursor.
     byte[] highest = new byte[Hash.LENGTH];
     Arrays.fill(highest, (byte) -1);
     byte[] after = Keys.join(keyPrefix, range.after().view(), highest);

@@ -34,7 +34,7 @@ final class OpCursors {
 
   private static final int MAX_HASHES = 10_000;
 
-  /** A group's ops up to a number. */
+  /** A prefix of a group's op list, up to a sequence number. */
   private record Listed(Hash chat, long last) {}
 
   private final long run = new SecureRandom().nextLong();

@@ -49,7 +49,7 @@ final class RecordReader {
     return !cut;
   }
 
-  /** The number of keys. */
+  /** Returns the number of requested keys. */
   int asked() {
     return asked;
   }

@@ -43,12 +43,12 @@ public final class RecordSnapshot implements AutoCloseable {
     return SyncIndex.readTrees(database).count();
   }
 
-  /** The cursor after the newest record of this moment. */
+  /** Returns the arrival log's cursor after the newest record of this snapshot. */
   public String cursor() {
     return requireNonNull(ArrivalLog.last(database)).cursor();
   }
 
-  /** The damage that the node knows of. */
+  /** Returns the warnings about known database corruption. */
   public List<Warning> warnings() {
     return database.damage().warnings();
   }

@@ -1,7 +1,5 @@
 package dev.parley.node.store.read;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
@@ -16,8 +14,9 @@ import dev.parley.protocol.records.NodeIdentity;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
-/** Reads who could bring a private network back: its admins and its nodes. Thread-safe. */
+/** Reads a private network's admins and nodes, for the disaster recovery checks. Thread-safe. */
 final class RecoveryReads {
 
   private record AdminCount(long rosterVersion, int admins) {}
@@ -27,9 +26,7 @@ final class RecoveryReads {
   private final RosterRows rows;
   private final Function<Address, Identity> identities;
 
-  /**
-   * The number of admins, cached per roster version, since counting reads the rows of all people.
-   */
+  /** The admin count, cached per roster version, since counting scans all members. */
   private volatile AdminCount counted = new AdminCount(-1, 0);
 
   RecoveryReads(Database database, RosterTracker tracker, Function<Address, Identity> identities) {

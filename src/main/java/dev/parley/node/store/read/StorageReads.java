@@ -5,8 +5,8 @@ import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.ListedGroups;
-import dev.parley.node.store.rows.AuthorBytes;
 import dev.parley.node.store.rows.AuthorBytes.Sum;
+import dev.parley.node.store.rows.AuthorBytes;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import java.util.Iterator;
@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who stores how much. The work grows with the roster, the listed groups and the length
- * of the list, but not with the number of strangers, of whom there may be millions.
+ * Reports storage usage by author. The cost grows with the roster, the listed groups and the result
+ * size, but not with the number of strangers, of whom there may be millions.
  */
 final class StorageReads {
 
@@ -84,8 +84,8 @@ final class StorageReads {
   }
 
   /**
-   * Whether a key is a link or a removed node with little data, and so is not listed as a former
-   * member.
+   * Whether to omit an invite link's or a removed node's key, which has signed records but is no
+   * former member.
    */
   private boolean isLeftOut(Address key, long bytes) {
     return bytes < Storage.ORDINARY_JOIN_BYTES && roster.isFormerLinkOrNode(key);

@@ -1,7 +1,5 @@
 package dev.parley.node.store.read;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Compare;
 import dev.parley.node.bus.Conditions;
@@ -62,17 +60,20 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
+import static java.util.Objects.requireNonNull;
 
 /** Handles queries to the store. Blocks on disk I/O. */
 public final class StoreReads {
 
-  /** The limit on the bytes of terms, such as pictures, in one page of ops. */
+  /** The limit on the terms in a page of ops, which group pictures can make large. */
   private static final int MAX_TERMS_BYTES_PER_PAGE = 512 * 1024;
 
   /** The maximum number of former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
 
-  /** The last rank. Later admins have none, since counting them all would make a page expensive. */
+  /**
+   * The highest admin rank that is reported, since ranking all admins would make a page expensive.
+   */
   static final int MAX_RANK = 1_000;
 
   private final Database database;
@@ -204,8 +205,8 @@ public final class StoreReads {
   }
 
   /**
-   * Whether the store shows a write. Another user's record counts as missing, so that nobody can
-   * probe for it.
+   * Whether a user's write is visible. Another user's record is reported as missing, to prevent
+   * probing.
    */
   private boolean has(Address user, Query.Write write) {
     RecordReader reader = new RecordReader(database, write.domain(), Integer.MAX_VALUE, purged);

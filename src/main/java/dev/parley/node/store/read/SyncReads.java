@@ -31,7 +31,7 @@ import org.rocksdb.RocksIterator;
 /** Handles the queries of sync: trees, digests of ranges, and records. */
 public final class SyncReads {
 
-  /** The maximum number of items in one response. */
+  /** The maximum number of items in one sync response. */
   static final int MAX_ITEMS = 65_536;
 
   private final Database database;
@@ -148,7 +148,7 @@ public final class SyncReads {
     return new SyncResponse.ShortKeys(keys.build().toArray(), !all);
   }
 
-  /** Scans for records by short key, and stops once all are found. */
+  /** Looks up records by short key. The scan stops once all are found. */
   private SyncResponse.Records byShortKey(SyncQuery.ByShortKey asked) {
     SipHash hash = new SipHash(asked.salt().view());
     long[] wanted = asked.shortKeys().clone();

@@ -21,7 +21,7 @@ final class ExpiredRows {
   private final Column column;
   private final byte first;
 
-  /** The last row that was found or skipped. Null if unknown. */
+  /** The last row that the expiry scan has returned or skipped. */
   private byte @Nullable [] cursor;
 
   ExpiredRows(Database database, Column column, int first) {
@@ -66,7 +66,7 @@ final class ExpiredRows {
     }
   }
 
-  /** Lets the next search begin at the oldest row. */
+  /** Resets the search to the oldest row. */
   void rewind() {
     cursor = null;
   }

@@ -85,7 +85,7 @@ public final class ExpiryClock {
       expectedMs = kept.getLong();
       unconfirmedMs = kept.getLong();
     } else {
-      // An empty database has nothing to lose.
+      // Trust the wall clock if the database is empty, since nothing can expire wrongly.
       expectedMs = newestMs == 0 ? wall.millis() : newestMs;
     }
     latestAtStartMs = Math.max(wall.millis(), expectedMs) + STORED_EVERY_MS;
@@ -167,9 +167,9 @@ public final class ExpiryClock {
     }
   }
 
-  /** Stores the time. Confined to the writer's thread. */
+  /** Persists the expiry clock. Confined to the writer's thread. */
   public void store() throws RocksDBException {
-    // Not under the lock, since event loops may wait for it.
+    // Write outside the lock, which event loops may be waiting for.
     database.metadata(NOTE, note());
   }
 

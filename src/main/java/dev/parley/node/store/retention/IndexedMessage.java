@@ -19,7 +19,7 @@ import org.rocksdb.RocksDBException;
 /** A message in the store, with its entry in the index by id. */
 public record IndexedMessage(Message message, IndexEntry seen) {
 
-  /** The message with this id; null if there is none, or if its table is damaged. */
+  /** Looks up a message by id. One in a corrupt table is treated as missing. */
   public static @Nullable IndexedMessage find(Database database, Hash id) {
     byte[] entry = database.getReadable(Column.SEEN_MSG, List.of(id.view())).get(0);
     if (entry == null) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
-import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -57,7 +57,7 @@ public final class ReclaimableSpace {
     return stored == null ? 0 : Keys.longAt(stored, 0);
   }
 
-  /** Adds to the stored amount of reclaimable space. Confined to the writer's thread. */
+  /** Adjusts the persisted amount of reclaimable space. Confined to the writer's thread. */
   public static void add(Database database, long bytes) throws RocksDBException {
     if (bytes != 0) {
       long sum = bytes(database) + bytes;
@@ -65,7 +65,7 @@ public final class ReclaimableSpace {
     }
   }
 
-  /** Whether so much waste is worth rewriting a store of this size. */
+  /** Whether the reclaimable space justifies compacting a store of this size. */
   public static boolean isTooMuch(long wasteBytes, long storeBytes) {
     int divisor = storeBytes <= LARGE_STORE_BYTES ? SMALL_STORE_DIVISOR : LARGE_STORE_DIVISOR;
     return wasteBytes > storeBytes / divisor;
@@ -117,7 +117,7 @@ public final class ReclaimableSpace {
       return;
     }
     try (CompactRangeOptions options = new CompactRangeOptions()) {
-      // Automatic compactions go on meanwhile, and nothing waits for them before it starts.
+      // Run alongside automatic compactions, and start without waiting for them.
       options.setExclusiveManualCompaction(false).setAllowWriteStall(true);
       options.setBottommostLevelCompaction(last);
       database.rocks().compactRange(database.handle(column), null, null, options);

@@ -1,7 +1,5 @@
 package dev.parley.node.store.retention;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreOptions;
@@ -33,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Deletes the messages and file records that are older than their retention period, oldest first,
@@ -69,7 +68,10 @@ public final class Retention {
   private final Duration addressedExtension;
   private final ExpiredRows messages;
 
-  /** Runs ahead of {@link #messages} in the same index, and skips the addressed ones. */
+  /**
+   * The expiry scan for unaddressed messages, which runs ahead of {@link #messages} in the same
+   * index.
+   */
   private final ExpiredRows unaddressed;
 
   private final ExpiredRows files;
@@ -159,12 +161,13 @@ public final class Retention {
     return Math.max(1, Math.min(left, Hlc.HOUR_MS));
   }
 
-  /** How many days messages or files are kept now; 0 forever. */
+  /** Returns the current retention of messages or files in days; 0 means forever. */
   public long days(Domain domain) {
     long days = requireNonNull(window).apply(domain).toDays();
     return days == RetentionDays.FOREVER ? 0 : days;
   }
 
+  /** Persists the expiry clock. */
   public void storeTime() throws RocksDBException {
     if (time != null) {
       time.store();
@@ -281,7 +284,7 @@ public final class Retention {
     batch.delete(Column.MESSAGES, key);
     batch.unindex(Domain.MESSAGES, id, seen);
     if (seen.hlc() != Keys.longAt(row, 1)) {
-      // Only damage leaves such a row. If it stayed, each run would find it again.
+      // Delete an orphaned index row, left by corruption, or each run would find it again.
       batch.delete(Column.TIMELINE, row);
     }
     if (random.nextInt(RANGE_EVERY) == 0) {
@@ -293,7 +296,7 @@ public final class Retention {
     return key;
   }
 
-  /** Notes a new record. */
+  /** Rewinds the expiry scans if a new record precedes their position. */
   public void stored(SignedRecord record, long hlc) {
     if (record.domain().expires()) {
       (record.domain() == Domain.FILES ? files : messages).stored(hlc);

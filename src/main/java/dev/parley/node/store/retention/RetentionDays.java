@@ -59,7 +59,7 @@ final class RetentionDays {
     periods = decode(database.metadata(key));
   }
 
-  /** The days in force now. Without the roster nothing may expire. */
+  /** Returns the effective retention in days. Nothing expires until the roster is known. */
   long inForce() {
     if (!hasRoster) {
       return FOREVER;
@@ -73,10 +73,7 @@ final class RetentionDays {
     return FOREVER;
   }
 
-  /**
-   * Applies the roster's retention setting. Call this at startup, and after each change of the
-   * roster.
-   */
+  /** Applies the roster's retention setting. Call it at startup, and after each roster change. */
   void update(RosterSummary roster) {
     if (roster.root() != null) {
       NetworkSettings settings = roster.settings();
@@ -112,7 +109,8 @@ final class RetentionDays {
     try {
       database.metadata(key, encode(after));
     } catch (RocksDBException e) {
-      // The next start finds that the roster differs from what is stored, and begins a new week.
+      // The next startup detects that the roster differs from the stored state, and restarts the
+      // grace period.
       LOG.warn("cannot store how long {}s are kept: {}", domain.kind(), e.getMessage());
     }
   }

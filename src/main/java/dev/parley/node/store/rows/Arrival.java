@@ -62,7 +62,7 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
     return version == version(record);
   }
 
-  /** Whether a known message or op has only got a lower HLC timestamp. */
+  /** Whether this arrival only lowered the HLC timestamp of a known message or op. */
   public boolean isRestamping() {
     return version == RESTAMPED && (domain == Domain.MESSAGES || domain == Domain.MEMBERS);
   }

@@ -71,7 +71,7 @@ final class AuthorChanges {
 
   void clear() {
     if (!changes.isEmpty()) {
-      // Replace the map, since one that was once large stays slow to clear and to iterate.
+      // Replace the map, since one that was once large stays slow to clear and iterate.
       changes = new HashMap<>();
     }
   }

@@ -21,9 +21,7 @@ public final class AuthorCheck {
 
   private long total;
 
-  /**
-   * @param disagreement takes the key of a row or its beginning, and what is wrong
-   */
+  /** @param disagreement receives a row's key or key prefix, and a description of the mismatch */
   public AuthorCheck(Database database, BiConsumer<byte[], String> disagreement) {
     this.database = database;
     this.disagreement = disagreement;

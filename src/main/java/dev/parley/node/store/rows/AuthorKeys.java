@@ -34,8 +34,8 @@ public final class AuthorKeys {
   }
 
   /**
-   * The class of a size: each doubling has four. An author's row moves only when the class changes,
-   * which few writes do.
+   * Returns a logarithmic size class, with four per doubling. An author's rank row moves only when
+   * the class changes, which is rare.
    */
   static int sizeClass(long bytes) {
     int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(bytes) - 3);

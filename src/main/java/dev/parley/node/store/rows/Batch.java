@@ -134,7 +134,7 @@ public final class Batch implements AutoCloseable {
     authors.add(author, bytes);
   }
 
-  /** Changes how many stored messages erase the message of a row. */
+  /** Adjusts the reference count of a tombstone row. */
   void countErasers(byte[] row, int change) {
     erasers.add(row, change);
   }
@@ -148,7 +148,7 @@ public final class Batch implements AutoCloseable {
     files.add(ref);
   }
 
-  /** Notes that the batch may make any file live, or not live. */
+  /** Marks the liveness of all files as possibly changed by this batch. */
   public void anyFileChanged() {
     anyFile = true;
   }

@@ -10,7 +10,7 @@ import java.util.Comparator;
  */
 public final class ConflictOrder {
 
-  /** For equal content: the lower copy by {@code (hlc, origin, sig)}. */
+  /** Orders copies with equal content by {@code (hlc, origin, sig)}. The lowest wins. */
   public static final Comparator<SignedRecord> ORDER =
       Comparator.comparingLong(SignedRecord::hlc)
           .<Bytes>thenComparing(record -> record.signed().origin())

@@ -27,10 +27,10 @@ final class DigestWalk implements AutoCloseable {
   private static final int PART_BYTES = Long.BYTES + Hash.LENGTH;
   private static final int ROW_BYTES = Range.PARTS * PART_BYTES;
 
-  /** Stands for a part whose records could not be read. It is computed again at each use. */
+  /** The placeholder digest of an unreadable subrange, which is recomputed at each use. */
   private static final RangeDigest UNKNOWN = new RangeDigest(-1, RangeDigest.EMPTY.hash());
 
-  /** Where a walk finds the saved rows. */
+  /** The source of saved digest rows. */
   interface Rows {
     Rows NONE = block -> null;
 
@@ -123,12 +123,12 @@ final class DigestWalk implements AutoCloseable {
     return digest(part);
   }
 
-  /** Whether a value has the form of a row. */
+  /** Whether a value is a well-formed digest row. */
   static boolean isRow(byte @Nullable [] value) {
     return value != null && value.length == ROW_BYTES;
   }
 
-  /** The digests in a row. */
+  /** Decodes the subrange digests of a row. */
   static List<RangeDigest> parts(byte[] row) {
     return IntStream.range(0, Range.PARTS).mapToObj(index -> decode(row, index)).toList();
   }
@@ -141,7 +141,7 @@ final class DigestWalk implements AutoCloseable {
         .sum();
   }
 
-  /** {@code count[8] hash[32]} of each part. */
+  /** Encodes a digest row: {@code count[8] hash[32]} for each subrange. */
   private static byte[] encode(List<RangeDigest> parts) {
     ByteBuffer row = ByteBuffer.allocate(ROW_BYTES);
     parts.forEach(part -> row.putLong(part.count()).put(part.hash().view()));

@@ -61,7 +61,7 @@ public final class DirectiveRows {
     return key[0] == ERASES;
   }
 
-  /** The id of the message that any other row belongs to. */
+  /** Returns the message id in the key of a {@code to} or {@code until} row. */
   public static Hash idOf(byte[] key) {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }

@@ -126,7 +126,7 @@ public final class FileRows {
   }
 
   /**
-   * Reports the files of a user in a group as changed, since the user's role decides about them.
+   * Reports a user's files in a group as changed, since their liveness depends on the user's role.
    */
   public void roleChanged(Batch batch, Hash chat, Address user) {
     try (RocksIterator rows = database.scan(Column.FILES)) {

@@ -65,7 +65,7 @@ public final class GroupKeys {
   /** {@code op_id[32]} to the ancestor that the op waits for: the reverse of {@link #WAITING}. */
   public static final byte BLOCKED = 14;
 
-  /** No further fields, to the last number of {@link #LISTED}. A number is never used twice. */
+  /** A single row with the last sequence number of {@link #LISTED}. Numbers are never reused. */
   public static final byte LAST_LISTED = 15;
 
   // In the next four forms each row follows from one op alone, so a replay changes none of them.
@@ -192,7 +192,7 @@ public final class GroupKeys {
     return ByteBuffer.allocate(BODY + rest).put(chat.view()).put(form);
   }
 
-  /** The user in the key of a member row or a role change row. */
+  /** Returns the user in the key of a member row or a role-change row. */
   public static Address userOf(byte[] key) {
     return Keys.address(key, BODY);
   }

@@ -49,13 +49,16 @@ public final class GroupRows {
     this(database, chat -> false);
   }
 
-  /** Creates a reader that also recognizes purged groups, which have no member rows left. */
+  /**
+   * Creates a reader for user-facing queries, which must recognize a purged group although its rows
+   * are gone.
+   */
   public GroupRows(Database database, Predicate<Hash> isPurged) {
     this.database = database;
     this.isPurged = isPurged;
   }
 
-  /** How many rows this reader's streams have yielded. */
+  /** Returns how many rows this reader has scanned. */
   public long scannedRows() {
     return scannedRows.sum();
   }
@@ -167,7 +170,7 @@ public final class GroupRows {
     }
   }
 
-  /** The ancestor that an op waits for. */
+  /** Returns the missing ancestor that an op waits for. */
   public @Nullable Hash awaitedBy(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
     return value == null ? null : Hash.of(value);

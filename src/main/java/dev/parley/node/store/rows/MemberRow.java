@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -13,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The stored state of a current or former member.
@@ -35,7 +34,7 @@ public record MemberRow(
 
   public static final MemberRow STRANGER = of(Membership.NONE);
 
-  /** The maximum number of grants in a row, which keeps it to a few kilobytes. */
+  /** The maximum number of grants in a member's row, which keeps it to a few kilobytes. */
   static final int MAX_GRANTS = 64;
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;

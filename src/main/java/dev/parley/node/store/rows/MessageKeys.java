@@ -60,8 +60,8 @@ public final class MessageKeys {
   }
 
   /**
-   * What the index by id has of a message: its prefix, and one more byte if it has a directive. So
-   * most messages can be deleted without reading them.
+   * Returns a message's locator for the index by id: its key prefix, plus a flag byte if it has a
+   * directive. Most messages can thus be deleted without being read.
    */
   public static byte[] indexed(Message message) {
     return Arrays.copyOf(

@@ -102,7 +102,7 @@ public final class MessageValue {
         signed);
   }
 
-  /** Whether the message can count as unread. */
+  /** Whether a stored message contributes to unread counts. */
   public static boolean isRegular(byte[] value) {
     CborReader in = new CborReader(value);
     in.array();

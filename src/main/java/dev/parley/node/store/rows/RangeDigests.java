@@ -107,7 +107,7 @@ public final class RangeDigests {
       try {
         walk.digest(ROOT);
       } catch (StoreException e) {
-        // The rows say which parts are unknown, so only queries for these parts fail.
+        // Unreadable subranges are marked as unknown, so only queries for them fail.
         LOG.debug("some digests of {} cannot be computed: {}", domain.kind(), e.getMessage());
       } catch (WriteFailure e) {
         throw e.failure;
@@ -133,9 +133,7 @@ public final class RangeDigests {
     }
   }
 
-  /**
-   * Computes all digests from the timeline alone, and reports the rows that lead to another one.
-   */
+  /** Recomputes all digests from the timeline, and reports the saved rows that disagree. */
   void verify(BiConsumer<byte[], String> disagreement) {
     BiConsumer<Range, byte[]> check =
         (block, row) -> {
@@ -153,7 +151,7 @@ public final class RangeDigests {
     }
   }
 
-  /** Carries a failed write out of a walk. */
+  /** Wraps a checked write failure, so that it can propagate out of a digest walk. */
   private static final class WriteFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -23,8 +23,8 @@ public final class ReadPositions {
   }
 
   /**
-   * The positions at {@linkplain Keys#readMark keys}, in their order, null for none. That takes
-   * less time than one by one.
+   * Looks up the read positions for several {@linkplain Keys#readMark keys} in one multi-get, in
+   * order.
    */
   public List<@Nullable ReadPosition> at(List<byte[]> keys) {
     List<ReadPosition> positions = new ArrayList<>(keys.size());

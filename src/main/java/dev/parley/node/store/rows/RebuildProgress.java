@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says every few seconds how far a step of a rebuild has come. */
+/** Logs the progress of a rebuild step every few seconds. */
 final class RebuildProgress implements LongConsumer {
 
   private static final Logger LOG = LoggerFactory.getLogger(RebuildProgress.class);
@@ -25,7 +25,7 @@ final class RebuildProgress implements LongConsumer {
     this.expected = expected;
   }
 
-  /** Takes the number of records that were read since the last call. */
+  /** Adds the number of records read since the last call. */
   @Override
   public void accept(long records) {
     done += records;

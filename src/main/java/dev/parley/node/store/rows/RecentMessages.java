@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record RecentMessages(
     @Nullable Preview last, long activity, List<Line> lines, boolean whole) {
 
-  /** The maximum number of lines. Most conversations have few unread messages. */
+  /** The number of recent messages cached per chat. Most conversations have few unread ones. */
   public static final int LINES = 8;
 
   public static final RecentMessages EMPTY = new RecentMessages(null, 0, List.of(), true);

@@ -7,9 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A record that was added to the store or removed from it, as trees and digests need to know it.
- */
+/** The addition or removal of a record, as input for the Merkle trees and range digests. */
 public record RecordChange(Domain domain, byte[] key, long hlc, long fingerprint, boolean added) {
 
   private static final int LENGTH = 2 + Hash.LENGTH + 2 * Long.BYTES;

@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -19,6 +17,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Reads which keys of the roster are retired, and which have followed them. The rules are in the
@@ -46,7 +45,7 @@ public final class RetiredKeys {
   }
 
   /**
-   * Whether a key has left or was removed, even if the revoked add has become unauthorized since.
+   * Whether a key has left or was removed, even if the revoked add has since become unauthorized.
    */
   private boolean hasLeftOrWasRemoved(Address key) {
     return groups.member(rosterId(), key).hasLostRole() || groups.hasBan(rosterId(), key);
@@ -115,7 +114,10 @@ public final class RetiredKeys {
     return behind;
   }
 
-  /** The add by which a key first came in; null if there is none, or too many for a row. */
+  /**
+   * Returns the add that first admitted a key. The result is also null if its grants overflow their
+   * row.
+   */
   public @Nullable Grant firstGrant(Address key) {
     Membership its = groups.member(rosterId(), key).membership();
     return its == null
@@ -145,7 +147,7 @@ public final class RetiredKeys {
         key, one -> Optional.ofNullable(replacedKey(one)).orElseGet(() -> predecessor(one)));
   }
 
-  /** The key that an admin's link has replaced, if this key alone came by it. */
+  /** Returns the key that an admin's link has replaced, if this key is the link's only invitee. */
   private @Nullable Address replacedKey(Address key) {
     Grant first = firstGrant(key);
     LimitedAdd link = first == null ? null : groups.linkOf(rosterId(), first);

@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission;
@@ -30,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
 public final class RosterRows {
@@ -85,7 +84,7 @@ public final class RosterRows {
     return settings;
   }
 
-  /** The listed groups that are for everyone. */
+  /** Returns the listed groups that all members join automatically. */
   public List<Hash> groupsForEveryone() {
     return all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value)))
         .filter(terms -> terms.mentions(Term.EVERYONE))
@@ -99,7 +98,7 @@ public final class RosterRows {
     return groups.needsApproval(rosterId(), link);
   }
 
-  /** Whether a key has come by links with approval only, even if it has left since. */
+  /** Whether a key has joined only by links that require approval, even if it has left since. */
   public boolean lacksApproval(Address key) {
     Membership its = groups.member(rosterId(), key).membership();
     return its != null
@@ -109,6 +108,7 @@ public final class RosterRows {
             .allMatch(link -> link != null && needsApproval(link.id()));
   }
 
+  /** Returns the users who await an admin's approval. */
   public List<Address> waiting() {
     return all(GroupKeys.APPROVAL, (key, none) -> GroupKeys.opOf(key)).toList().stream()
         .flatMap(link -> groups.addedBy(rosterId(), link).limit(MAX_JOINS_SEARCHED))
@@ -148,7 +148,7 @@ public final class RosterRows {
         INVALIDATIONS, ByteBuffer.allocate(Long.BYTES).putLong(invalidations() + 1).array());
   }
 
-  /** The nodes, each once. */
+  /** Returns the roster's nodes, without duplicates. */
   public List<RosterSummary.Node> nodes() {
     Map<Address, RosterSummary.Node> nodes = new LinkedHashMap<>();
     Map<Address, Integer> byAuthor = new HashMap<>();
@@ -175,13 +175,13 @@ public final class RosterRows {
     return id != null && groups.limited(id, key).anyMatch(add -> add.role() == Role.NODE);
   }
 
-  /** All keys that are no strangers, each once. They are read lazily. */
+  /** Lazily streams the distinct keys that have an authorized add in the roster. */
   public Stream<Address> keys() {
     if (id == null) {
       return Stream.empty();
     }
     Stream<Address> people = groups.users(id);
-    // The adds of a key follow each other.
+    // A key's adds are adjacent, so comparing with the previous key removes duplicates.
     AtomicReference<Address> previous = new AtomicReference<>();
     Stream<Address> others =
         groups

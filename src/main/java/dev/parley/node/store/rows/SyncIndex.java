@@ -1,7 +1,5 @@
 package dev.parley.node.store.rows;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.Malformed;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -20,6 +18,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The index for anti-entropy sync: the Merkle trees and range digests of all domains. Both are
@@ -51,7 +50,7 @@ public final class SyncIndex {
 
   private long nextEntry;
 
-  /** The changes that the saved digests and the saved trees lack. */
+  /** The number of changes since the last checkpoint of the digests, and of the trees. */
   private long unsavedDigests;
 
   private long unsavedTrees;
@@ -64,7 +63,10 @@ public final class SyncIndex {
     }
   }
 
-  /** Loads the saved copy, or rebuilds it from the records if it is damaged or missing. */
+  /**
+   * Loads the sync index's checkpoint, or rebuilds the index from the records if that is corrupt or
+   * missing.
+   */
   public static SyncIndex open(Database database) {
     String problem = "a table is damaged";
     if (!database.damage().columns().contains(Column.DIGESTS.columnName())) {
@@ -218,8 +220,8 @@ public final class SyncIndex {
   }
 
   /**
-   * Checkpoints the digests and trees when due. A failure must not fail the write, whose records
-   * are already stored.
+   * Checkpoints the index if that is due. A failure is not propagated, since the records are
+   * already written.
    */
   private void saveIfDue() {
     try {
@@ -273,10 +275,9 @@ public final class SyncIndex {
   }
 
   /**
-   * Compares the saved copy with the records. A copy that cannot be loaded is no disagreement,
-   * since the next start rebuilds it.
-   *
-   * @param disagreement takes the key of a row, and what is wrong
+   * Verifies the checkpoint against the records. An unloadable checkpoint is not reported, since
+   * the next startup rebuilds it.
+   * @param disagreement receives a row's key, and a description of the mismatch
    */
   public static void verify(Database database, BiConsumer<byte[], String> disagreement) {
     SyncIndex saved;

@@ -26,12 +26,15 @@ public final class Tag {
     return of(USER, user);
   }
 
-  /** The messages and ops of a group. For a roster: its ops, and all identities. */
+  /** Returns the tag for a group's messages and ops. A roster's tag also covers all identities. */
   public static long group(Hash chat) {
     return of(GROUP, chat);
   }
 
-  /** The identity of a user, for dialog partners and co-members at a node that is not private. */
+  /**
+   * Returns the tag for a user's identity, which dialog partners and co-members follow at a node
+   * that is not private.
+   */
   public static long identity(Address user) {
     return of(IDENTITY, user);
   }

@@ -21,7 +21,7 @@ public final class TimelineScan implements AutoCloseable {
   /** The key at the iterator; null at the end of the column. */
   private byte @Nullable [] key;
 
-  /** There is no row from this key until the iterator; null if that is not known. */
+  /** The start of a key range before the iterator that is known to be empty. */
   private byte @Nullable [] emptyFrom;
 
   public TimelineScan(Database database, Domain domain) {
@@ -55,8 +55,7 @@ public final class TimelineScan implements AutoCloseable {
   }
 
   /**
-   * Positions the iterator. Skips the seek for adjacent ranges, since seeking over many deleted
-   * rows is slow.
+   * Positions the iterator. Adjacent ranges skip the seek, which is slow across many tombstones.
    */
   private void seek(byte[] first) {
     boolean isThere =

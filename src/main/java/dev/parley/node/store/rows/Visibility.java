@@ -34,7 +34,9 @@ public final class Visibility implements AutoCloseable {
   /** Caches whether each author may write now, which decides nearly all messages. */
   private final Map<Address, Boolean> mayWrite = new HashMap<>();
 
-  /** Opened lazily, for the first author who may not write now. */
+  /**
+   * The iterator over role history, opened lazily for the first author who may not currently post.
+   */
   private @Nullable RocksIterator roleChanges;
 
   private Visibility(

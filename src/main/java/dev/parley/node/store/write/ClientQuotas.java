@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
@@ -31,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Enforces quotas and daily allowances on this node's clients. It rejects files and large messages
@@ -40,12 +39,10 @@ import org.rocksdb.RocksDBException;
  */
 public final class ClientQuotas {
 
-  /**
-   * The most content of a message that is not large. The largest grant of chat keys has 23.4 KiB.
-   */
+  /** The content size above which a message is large. The largest key grant has 23.4 KiB. */
   static final int MAX_SHORT_BYTES = 24 * 1024;
 
-  /** What a user above the quota may still store at once, and then again each day. */
+  /** The daily allowance, and burst size, of a user who is over quota. */
   static final int MAX_BYTES_PER_DAY = 1_000_000;
 
   /**
@@ -67,10 +64,12 @@ public final class ClientQuotas {
   /** How many listed groups a member who is no admin may ask for in a day. */
   private static final int MAX_LISTED_GROUPS_PER_DAY = 3;
 
-  /** The allowance charged per row that the writer scans for an op, even a rejected one. */
+  /**
+   * The allowance charged to an op for each row that the writer scans, even if the op is rejected.
+   */
   private static final int BYTES_PER_ROW = 10;
 
-  /** How many users each of these limits remembers. */
+  /** The number of users that each rate limit tracks. */
   private static final int MAX_USERS = 10_000;
 
   private static final int DAY_SECONDS = 86_400;
@@ -154,7 +153,8 @@ public final class ClientQuotas {
     if (record instanceof FileRecord file) {
       FileRecord first = files.first(file.ref(), batch);
       if (first != null && file.isWithdrawal()) {
-        // Each file is withdrawn only once, and its record has paid for that.
+        // A withdrawal is free: it happens once per file, and the file's record was already
+        // charged.
         return null;
       }
       fileBytes = first == null ? file.size() : 0;
@@ -170,7 +170,8 @@ public final class ClientQuotas {
     int bytes = AuthorBytes.sizeOf(record);
     boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
     if (record instanceof MemberOp op && network.id() != null) {
-      // In the roster only admins, links and leaves write, and a lock-out must always work.
+      // Roster ops are exempt: only admins, links and leaving users sign them, and a lock-out must
+      // always work.
       if (op.chat().equals(network.id()) || takesNoSpace(op)) {
         return null;
       } else if (!opAllowances.tryTake(allowanceOf(op, sender), bytes, clock.nowMs())) {
@@ -197,8 +198,8 @@ public final class ClientQuotas {
   }
 
   /**
-   * Checks an op that the node signed. Only group creation is limited, so that members cannot
-   * exhaust what maintenance needs.
+   * Checks the limits of an op that the node has signed, so that no member can exhaust the
+   * allowance for maintaining listed groups.
    */
   private @Nullable Refusal ofOwnOp(MemberOp op) {
     Address founder = op.type() == OpType.CREATE ? op.terms().address(Term.INVITER) : null;
@@ -211,8 +212,8 @@ public final class ClientQuotas {
   }
 
   /**
-   * Charges the rows scanned for a client's op, whether applied or rejected. The sender is as in
-   * {@link #check}.
+   * Charges the rows scanned for a client's op, whether it was applied or rejected. The sender is
+   * as in {@link #check}.
    */
   void chargeWork(MemberOp op, @Nullable Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class DiskReserve {
 
-  /** How many ops are remembered that the ops of admins name. */
+  /** The maximum number of tracked parents of admins' ops, which may also use the disk reserve. */
   private static final int MAX_NEEDED = 16_384;
 
   private final RosterRows roster;

@@ -24,7 +24,7 @@ final class Expiry {
 
   private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
-  /** The delay of the first run, since a start has enough work. */
+  /** The delay of the first expiry run, which keeps it out of the startup. */
   static final long FIRST_RUN_MS = 60_000;
 
   /** The deletions per step, which take about as long as one send. */
@@ -63,7 +63,7 @@ final class Expiry {
     this.vertx = vertx;
     this.database = database;
     this.writes = writes;
-    // A large store takes hours, which is no reason for Vert.x to warn of a blocked thread.
+    // Raise Vert.x's blocked-thread threshold, since compacting a large store takes hours.
     compactor = vertx.createSharedWorkerExecutor(name + ".compaction", 1, 7, TimeUnit.DAYS);
   }
 
@@ -79,15 +79,15 @@ final class Expiry {
             });
   }
 
-  /** Starts a run at once. The future completes when that run has ended. */
+  /** Starts an expiry run immediately. The future completes when it has ended. */
   Future<Void> runNow() {
     schedule(1);
     return runEnded.future();
   }
 
   /**
-   * Makes the next slice longer by the records that were just stored. So expiry is faster than the
-   * writes, however busy the writer is, and delays them by less than they took themselves.
+   * Enlarges the next expiry slice by the number of records just stored, so that expiry outpaces
+   * writes under any load.
    */
   void stored(long records) {
     stored += records;
@@ -123,7 +123,10 @@ final class Expiry {
     runEnded = Promise.promise();
   }
 
-  /** Answers an operator. A compaction that is running already ends before the new one begins. */
+  /**
+   * Handles an operator's compaction request. A running compaction finishes before the new one
+   * starts.
+   */
   Compaction answer(Compaction.Request request) {
     if (request.start() && !requested.running()) {
       requested = Compaction.begun(DatabaseDirectory.bytes(database.directory()));
@@ -133,8 +136,8 @@ final class Expiry {
   }
 
   /**
-   * Compacts if the waste is too much, if the files still hold purged records, or if an operator
-   * asks for it.
+   * Compacts if enough space is reclaimable, if SST files still hold purged records, or on an
+   * operator's request.
    */
   void freeSpace() {
     if (stopped || compacting) {
@@ -186,7 +189,7 @@ final class Expiry {
       return;
     }
     try {
-      // What was deleted during the compaction remains waste.
+      // Subtract only the initial amounts: rows deleted during the compaction remain reclaimable.
       ReclaimableSpace.add(database, -waste);
       PurgedRows.add(database, -purged);
       LOG.info("compacted after deletions: the store takes {} MiB", database.diskBytes() >> 20);

@@ -51,7 +51,7 @@ final class FileWrites {
       return Outcome.known(record.key(), IndexEntry.of(seen).hlc());
     }
     if (first != null && first.isWithdrawal()) {
-      // Withdrawals pass the quota, so a second one must not take space.
+      // Treat a second withdrawal as a duplicate, since withdrawals bypass the quota.
       return Outcome.known(record.key(), first.hlc());
     }
     Refusal refusal = first != null && record.isWithdrawal() ? null : authority(record);

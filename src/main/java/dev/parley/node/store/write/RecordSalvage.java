@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseLayout.Family;
@@ -27,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Writes records that were read from damaged files. They are applied like records from peers, which
@@ -77,7 +76,10 @@ public final class RecordSalvage implements Salvage {
     return TABLES.containsKey(family);
   }
 
-  /** Ignores deletions: what has expired or is purged is deleted again afterwards. */
+  /**
+   * Salvages a change from the log. Deletions are ignored, since expiry and purges are reapplied
+   * afterwards.
+   */
   @Override
   public void change(Family family, byte[] key, byte @Nullable [] value) {
     if (value != null) {
@@ -125,7 +127,7 @@ public final class RecordSalvage implements Salvage {
     }
   }
 
-  /** Applies the purges again, since old tables still hold purged records. */
+  /** Reapplies the purges, since old SST files may still hold purged records. */
   private void deletePurged() throws RocksDBException, IOException {
     writes.groups().replayAll();
     Purger purger = writes.startPurges(null);

@@ -69,7 +69,7 @@ public sealed interface RecordTable {
   record WriteContext(
       Database database, Batch batch, HybridClock clock, InboxRows inbox, MemberWrites groups) {}
 
-  /** The table of messages, which are stored in a form shorter than their canonical encoding. */
+  /** The table of messages, which are stored in a more compact form than their wire encoding. */
   record Messages(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -95,7 +95,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of ops, which share their column family with the derived membership rows. */
+  /** The table of membership ops, which share their column family with the derived group state. */
   record Members(Domain domain, Column column) implements RecordTable {
 
     @Override
@@ -129,7 +129,7 @@ public sealed interface RecordTable {
     }
   }
 
-  /** The table of file records, in which the rows of one file are adjacent. */
+  /** The table of file records, in which a file's rows are adjacent. */
   record Files(Domain domain, Column column) implements RecordTable {
     @Override
     public byte[] rowKey(Hash key, IndexEntry entry) {

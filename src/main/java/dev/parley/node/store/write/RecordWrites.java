@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -38,6 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
+import static java.util.Objects.requireNonNull;
 
 /**
  * Validates records and adds them to the write batch. Each record is stored, recognized as a
@@ -157,8 +156,8 @@ public final class RecordWrites implements AutoCloseable {
       case RESTAMPED, NOT_YET_READ -> Refusal.INVALID;
       case AGED -> Refusal.EXPIRED;
       case TOO_NEW -> Refusal.STALE;
-      // A peer may be a little ahead. A client could keep the node's clock ahead in that way.
-      // A timestamp beyond the drift bound does not advance the clock.
+      // Reject a slightly future timestamp, which a peer may send but a client could use to keep
+      // the node's clock ahead. One beyond the drift bound does not advance the clock.
       case ACCEPTABLE ->
           Hlc.physicalMs(record.hlc()) > clock.nextMs() && !clock.isAhead(record.hlc())
               ? Refusal.STALE
@@ -202,8 +201,7 @@ public final class RecordWrites implements AutoCloseable {
     if (!purged.covers(record)) {
       return false;
     }
-    // Write the batch and check again: it may hold the join of the record's author, or the create
-    // of the record's group.
+    // Flush first, since the batch may hold the author's join or the group's create op.
     batch.write();
     return purged.covers(record);
   }

@@ -84,7 +84,10 @@ final class ReuploadWriter {
     return records.stream().map(record -> outcomes.get(record.key())).toList();
   }
 
-  /** The outcome of a record that is known, or that nobody may store now. */
+  /**
+   * Returns the outcome of a duplicate, or of a record that is rejected whoever sends it; otherwise
+   * null.
+   */
   private @Nullable Outcome ifSettled(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     Refusal refusal = writes.refusalOfReupload(record);
@@ -130,8 +133,8 @@ final class ReuploadWriter {
   }
 
   /**
-   * Returns the permission that a re-uploaded message needs. One that would appear as a channel
-   * admin's post must come from a current admin.
+   * Returns the permission that a re-uploaded message requires. One that would appear as a channel
+   * admin's post needs a current admin.
    */
   private BiPredicate<Group, Role> permissionFor(Message message) {
     boolean isErasure = !message.directive().erases().isEmpty();
@@ -154,7 +157,7 @@ final class ReuploadWriter {
     return store(op);
   }
 
-  /** @param ancestors receives the buffered ops that must be stored before {@code op} */
+  /** @param ancestors receives the buffered ops that must be stored before the op */
   private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors)
       throws RocksDBException {
     Refusal refusal = members.lag(op.chat());
@@ -195,7 +198,7 @@ final class ReuploadWriter {
     return refusal == null ? limits.check(op, caller) : refusal;
   }
 
-  /** Writes at once, since each later record may depend on the op. */
+  /** Stores an op and flushes the batch, since later records may depend on it. */
   private Outcome store(MemberOp op) throws RocksDBException {
     long scanned = members.scannedRows();
     Outcome outcome = writes.apply(op, Source.REPLICA);

@@ -1,7 +1,5 @@
 package dev.parley.node.store.write;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.Compaction;
@@ -36,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import static java.util.Objects.requireNonNull;
 
 /**
  * The single writer of the database. Records from clients, gossip and sync all reach it over the
@@ -51,7 +50,9 @@ public final class WriterVerticle extends VerticleBase {
 
   private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true);
 
-  /** The maximum number of bytes that may wait, since the largest records would need gigabytes. */
+  /**
+   * The byte limit of the write queue, which the largest records could otherwise grow to gigabytes.
+   */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private final StoreOptions options;
@@ -240,7 +241,7 @@ public final class WriterVerticle extends VerticleBase {
   }
 
   /**
-   * Replies to a submission. Sync gets a disk-full error even if some ops were stored in the
+   * Replies to a submission. Sync is told of a full disk even if some ops were stored in the
    * reserve.
    */
   private void reply(Message<Submission> request, Outcomes outcomes) {

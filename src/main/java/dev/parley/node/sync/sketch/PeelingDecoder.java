@@ -123,7 +123,7 @@ public final class PeelingDecoder {
     return left.size() > 0 && left.isZero(0);
   }
 
-  /** An estimate of how many more symbols it takes. */
+  /** Estimates how many more symbols are needed to decode the difference. */
   public int next() {
     return SketchSize.next(left, missingCount + surplusCount);
   }

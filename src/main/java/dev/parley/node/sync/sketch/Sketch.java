@@ -5,7 +5,7 @@ public final class Sketch {
 
   private final long[] elements;
 
-  /** Keeps the array, which must not change afterwards. */
+  /** Takes ownership of the array, which must not change afterwards. */
   public Sketch(long[] elements) {
     this.elements = elements;
   }

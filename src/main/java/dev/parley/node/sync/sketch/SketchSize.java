@@ -3,7 +3,7 @@ package dev.parley.node.sync.sketch;
 /** Estimates how many symbols it takes to decode a difference. */
 public final class SketchSize {
 
-  /** The smallest request; enough for a few differences. */
+  /** The minimum number of symbols per request, enough for a few differences. */
   static final int MIN = 16;
 
   /** Measured: symbols for each difference, when there are many. */
@@ -23,16 +23,15 @@ public final class SketchSize {
 
   private SketchSize() {}
 
-  /** The first request, when only the sizes of both sets are known. */
+  /** Returns the number of symbols to request first, when only the sizes of both sets are known. */
   public static int first(long difference) {
     return clamp((long) Math.ceil(needed((double) difference)), 0);
   }
 
   /**
-   * The next request.
-   *
-   * @param left what is in the symbols after the known differences were removed
-   * @param found how many differences are known
+   * Returns the number of symbols to request next.
+   * @param left the residual symbols, after the decoded differences were removed
+   * @param found how many differences are decoded
    */
   static int next(Symbols left, int found) {
     double wanted = MARGIN * needed(found + remaining(left)) - left.size();

@@ -10,12 +10,12 @@ import java.nio.ByteBuffer;
  */
 public final class Symbols {
 
-  /** Symbols of one message: about a megabyte. */
+  /** The maximum number of symbols per message: about a megabyte. */
   public static final int MAX = 65_536;
 
   private static final int FIXED_BYTES = 12;
 
-  /** A varint of 32 bits. */
+  /** The maximum size of a symbol's count, a 32-bit varint. */
   private static final int MAX_COUNT_BYTES = 5;
 
   /** The longest encoding of one symbol. */
@@ -60,7 +60,7 @@ public final class Symbols {
     return Math.abs(counts[index]) == 1 && checks[index] == check(sums[index]);
   }
 
-  /** A checksum that differs from the checksum of the XOR of several elements. */
+  /** Returns a non-linear checksum, which distinguishes one element from the XOR of several. */
   static int check(long element) {
     long mixed = element * 0x9e3779b97f4a7c15L;
     mixed = (mixed ^ mixed >>> 32) * 0xd6e8feb86659fd93L;

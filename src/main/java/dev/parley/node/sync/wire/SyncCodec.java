@@ -16,25 +16,25 @@ public final class SyncCodec {
 
   public static final int MAX_FRAME = 16 << 20;
 
-  /** All inner nodes of a tree. */
+  /** The number of inner nodes in a Merkle tree. */
   public static final int MAX_PARENTS = 256;
 
   public static final int MAX_BUCKETS = 65_536;
 
   public static final int MAX_ITEMS = 65_536;
 
-  /** Keys or short keys of one request. */
+  /** The maximum number of keys or short keys per request. */
   public static final int MAX_KEYS = 65_536;
 
-  /** Records of a response or a push: 4 MiB of the smallest records. */
+  /** The maximum number of records per response or push: 4 MiB of the smallest records. */
   static final int MAX_RECORDS = 32_768;
 
-  /** Ranges of one request: the parts of 16 ranges. */
+  /** The maximum number of ranges per request: the subranges of 16 ranges. */
   public static final int MAX_RANGES = 256;
 
   /**
-   * The largest accepted record count: above any real store, and safe from overflow when counts are
-   * added.
+   * The highest record count accepted from a peer: above any real store's, and safe from overflow
+   * in sums.
    */
   static final long MAX_COUNT = 1L << 48;
 

@@ -88,7 +88,7 @@ final class SyncFields implements AutoCloseable {
     return Domain.of(number);
   }
 
-  /** Ranges in ascending order that do not overlap. */
+  /** Reads a list of ranges, which must be ascending and disjoint. */
   List<Range> ranges() {
     field("ranges");
     List<Range> ranges = list(SyncCodec.MAX_RANGES, i -> bounds());

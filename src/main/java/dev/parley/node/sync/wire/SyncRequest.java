@@ -15,10 +15,10 @@ import java.util.Random;
  */
 public sealed interface SyncRequest<A extends SyncResponse> {
 
-  /** The roots of all trees. */
+  /** Requests the root of each domain's Merkle tree. */
   record Roots() implements SyncRequest<SyncResponse.Roots> {}
 
-  /** The 256 inner nodes of a tree. */
+  /** Requests the 256 inner nodes of a domain's Merkle tree. */
   record Level1(Domain domain) implements SyncRequest<SyncResponse.Hashes> {}
 
   /**
@@ -28,7 +28,7 @@ public sealed interface SyncRequest<A extends SyncResponse> {
    */
   record Leaves(Domain domain, Bytes parents) implements SyncRequest<SyncResponse.Hashes> {}
 
-  /** The items in some buckets. */
+  /** Requests the keys and fingerprints in some Merkle buckets. */
   record Items(Domain domain, List<Integer> buckets) implements SyncRequest<SyncResponse.Items> {
 
     public Items {
@@ -36,7 +36,7 @@ public sealed interface SyncRequest<A extends SyncResponse> {
     }
   }
 
-  /** Records by key. */
+  /** Requests records by key. */
   record Records(Domain domain, List<Hash> keys) implements SyncRequest<SyncResponse.Records> {
 
     public Records {
@@ -64,7 +64,7 @@ public sealed interface SyncRequest<A extends SyncResponse> {
     }
   }
 
-  /** The time before which the records of a domain are deleted. */
+  /** Requests the peer's retention cutoff for a domain. */
   record Cutoff(Domain domain) implements SyncRequest<SyncResponse.Cutoff> {}
 
   /** The {@linkplain ShortDigests short digest} of each range. */

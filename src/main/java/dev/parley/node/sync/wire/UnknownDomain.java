@@ -1,6 +1,9 @@
 package dev.parley.node.sync.wire;
 
-/** A node does not have a domain, because it runs an older version. That is nobody's fault. */
+/**
+ * A node does not support a domain, because it runs an older version. This is no protocol
+ * violation.
+ */
 public final class UnknownDomain extends RuntimeException {
 
   /** The error code in the response to a request about such a domain. */
