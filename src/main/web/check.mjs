@@ -1,4 +1,5 @@
-// Checks the types, lint rules, layers and format of the page and its tests: node check.mjs. It shows all failures.
+// Checks the types, lint rules, layers and format of the web client and its tests, and reports all failures: node
+// check.mjs
 import { spawnSync } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,9 +1,9 @@
 /**
- * The node's base URL is the URL of the page, such as `https://example.org/` or `https://example.org/chat/`. Every URL
- * that the page uses is relative to it. Signatures cover the path without that prefix, as the node sees it.
+ * The node's base URL is that of the web client, such as `https://example.org/` or `https://example.org/chat/`. Every
+ * URL that the client uses is relative to it. Signatures cover the path without that prefix, as the node sees it.
  */
 
-/** The base URL of the node that has served this page. */
+/** The base URL of the node that has served the web client. */
 export const pageBase = (): URL => new URL('.', location.href);
 
 /**

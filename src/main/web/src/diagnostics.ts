@@ -1,6 +1,6 @@
 /**
- * The unexpected errors that "Copy diagnostics" lists. An error's message may quote a text, a name or a key, so it is
- * never kept: only a standard type, and positions in the page's own scripts.
+ * The unexpected errors that "Copy diagnostics" lists. An error's message may quote a text, a name or a key, so only a
+ * standard type and positions in the client's own scripts are kept.
  */
 import type { Time } from './model';
 

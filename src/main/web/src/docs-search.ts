@@ -17,7 +17,7 @@ interface Section {
 
 const MAX_WORDS = 12;
 
-/** A guide wins a close match against the specification. Pages that only mention many topics rank lowest. */
+/** Ranking weights by page. A guide wins a close match against the specification, and overview pages rank lowest. */
 const WEIGHTS: [RegExp, number][] = [
   // The table of contents.
   [/\b(docs|index\.html)$/, 0.25],
@@ -81,7 +81,7 @@ const SYNONYMS = [
   'cannot cant',
 ];
 
-/** Porter's algorithm would reduce "authorization" to "author". */
+/** Stems a word. "Authorization" is a special case, since Porter's algorithm would reduce it to "author". */
 const stemOf = (word: string): string => (/^authori[sz]/.test(word) ? 'authoriz' : stemmer(word));
 
 const FIRST_SYNONYM = new Map(
@@ -90,7 +90,7 @@ const FIRST_SYNONYM = new Map(
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}_]+/gu) ?? [];
 
-/** A name such as `file_days` is also found by its parts. */
+/** Tokenizes a text so that a name such as `file_days` is also found by its parts. */
 const wordsAndPartsOf = (text: string): string[] =>
   wordsOf(text).flatMap(word => (word.includes('_') ? [word, ...word.split('_').filter(Boolean)] : word));
 

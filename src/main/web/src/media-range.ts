@@ -6,7 +6,7 @@
 /** Creates a virtual media URL under the node's base URL, which only the service worker serves. */
 export const newMediaUrl = ({ href }: URL): string => `${href}media/${crypto.randomUUID()}`;
 
-/** Other applications of the same origin may have a path `media/` too. */
+/** Whether a URL is a media URL of this node. Other applications of the same origin may have a path `media/` too. */
 export const isMediaUrl = (url: string, { href }: URL): boolean =>
   url.startsWith(href) && /^media\/[0-9a-f-]{36}$/.test(url.slice(href.length));
 
@@ -17,7 +17,7 @@ export interface RangeRequest {
   readonly to: number;
 }
 
-/** The bytes from `from` on, possibly fewer than were asked for; null if the page has none. */
+/** The bytes from `from` on, possibly fewer than requested; null if the tab has none. */
 export type RangeResponse = {
   readonly type: string;
   readonly size: number;

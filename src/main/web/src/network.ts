@@ -52,7 +52,7 @@ export interface JoinRequest {
 }
 
 export interface Joining {
-  /** The code of the link that the page was opened with. It stays until `join` or `dismiss`. */
+  /** The code of the link that the web client was opened with. It stays until `join` or `dismiss`. */
   readonly pending: ReadonlySignal<string | undefined>;
   /** Set from a newcomer's join by a link with approval until `ListedGroups.arrive`. It survives a reload. */
   readonly request: ReadonlySignal<JoinRequest | undefined>;

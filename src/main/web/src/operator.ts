@@ -4,7 +4,6 @@ import type { Address, Time } from './model';
 
 export interface Operator {
   readonly view: ReadonlySignal<View>;
-  /** Fetches the node's current state. */
   refresh(): Promise<void>;
   /** Makes the user the operator, with the code that the node prints in its terminal. */
   enterCode(code: string): Promise<void>;
@@ -75,7 +74,7 @@ export interface NodeState {
 export const LOG_LEVELS = ['error', 'warn', 'info', 'debug', 'trace'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** Where a peer was configured: in the settings, which the page cannot change, or by an operator. */
+/** Where a peer was configured: in the settings, which the web client cannot change, or by an operator. */
 export type Origin = 'settings' | 'operator';
 
 export interface NodeProblem {

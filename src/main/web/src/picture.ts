@@ -93,7 +93,7 @@ export function* gifBlocks(bytes: Uint8Array): Generator<Block> {
   }
 }
 
-/** Browsers allocate memory for the largest frame, whatever the header says. */
+/** Measures a GIF by its largest frame, for which browsers allocate memory whatever the header says. */
 function gif(bytes: Uint8Array, view: DataView): Picture {
   const short = (at: number): number => view.getUint16(at, true);
   let [width, height] = [short(6), short(8)];

@@ -1,6 +1,6 @@
 /**
- * Receives what another app shares with Parley. The browser posts it as a form, and the service worker hands it to the
- * page that it then opens. It stays in the worker's memory meanwhile, and is never written to a cache.
+ * Receives what another app shares with Parley. The browser posts it as a form, and the service worker passes it to the
+ * tab that it then opens. Meanwhile it stays in the worker's memory, and is never cached.
  */
 import { MAX_FILES } from './file-format';
 
@@ -48,7 +48,7 @@ async function read({ body, headers }: Request): Promise<Shared> {
   return { text: parts.filter(Boolean).join('\n'), files };
 }
 
-/** Holds the latest share until the page takes it. */
+/** Holds the latest share until the web client fetches it. */
 export class ShareInbox {
   private held: { readonly id: string; readonly shared: Shared; readonly drop: () => void } | undefined;
 

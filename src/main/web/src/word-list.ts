@@ -5,7 +5,7 @@ export const WORD_COUNT = 12;
 
 const SUGGESTIONS = 3;
 const TYPOS = 2;
-/** No two words of the list begin with the same four letters. */
+/** The prefix length that identifies a BIP-39 word uniquely. */
 const UNIQUE_LETTERS = 4;
 
 /** The words in a text, without the numbers and punctuation that may have been copied with them. */

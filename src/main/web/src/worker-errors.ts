@@ -1,8 +1,8 @@
-/** How the unexpected errors of the service worker reach the page's diagnostics. */
+/** Forwards the unexpected errors of the service worker to the web client's diagnostics. */
 import { pushCache, scopedName } from './base-url';
 import type { ErrorSummary } from './diagnostics';
 
-/** The cache entry with the last error that happened while no page was open. */
+/** The cache entry with the last error that occurred while no tab was open. */
 const LAST_ERROR = 'last-error';
 
 const channelOf = (base: URL) => new BroadcastChannel(scopedName('errors', base));

@@ -1,6 +1,6 @@
 /**
- * The service worker: it caches the page and its files for offline use, shows pushes, and passes a player's requests and
- * other apps' shares on to the page. It never intercepts or caches API requests.
+ * The service worker: it caches the web client for offline use, shows pushes, and forwards media requests and other
+ * apps' shares to a tab. It never intercepts or caches API requests.
  */
 import { filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
@@ -12,7 +12,7 @@ import { PushHandler } from './ui/notifications/push-handler';
 import { languages, preferred } from './ui/shared/texts';
 import { errorSender } from './worker-errors';
 
-/** The SHA-256 in base64 of the page and of each of its files, by path below the node's base URL. The build fills it in. */
+/** The SHA-256 in base64 of each file of the web client, by path below the node's base URL. The build fills it in. */
 declare const FILES: Readonly<Record<string, string>>;
 /** The path of the large script that converts videos. */
 declare const CONVERTER: string;
@@ -33,7 +33,7 @@ interface Scope {
   };
 }
 
-/** A tab or window with the page. */
+/** A tab or window that runs the web client. */
 interface Client {
   readonly url: string;
   readonly visibilityState: DocumentVisibilityState;
@@ -59,7 +59,7 @@ const HASHES = new Map(Object.entries(FILES).map(([path, hash]) => [PAGE + path,
 const HEADERS = /^(content-type|content-security-policy|permissions-policy|referrer-policy|x-content-type-options)$/;
 const TIMEOUT_MS = 2_000;
 const otherLanguages = languages.filter(one => one !== preferred(navigator.languages));
-/** Large files that most users never need. They are cached when the page first asks for them. */
+/** Large files that most users never need, cached on first use. */
 const CACHED_ON_USE = [CONVERTER, ...otherLanguages.flatMap(({ file }) => (file ? `client/${file}` : []))].map(
   path => new URL(path, BASE).href,
 );
@@ -92,7 +92,7 @@ async function verified(url: string, response: Response): Promise<Response | und
   return new Response(content, { headers: [...response.headers].filter(([name]) => HEADERS.test(name)) });
 }
 
-/** Any script that the node has ever served can have written to the cache, so each use checks the content. */
+/** Reads and verifies a cached file. Any script that the node has ever served could have written to the cache. */
 async function cached(url: string): Promise<Response | undefined> {
   const kept = await caches.match(keyOf(url), { cacheName: CACHE });
   return kept && verified(url, kept);
@@ -128,14 +128,14 @@ async function page(): Promise<Response> {
 
 const file = async (url: string): Promise<Response> => (await cached(url)) ?? download(url);
 
-/** The manifest with the name that the page has chosen for the installed app. */
+/** The manifest with the name that the web client has chosen for the installed app. */
 async function manifest(name: string): Promise<Response> {
   const plain = await file(MANIFEST);
   return plain.ok ? Response.json({ ...(await plain.json()), name, short_name: name }) : plain;
 }
 
 /**
- * Caches the page and its files. The node also serves this script in place of any worker that another program has left
+ * Caches the web client's files. The node also serves this script in place of any worker that another program has left
  * behind. Such a scope has no files, and the installation must succeed there, or the browser would keep the old worker.
  */
 async function install(): Promise<void> {
@@ -200,7 +200,7 @@ scope.addEventListener('fetch', event => {
 
 scope.addEventListener('message', ({ data, ports }) => data?.share && ports[0]?.postMessage(inbox.take(data.share)));
 
-/** The tabs that show this node's page. The browser lists all tabs of the origin. */
+/** The tabs that run this node's web client. The browser lists all tabs of the origin. */
 async function openPages(): Promise<Client[]> {
   const tabs = await scope.clients.matchAll({ type: 'window', includeUncontrolled: true });
   return tabs.filter(({ url }) => withoutQuery(url) === PAGE);

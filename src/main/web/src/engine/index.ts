@@ -39,7 +39,7 @@ export async function openParley(
   const user = () => device.user.value;
   const account = new AccountActions(device);
   const search = new Search(user);
-  // Loaded on first use, so that the first screen does not wait for it.
+  // The group actions are loaded on first use, so that the first screen does not wait for them.
   const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
   const problems = computed(() => [

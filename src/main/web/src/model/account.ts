@@ -1,4 +1,3 @@
-/** The user's account and keys. */
 import type { DeviceOffer } from './devices';
 import type { Address, PictureUrl } from './values';
 
@@ -53,7 +52,6 @@ export interface Account {
   prepare(passkey: UnlockedPasskey | undefined, picture?: Uint8Array): Promise<void>;
   /** Whether keys were chosen, also before a reload. */
   isPrepared(): Promise<boolean>;
-  /** Creates a new user. */
   start(name: string): Promise<void>;
   /** Signs in. Rejects with `passkey_no_account` if the node does not know its user. */
   startWithPasskey(passkey: UnlockedPasskey): Promise<void>;
@@ -63,7 +61,7 @@ export interface Account {
 
   /** Validates an archive or a key file, and identifies its owner. `progress` receives a fraction from 0 to 1. */
   checkBackup(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
-  /** An archive with the keys, the history and the saved files, encrypted with `passphrase`. */
+  /** Creates an archive of the keys, the history and the saved files, encrypted with `passphrase`. */
   createBackup(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
   /** Generates a passphrase of six random words. */
   proposePassphrase(): Promise<string>;

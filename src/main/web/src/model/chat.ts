@@ -83,7 +83,6 @@ export interface Chat {
   send(message: Draft): Promise<MessageId>;
   /** By how many bytes a text is too long for one message; 0 if it fits. */
   excess(text: string): number;
-  /** Retries a failed message. */
   retry(message: MessageId): Promise<void>;
   /** Deletes a message of the user that failed, or whose file is still being sent. False if the message stays. */
   discard(message: MessageId): Promise<boolean>;
@@ -94,7 +93,6 @@ export interface Chat {
    * Sets the user's reaction; an empty `emoji` removes it. Like all changes it is applied optimistically, even offline.
    */
   react(message: MessageId, emoji: string): Promise<void>;
-  /** Who has reacted to a message, and how. */
   reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
   /** Replaces the user's response with the same kind and sub-key. Rejects if the message does not allow it. */
   respond(message: MessageId, answer: Answer): Promise<void>;

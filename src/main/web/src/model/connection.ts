@@ -25,7 +25,7 @@ export interface Connection {
 }
 
 export interface Elsewhere {
-  /** The base URLs of the node in use, and of the one that has served the page. */
+  /** The base URLs of the node in use, and of the home node, which has served the web client. */
   readonly url: string;
   readonly home: string;
   /**
@@ -35,7 +35,7 @@ export interface Elsewhere {
   readonly isHomeRemoved: boolean;
   /** Whether `url` is the home node's new URL. That also prompts the user to move. */
   readonly isNewUrl: boolean;
-  /** Set if `parley web` serves the page. Then no move is offered. */
+  /** Set if `parley web` serves the web client. No move is offered then. */
   readonly isSelfHosted?: boolean;
 }
 

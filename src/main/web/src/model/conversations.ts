@@ -1,4 +1,3 @@
-/** The list of chats. */
 import type { NewAccount } from '../succession';
 import type { DraftMention } from './drafts';
 import type { Role } from './groups';
@@ -89,7 +88,6 @@ export interface Chats {
   archive(chat: ChatId, archived: boolean): void;
   /** @param until 0 unmutes, `Infinity` is always */
   mute(chat: ChatId, until: Time): void;
-  /** Marks all messages as read. */
   markRead(chat: ChatId): void;
   /**
    * Marks a chat as unread on all the user's devices, until it is opened or marked as read. Others are not notified.

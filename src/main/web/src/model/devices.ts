@@ -1,4 +1,3 @@
-/** The user's devices: linking, and the transfer of the history. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Problem } from './problems';
 import type { Time } from './values';

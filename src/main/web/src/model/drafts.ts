@@ -1,4 +1,3 @@
-/** A message that the user is about to send. */
 import type { Extensions } from './features';
 import type { NewFile } from './files';
 import type { Address, MessageId } from './values';

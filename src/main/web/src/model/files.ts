@@ -1,9 +1,7 @@
-/** Attachments and their local copies. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Conversation } from './conversations';
 import type { ChatId, MessageId, Time } from './values';
 
-/** A file attached to a message. */
 export interface Attachment {
   /** The file name, without paths and characters that could hide or reverse text. May be empty. */
   readonly name: string;
@@ -48,7 +46,6 @@ export type FileState =
   /** Loading has failed. `gone`: the nodes no longer store the file. `no_space`: the browser's storage is full. */
   | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' };
 
-/** One file of a message. */
 export interface ChatFile {
   readonly state: ReadonlySignal<FileState>;
   /** Loads the whole file, downloading only the missing pieces. Also retries after a failure. */
@@ -64,7 +61,6 @@ export interface ChatFile {
   read(from: number, to: number): Promise<Uint8Array>;
 }
 
-/** The files on this device. */
 export interface Files {
   /** The size in bytes of the largest file that can be sent. */
   readonly largest: ReadonlySignal<number>;
@@ -84,7 +80,6 @@ export interface Files {
   sent(): Promise<readonly SentFiles[]>;
 }
 
-/** The files of one message of the user. */
 export interface SentFiles {
   readonly id: MessageId;
   readonly chat: Conversation;

@@ -1,4 +1,3 @@
-/** Groups and their members. */
 import type { Person } from './people';
 import type { Address, ChatId, Time } from './values';
 

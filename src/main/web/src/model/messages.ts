@@ -1,4 +1,3 @@
-/** Messages as the UI shows them. */
 import type { CountedResponse, Extensions } from './features';
 import type { Attachment } from './files';
 import type { Person } from './people';

@@ -27,7 +27,7 @@ export interface Parley {
   readonly connection: ReadonlySignal<Connection>;
   /** Who may use the node. It is known in every phase, once the node has answered. */
   readonly access: ReadonlySignal<Access | undefined>;
-  /** For a visitor without an account: the node's new base URL, if the page is at a former one. */
+  /** For a visitor without an account: the node's new base URL, if the web client runs at a former one. */
   readonly newUrl: ReadonlySignal<string | undefined>;
   /** The private network that the user is a member of. Cached on the device. */
   readonly network: ReadonlySignal<Network | undefined>;
@@ -51,10 +51,10 @@ export interface Parley {
   readonly found: ReadonlySignal<Found | undefined>;
   readonly backfill: Backfill;
   readonly settings: ReadonlySignal<Settings>;
-  /** Current problems that concern the whole page, at most one for each code. */
+  /** Current problems that concern the whole client, at most one for each code. */
   readonly problems: ReadonlySignal<readonly Problem[]>;
 
-  /** Loads a newer version of the page; undefined if none is ready. */
+  /** Loads a newer version of the web client; undefined if none is ready. */
   readonly update: ReadonlySignal<(() => void) | undefined>;
 
   readonly account: Account;

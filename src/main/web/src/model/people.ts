@@ -1,12 +1,11 @@
-/** Other users. */
 import type { Conversation } from './conversations';
 import type { Address, ChatId, PictureUrl, Time } from './values';
 
 export interface Person {
   readonly address: Address;
   /**
-   * The person's chosen name, without characters that could hide or reverse text. Empty if it is unknown, if it imitates
-   * a word of the page (such as "You"), an address or a tag, or if the person is blocked.
+   * The person's chosen name, without characters that could hide or reverse text. Empty if it is unknown, if it
+   * imitates a label of the UI (such as "You"), an address or a tag, or if the person is blocked.
    */
   readonly name: string;
   /** The person's own profile name, which may be empty. Set only if `name` is a nickname that the user has given. */

@@ -48,7 +48,7 @@ export type Problem =
    * The node has no encryption key of the user, or hides it. `account.resetEncryptionKey` announces this device's key.
    */
   | { readonly code: 'keys_unknown' }
-  /** This group has more ops than the page can resolve, or they are too complex. */
+  /** This group has more ops than the web client can resolve, or they are too complex. */
   | { readonly code: 'group_too_large' }
   /** The node withholds some ops of this group. */
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
@@ -67,7 +67,7 @@ export type Problem =
   | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
   | { readonly code: 'archive_damaged' | 'archive_no_space' | 'archive_outdated' }
-  /** The page was closed before a file was encrypted, or the browser has deleted it before it was sent. */
+  /** The tab was closed before a file was encrypted, or the browser deleted the file before it was sent. */
   | { readonly code: 'file_lost' }
   /** A file cannot be loaded or kept, for the reasons that `FileState` has. */
   | { readonly code: 'file_gone' | 'file_damaged' | 'file_no_space' }
@@ -129,5 +129,5 @@ export type Problem =
   | { readonly code: 'quota_exceeded'; readonly limit: number }
   /** The node has little free disk space, so large messages are refused. */
   | { readonly code: 'disk_low' }
-  /** `reason` is the node's error code, for which the page may have its own text. */
+  /** `reason` is the node's error code, for which the UI may have its own text. */
   | { readonly code: 'refused'; readonly detail: string; readonly requestId?: string; readonly reason?: string };

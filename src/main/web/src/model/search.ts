@@ -1,4 +1,3 @@
-/** The search of chats, people and messages. */
 import type { Fetching } from './connection';
 import type { Conversation } from './conversations';
 import type { Message } from './messages';

@@ -1,4 +1,3 @@
-/** The user's preferences. */
 import type { Time } from './values';
 
 export const DEFAULT_FILE_BUDGET = 500_000_000;
@@ -13,7 +12,7 @@ export interface Settings {
   readonly notifyWithText: boolean;
   /** Whether to send read receipts, and to send and show that somebody is typing. */
   readonly tellReads: boolean;
-  /** Whether the page has offered to turn on notifications. */
+  /** Whether the UI has offered to turn on notifications. */
   readonly notificationsOffered: boolean;
   /** The time until which the reminder to save the recovery words is snoozed. */
   readonly remindAfter: Time;

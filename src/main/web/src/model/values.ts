@@ -1,5 +1,3 @@
-/** Identifiers and other basic values. */
-
 /** A user's id: `0x` and 40 lowercase hex digits. */
 export type Address = string;
 

@@ -17,7 +17,7 @@ export interface BoxToSeal {
 }
 
 export interface Environment {
-  /** Whether `parley web` serves the page. Then the keys never go to a page that a node serves. */
+  /** Whether `parley web` serves the web client. If so, the keys are never moved to a client that a node serves. */
   readonly isSelfHosted?: boolean;
   /** The wall clock. It may be wrong, and may jump. */
   readonly now: () => Time;
@@ -53,7 +53,6 @@ export function within<T>(env: Environment, ms: number, work: Promise<T>): Promi
   });
 }
 
-/** A signal that aborts after `ms`. */
 export function timeoutSignal(env: Environment, ms: number): AbortSignal {
   const timeout = new AbortController();
   env.after(ms, () => timeout.abort());

@@ -6,10 +6,10 @@ import type { Environment } from './environment';
 /** A failure that is not a bug, such as an unreachable node, a rejected request or malformed input. */
 export class ExpectedError extends Error {}
 
-/** A script or another part of the page could not be fetched. */
+/** A script or another resource of the web client could not be fetched. */
 export class NotLoaded extends ExpectedError {}
 
-/** This browser's database is from a version that the page no longer upgrades. */
+/** The schema version of this browser's database is too old to be migrated. */
 export class OutdatedDatabase extends ExpectedError {}
 
 /**

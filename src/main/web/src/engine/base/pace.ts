@@ -1,7 +1,7 @@
 import type { Environment } from './environment';
 import { reportIfUnexpected } from './errors';
 
-/** About the time of one animation frame. */
+/** How long work may run before it yields to the event loop: about one animation frame. */
 const SLICE_MS = 12;
 
 /**

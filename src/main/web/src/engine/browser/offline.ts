@@ -1,5 +1,6 @@
 /**
- * Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine.
+ * Caches the web client for offline use with a service worker, which browsers forbid over plain HTTP from another
+ * machine.
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { filesCache, pushCache } from '../../base-url';
@@ -26,7 +27,7 @@ export function installWorker(
     update.value = () => {
       container!.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('update');
-      // The new worker takes over only when the old one is idle, and the page's requests can keep that busy.
+      // Reload after a timeout: the new worker takes over only when the old one is idle, which requests can prevent.
       env.after(10_000, () => location.reload());
     };
   };
@@ -42,7 +43,7 @@ export function installWorker(
         worker?.addEventListener('statechange', () => offer(worker, registration));
       });
     },
-    // The page works without the worker, but not offline.
+    // The web client works without the worker, but not offline.
     () => undefined,
   );
   return update;

@@ -11,7 +11,7 @@ interface Policies {
   createPolicy(name: string, rules: Policy): Policy;
 }
 
-/** Relative to the page, so that the service worker's scope is the node's base URL. */
+/** Script URLs are relative, so that the service worker's scope is the node's base URL. */
 const rules: Policy = { createScriptURL: name => (name === 'boxes' ? BOX_WORKER : 'worker.js') };
 
 /** The Trusted Types policy, which can be created only once. */

@@ -49,5 +49,5 @@ export interface JobContext {
   readonly isAccepted: (chat: ChatId) => boolean;
 }
 
-/** Runs in the leader tab. Returns a function that stops it. */
+/** A feature's background job, which runs in the leader tab and returns a function that stops it. */
 export type BackgroundJob = (context: JobContext, end: AbortSignal) => () => void;

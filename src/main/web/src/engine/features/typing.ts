@@ -11,7 +11,7 @@ import { computedFor } from '../base/signals';
 import { checkSignal, type WireSignal } from '../protocol/wire';
 
 const SHOWN_MS = 7_000;
-/** Nodes ignore a signal that is signed less than 3 seconds after the last one. */
+/** The minimum interval between typing signals. Nodes ignore one signed within 3 seconds of the previous one. */
 const THROTTLE_MS = 4_000;
 const FRESH_MS = 30_000;
 /** The maximum number of people shown as typing, across all chats. */

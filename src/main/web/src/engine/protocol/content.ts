@@ -29,7 +29,6 @@ export const MAX_TEXT = 42 * 1024;
 /** The maximum number of targets of one delete. */
 export const MAX_TARGETS = 16;
 
-/** The types of messages. */
 export const TEXT = 0;
 /** The outer type of encrypted content that does not count as unread. */
 export const NOT_FOR_READING = 3;
@@ -272,7 +271,7 @@ const KINDS = {
 
 type Kinds = typeof KINDS;
 
-/** The types that the page displays. */
+/** The message types that the UI displays. */
 export type ShownType = { [Type in keyof Kinds]: Kinds[Type]['shown'] extends 'no' ? never : Type }[keyof Kinds];
 
 /** Messages of unknown types are hidden, but stored for forward compatibility. */
@@ -309,6 +308,5 @@ export const contentIn = ({
   control: string;
 }): Content | undefined => decodeContent({ type, text, control: control ? unbase64(control) : NOTHING });
 
-/** The files of a stored message. */
 export const filesOf = ({ type, control, closed }: { type: number; control: string; closed?: unknown }): FileItem[] =>
   closed || !control || type !== TEXT ? [] : decodeFiles(unbase64(control));

@@ -100,7 +100,6 @@ export const mayRespond = (state: GroupState, author: Address, hlc: string): boo
   mayWrite(state, author, hlc) ||
   (state.takesResponses && !!(roleOf(state, author) ?? roleOf(state, author, BigInt(hlc))));
 
-/** The current members with their roles. */
 export function membersOf(state: GroupState): Map<Address, Role> {
   const members = new Map<Address, Role>();
   for (const { user, role, until } of state.memberships) {

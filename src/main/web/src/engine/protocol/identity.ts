@@ -60,7 +60,6 @@ export function encodeIdentity({ key, items }: Identity): Uint8Array {
 /** The key to encrypt to; undefined if this user accepts no encrypted messages. */
 export const keyOf = (identity: Identity | undefined): Uint8Array | undefined => identity?.key;
 
-/** The user's name; empty if it is missing or invalid. */
 export function nameOf(identity: Identity | undefined): string {
   const value = identity?.items.find(item => item.type === NAME)?.value;
   if (!value || value.length > MAX_NAME_BYTES) return '';

@@ -14,7 +14,10 @@ export interface ResponseItem extends Answer {
   readonly hash: string;
 }
 
-/** The short form takes precedence, since 1.0.0-rc.1 reads only that. Returns undefined if both are malformed. */
+/**
+ * Decodes a response. The short form takes precedence, since 1.0.0-rc.1 reads only that. Undefined if both forms are
+ * malformed.
+ */
 export function decodeResponseItem(control: Uint8Array): ResponseItem | undefined {
   const short = findItem(control, Item.shortResponse, SHORT_PAYLOAD_BYTES + HASH_BYTES);
   if (short) {

@@ -52,7 +52,6 @@ export function readTerms(terms = ''): Map<number, Uint8Array> {
 export const hasFlag = ({ terms }: { readonly terms?: string | undefined }, type: number): boolean =>
   readTerms(terms).get(type)?.length === 0;
 
-/** The value of a term that holds an address. */
 export function addressIn({ terms }: { readonly terms?: string | undefined }, type: number): Address | undefined {
   const value = readTerms(terms).get(type);
   return value?.length === 20 ? `0x${hex(value)}` : undefined;

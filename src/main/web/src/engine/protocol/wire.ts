@@ -56,7 +56,7 @@ export interface WireIdentity extends WireRecord {
   readonly blob: string;
 }
 
-/** An honest node accepts a record within 30 s of its signed time, and its clock may be 10 s off. */
+/** The most that an HLC timestamp may differ from the signed time: a node's 30 s window, plus 10 s of clock skew. */
 const MAX_HLC_ERROR_MS = 40_000;
 
 const matches =
@@ -84,8 +84,8 @@ export function require(condition: boolean, what: string): asserts condition {
 }
 
 /**
- * Callers must check the form of all fields first: otherwise a node could move bytes from one field to the next, and
- * the signature would hold.
+ * Verifies a record's signature. Callers must validate all fields first, or a node could move bytes between fields
+ * without breaking the signature.
  */
 function checkSignature(record: WireRecord, author: Address, kind: RecordKind, content: Uint8Array): void {
   const { ts, hlc, origin, sig, sig_version: version } = record;
@@ -199,7 +199,6 @@ export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms,
   };
 }
 
-/** The fields of a verified op with its signature. */
 export function signedOpOf(op: WireOp): WireOp {
   return { ...opOf(op), origin: op.origin, sig: op.sig, sig_version: op.sig_version };
 }

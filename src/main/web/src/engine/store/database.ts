@@ -150,7 +150,6 @@ export class Database {
     });
   }
 
-  /** The reads and writes in progress. */
   get activity(): Activity {
     return this.transactions.activity;
   }
@@ -198,7 +197,6 @@ export class Database {
     });
   }
 
-  /** A message of any chat. */
   anyMessage(id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
       const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));

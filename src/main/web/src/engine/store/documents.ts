@@ -89,7 +89,6 @@ export type DocumentType = keyof Documents;
 
 export interface Account {
   readonly address: Address;
-  /** The private key. */
   readonly key: string;
   /** The entropy of the recovery words, until the user has written them down. Absent if a passkey is their backup. */
   readonly entropy?: string | undefined;
@@ -255,7 +254,6 @@ export interface FailedSearch {
   readonly last: Time;
 }
 
-/** The key requests in a chat. */
 export interface KeyRequests {
   /** Each user's newest key request. */
   readonly standing: readonly PendingKeyRequest[];
@@ -422,7 +420,7 @@ export interface GroupLog {
   readonly since: Time;
   /** The members when the ops were last resolved. */
   readonly members: readonly Address[];
-  /** In the roster, the keys that were out of the network then. */
+  /** For the roster: the keys that were out of the network when the ops were last resolved. */
   readonly out: readonly Address[];
   /** When each op took effect locally, by op id, in timeline order. */
   readonly receipts: Readonly<Record<string, OpReceipt>>;
@@ -458,7 +456,6 @@ export interface RawContent {
   readonly control: string;
 }
 
-/** A message that waits to be sent. */
 export interface Outgoing {
   readonly id: string;
   readonly chat: ChatId;

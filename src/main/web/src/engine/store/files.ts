@@ -14,7 +14,6 @@ export async function deleteNamed(tx: WriteTransaction, name: string): Promise<v
   if (number !== undefined) await deleteStoredFiles(tx, number);
 }
 
-/** Deletes the files of a message in the outbox. */
 export async function deleteUnsent(tx: WriteTransaction, outgoing: string): Promise<void> {
   for (const number of await tx.objectStore('held').index('unsent').getAllKeys(outgoing))
     await deleteStoredFiles(tx, number);

@@ -13,7 +13,7 @@ import { keyChangesOf } from '../protocol/rules/key-changes';
 import { resolved } from '../protocol/rules/resolve';
 import type { AccessChange, Chat, Group, GroupLog, OpReceipt } from './documents';
 
-/** Times that differ by less count as simultaneous: clocks differ, and related ops arrive in any order. */
+/** Times closer than this are treated as simultaneous, since clocks differ and related ops arrive in any order. */
 const TOLERANCE_MS = MINUTE;
 
 /** When an op first took effect on this device. For an op of the first download, only its timestamp is known. */
@@ -101,7 +101,7 @@ function without(all: Iterable<Address>, others: Iterable<Address>): Address[] {
   return [...all].filter(user => !excluded.has(user));
 }
 
-/** One op can change the access of all members, so the log keeps one gain and one loss for each. */
+/** Keeps only each user's latest gain and loss of access, since one op can change the access of all members. */
 const latestOfEach = (changes: readonly AccessChange[]): AccessChange[] => [
   ...new Map(changes.map(change => [`${change.user} ${change.hasAccess}`, change])).values(),
 ];

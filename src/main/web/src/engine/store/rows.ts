@@ -59,7 +59,10 @@ export const signedRow = (cipher: RowCipher, copy: SignedCopy): StoredSigned => 
   ...cipher.seal(cipher.slotOf(copy.wire.msg_id), copy),
 });
 
-/** The id is stored inside, because the tag may be a hash. Only chats, their keys and the outbox reveal messages. */
+/**
+ * Builds a document's row. The id is stored inside, since the tag may be a hash. Only chats, their keys and the outbox
+ * reveal messages.
+ */
 export function documentRow(cipher: RowCipher, type: DocumentType, id: string, value: unknown): StoredDocument {
   const slot = type === 'chat' || type === 'keys' ? cipher.slotOf(id) : type === 'outgoing' ? OUTBOX_SLOT : undefined;
   const sealed = slot === undefined ? { data: cipher.vault.seal([id, value]) } : cipher.seal(slot, [id, value]);
@@ -192,7 +195,6 @@ export class Rows {
     this.write.stale.add(this.cipher.slotOf(id));
   }
 
-  /** See {@link shredCopies}. */
   shredCopies(chat: ChatId): void {
     shredCopies(this.write, chat);
   }

@@ -199,7 +199,7 @@ export class Store {
     if (all.length > 0) this.tables.withdrawal.publish(new Map(all.map(found => [found.id, found])));
   }
 
-  /** Loads the documents that the page needs at the start. */
+  /** Loads the documents that the web client needs at startup. */
   async load(): Promise<void> {
     await Promise.all(LOADED.map(type => this.tables[type].load()));
     // The account comes last, because the engine starts as soon as it is there.
@@ -212,7 +212,6 @@ export class Store {
     this.tabs.broadcast({ messages: written });
   }
 
-  /** The messages of a chat that this device could not decrypt yet. */
   async undecryptableMessages(chat: ChatId): Promise<Message[]> {
     const number = this.tables.chat.numberOf(chat);
     return number === undefined ? [] : this.db.undecryptableMessages(number);

@@ -1,9 +1,7 @@
 /** The tabs of one browser: they broadcast their changes, and elect a leader that talks with the node. */
 
-/** A message between tabs. */
 export type TabMessage = { readonly [type: string]: unknown };
 
-/** A broadcast channel between all tabs. */
 export class Tabs<T extends TabMessage> {
   private isClosed = false;
   private readonly channel: BroadcastChannel;

@@ -24,7 +24,7 @@ export class IdentityWatch {
     this.session.background(this.checked());
   }
 
-  /** Like `checked`; undefined unless the account is new. */
+  /** Starts the identity check of a new account; undefined for any other. */
   checkedIfNew(): Promise<void> | undefined {
     return this.identity.isNew ? this.checked() : undefined;
   }

@@ -253,7 +253,10 @@ export class Outbox {
     return attempts.length > 0 && (await db.message(tables.chat.numberOf(chat)!, attempts[0]!)) !== undefined;
   }
 
-  /** A dishonest node ignores conditions, so the device itself checks that the message's key is still current. */
+  /**
+   * Whether a signed message's key is still current. The device checks this itself, since a dishonest node ignores
+   * preconditions.
+   */
   private async mayResend(chat: Chat, outgoing: Outgoing, { keyId }: Signed): Promise<boolean> {
     // A former member cannot encrypt again, but a resend reveals whether the message has arrived.
     if (!keyId || !(chat.peer || chat.role)) return true;

@@ -25,7 +25,6 @@ export async function signMessage(
   return { write, id: messageId(self, write.ts, content) };
 }
 
-/** The fields of a signed message. */
 export function fieldsOf({ write }: SignedMessage): Fields {
   const body = JSON.parse(write.body);
   return { ...body, control: unbase64(body.control ?? '') };

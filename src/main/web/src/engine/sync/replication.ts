@@ -8,8 +8,8 @@ import { hasCode } from './node/api';
 import type { Session } from './session';
 
 /**
- * Repeats the write of a sent message with `wait=replicated`. The node has the signed bytes, so the page need not keep
- * them, and signs no record here. Sending itself never waits for a second node.
+ * Repeats the write of a sent message with `wait=replicated`. The signed bytes come from the node, so the client
+ * neither keeps them nor signs a record here. Sending itself never waits for a second node.
  */
 export async function copiesOf({ api }: Session, chat: Chat, id: MessageId, hlc: string): Promise<Copies> {
   const path = `${pathOf(chat)}/messages`;

@@ -53,7 +53,6 @@ const MAX_MARKED = 200;
 
 type Kind = 'ops' | 'messages' | 'files';
 
-/** A file of one of the user's messages. */
 export interface OwnFile {
   readonly chat: ChatId;
   readonly item: EncryptedFile;

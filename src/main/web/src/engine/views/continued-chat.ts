@@ -30,7 +30,10 @@ export function continuedChat(
   );
 }
 
-/** The earlier dialog is above this one's first message. Its messages can be read and forwarded, but not changed. */
+/**
+ * A dialog that shows its predecessor above its first message. Those messages can be read and forwarded, but not
+ * changed.
+ */
 class ContinuedChat extends ChatView {
   constructor(
     id: ChatId,

@@ -42,7 +42,6 @@ type List = 'accepted' | 'requests' | 'hidden';
 export class Conversations {
   /** The view of a conversation, whose document must exist. */
   readonly at = computedFor(id => this.show(this.chats.get(id)!));
-  /** The list in which a chat is, if any. */
   readonly listOf = computedFor(id => this.chooseList(this.chats.get(id)!));
 
   /** Conversations that the user takes part in or that come from contacts or colleagues, the latest first. */

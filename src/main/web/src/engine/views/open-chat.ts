@@ -1,4 +1,3 @@
-/** The one chat that is open in this tab. */
 import type { History } from '../sync/history';
 import { type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type { ChatId } from '../../model';

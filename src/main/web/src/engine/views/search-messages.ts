@@ -33,7 +33,9 @@ function matches({ contents }: MessageSearchParts, { content }: MessageView, wan
   return wanted.every(one => has(words, one));
 }
 
-/** Names change, so the index has only the address of a mention. A word may be in the name that is shown for it. */
+/**
+ * Builds the index query. The index has only the address of a mention, so a word may also match the name shown for it.
+ */
 function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonly string[], filter: SearchFilter) {
   const named = [ALL, session.self, ...session.store.tables.person.ids.peek()].map(user => ({
     user,

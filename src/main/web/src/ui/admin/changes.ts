@@ -18,7 +18,7 @@ export async function change(action: Promise<unknown>, done: string): Promise<vo
   showToast(done);
 }
 
-/** For a change that has no sheet in which to show its error. */
+/** Shows an error in a toast, for a change that has no sheet of its own. */
 export const showError = (error: unknown): void => showToast(describeProblem(problemOf(error)));
 
 /** Loads data after each change, and polls while the tab is visible, since other admins make changes too. */

@@ -20,7 +20,7 @@ export const nameOfNode = (node: Pick<NetworkNode, 'address' | 'peerId' | 'name'
 export const peerOf = (node: NetworkNode, state: NodeState | undefined): Peer | undefined =>
   state?.peers.find(peer => peer.peer_id === node.peerId);
 
-/** Only this node's `state` says whether another one is up to date. */
+/** Derives a roster node's status. Only the local node's `state` says whether another one is in sync. */
 export function statusOfNode(node: NetworkNode, state: NodeState | undefined): Omit<Status, 'kind'> {
   const peer = peerOf(node, state);
   if (isSuspect(node)) return { icon: 'alert', tone: 'alarm', label: t('node.suspect') };

@@ -33,7 +33,6 @@ const STEP = 100;
 
 const ORDERS = ['name', 'joined', 'stored'] as const;
 
-/** The people of the network, and what each of them stores. */
 export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
   const { colleagues } = useParley();
   const [query, setQuery] = useState<ColleagueQuery & { text: string }>({ text: '', order: 'name', limit: FIRST });

@@ -4,7 +4,6 @@ import { BoardCard } from '../operator/board';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 
-/** The people who ask to join. */
 export function Requests(): JSX.Element | null {
   const waiting = useParley().colleagues.waiting.value;
   if (waiting.length === 0) return null;

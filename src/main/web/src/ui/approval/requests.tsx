@@ -25,7 +25,7 @@ function approve(parley: Parley, people: readonly Person[]): void {
     );
 }
 
-/** Approves those who were on the screen, and nobody who has asked since. */
+/** A button that approves the displayed join requests, but none that arrived since. */
 export function ApproveAll({ people, compact }: { people: readonly Person[]; compact?: boolean }): JSX.Element | null {
   const parley = useParley();
   if (people.length < 2) return null;

@@ -22,7 +22,7 @@ interface Props {
 /** A bot's invite link is single-use and short-lived, since the command stays in the shell history. */
 const LINK_TERMS = { days: 1, uses: 1 };
 
-/** A listed group is named by its id: anybody can give another group the same title. */
+/** Builds the shell command that adds a bot. It names a listed group by id, since titles are not unique. */
 const commandFor = ({ id, listed }: Conversation, url: string): string =>
   `parley bot --key bot.json --join ${quoted(url)}${listed ? ` --group ${id}` : ''} --name Bot`;
 

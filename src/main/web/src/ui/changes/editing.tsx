@@ -26,7 +26,7 @@ export function stopEditing(chat: Chat): void {
   if (isEditing(chat)) editTarget.value = null;
 }
 
-/** Returns false if the newest messages have none that the user can edit. */
+/** Starts editing the user's last message. Returns false if none of the newest messages is editable. */
 export function editLastMessage(chat: Chat): boolean {
   const last = !chat.later.peek() && chat.messages.peek().findLast(message => chat.can(message).edit);
   if (last) startEditing(chat, last);

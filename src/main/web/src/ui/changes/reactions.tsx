@@ -1,4 +1,3 @@
-/** The reactions in a bubble, and the ways to add one. */
 import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
 import { withoutSelectors } from '../../engine/protocol/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../model';

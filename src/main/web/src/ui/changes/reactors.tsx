@@ -19,7 +19,6 @@ interface Props {
   onClose: () => void;
 }
 
-/** Who has reacted to a message, and how. */
 export function Reactors({ chat, message, action, onClose }: Props): JSX.Element {
   const me = useParley().me.value?.address;
   const { value, problem } = useLoad(() => chat.reactors(message.id), [currentOf(chat, message)?.reactions]);

@@ -60,7 +60,9 @@ export function Composer({ chat, onSend }: Props): JSX.Element | null {
   );
 }
 
-/** Somebody without a name may never have been in the network. */
+/**
+ * Explains why a peer is unreachable. Only one with a name is said to have left, since others may never have joined.
+ */
 const cannotReach = (peer: Person): string =>
   peer.name ? t('composer.peerLeft', { name: nameOf(peer) }) : t('composer.peerOutside');
 
@@ -149,7 +151,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
       class="composer"
       onSubmit={event => {
         event.preventDefault();
-        // The button is about to be disabled, and would lose the focus.
+        // Focus the composer, since the button is about to be disabled.
         if (event.submitter === document.activeElement) focusComposer();
         send();
       }}

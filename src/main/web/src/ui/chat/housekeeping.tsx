@@ -10,7 +10,7 @@ import { nameOf } from '../shared/person';
 import { startOver } from '../shared/route';
 import { splitAtValues, t } from '../shared/texts';
 
-/** Leaves room for a prefix within the 256 bytes of a title. */
+/** The old group's title is truncated to this length, which leaves room for a prefix within a title's 256 bytes. */
 const OLD_TITLE_CHARS = 56;
 
 export function HousekeepingStrip({ chat }: { chat: Chat }): JSX.Element | null {

@@ -63,7 +63,6 @@ export function ShowMore({ chat, direction }: { chat: Chat; direction: 'earlier'
 const withNamesSetApart = (text: string): ComponentChildren[] =>
   splitAtValues(text).map((part, index) => (index % 2 ? <bdi class="name">{part}</bdi> : part));
 
-/** An event, such as a new member. */
 export function EventLine({ context, message }: { context: MessageContext; message: Message }): JSX.Element {
   const { parley, chat } = context;
   const { content, delivery } = message;

@@ -17,7 +17,7 @@ export function whyReadOnly({
 export const canReply = ({ parley, chat }: { parley: Parley; chat: Chat }): boolean =>
   !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
 
-/** The readers of a channel can react, although they cannot write. */
+/** Whether the user may react to a message. A channel's members can, although they cannot write. */
 export function canReact({ parley, chat }: { parley: Parley; chat: Chat }, message: Message): boolean {
   const reason = whyReadOnly(chat.conversation.value);
   return (

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import type { ChatId, Message, MessageId, Parley } from '../../model';
 
-/** The message that the user is replying to. */
 export const replyTarget = signal<{ readonly chat: ChatId; readonly message: Message } | null>(null);
 
 /** Clears the reply target if its text was edited or removed, unless the open chat has the new text. */

@@ -51,7 +51,7 @@ export function Confirm({
 interface RenameProps extends SheetProps {
   label: string;
   name: string;
-  /** The name may be empty. */
+  /** Whether an empty name is allowed. */
   optional?: boolean;
   onRename: (name: string) => Promise<unknown>;
 }

@@ -18,7 +18,7 @@ export const YELLOW = '#ffc83d';
 export const WHITE = '#ffffff';
 export const BLACK = '#14233b';
 
-/** Pairs that colour-blind people can tell apart too. Each is used in both orders. */
+/** Colour pairs that colour-blind people can distinguish too. Each is used in both orders. */
 const PAIRS = [
   [BLUE, WHITE],
   [RED, WHITE],

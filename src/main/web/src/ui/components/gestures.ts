@@ -51,14 +51,14 @@ export function useGestures(list: RefObject<HTMLElement | null>, gestures: Gestu
   }, []);
 }
 
-/** The browser's own menu is better for a link, and for selected text. */
+/** Whether to leave the context menu to the browser, as for a link or selected text. */
 function wantsBrowserMenu({ target }: Event, item: HTMLElement): boolean {
   const selection = getSelection();
   const hasSelection = selection?.isCollapsed === false && selection.containsNode(item, true);
   return hasSelection || (target as Element).closest('a[href]') !== null;
 }
 
-/** A part of an item that scrolls sideways, such as a code block, keeps the swipe for itself. */
+/** Whether a touch is on a part that scrolls horizontally, such as a code block, and so must not start a swipe. */
 function scrollsSideways(part: Element | null, item: HTMLElement): boolean {
   if (!part || part === item) return false;
   const scrolls = part.scrollWidth > part.clientWidth && getComputedStyle(part).overflowX === 'auto';
@@ -128,7 +128,10 @@ class Finger {
   }
 }
 
-/** Lifting the finger after a gesture may cause a click, which would hit whatever has appeared under it. */
+/**
+ * Suppresses the click that lifting the finger may cause after a gesture, which would hit whatever has appeared under
+ * it.
+ */
 function ignoreNextClick(): void {
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };

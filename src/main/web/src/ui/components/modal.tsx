@@ -60,7 +60,10 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
   );
 }
 
-/** After a click in a dialog, Chromium returns the focus to a text field but not the caret, so typing does nothing. */
+/**
+ * Restores the caret in the focused text field. After a dialog, Chromium restores only the focus, so typing does
+ * nothing.
+ */
 function restoreCaret(): void {
   const field = document.activeElement;
   if (!(field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement)) return;

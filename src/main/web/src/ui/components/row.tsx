@@ -9,7 +9,6 @@ interface CardProps {
   children: ComponentChildren;
 }
 
-/** Rows that belong together. */
 export function Card({ label, hint, children }: CardProps): JSX.Element {
   return (
     <section class="card-group">

@@ -3,7 +3,7 @@ import { t } from '../shared/texts';
 import { Icon } from './icon';
 import { Modal } from './modal';
 
-/** A sheet that is pulled down this far closes. */
+/** The pull distance that closes a sheet. */
 const PULL_TO_CLOSE_PX = 72;
 
 export interface SheetProps {

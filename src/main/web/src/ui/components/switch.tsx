@@ -35,10 +35,8 @@ function InputRow({ control, group, checked, disabled, onChange, ...text }: Inpu
   );
 }
 
-/** A setting that is on or off. */
 export const SwitchRow = (props: Props): JSX.Element => <InputRow control="switch" {...props} />;
 
-/** One of several things to select. */
 export const CheckRow = (props: Props): JSX.Element => <InputRow control="checkbox" {...props} />;
 
 /** One of the rows with the same `group`, of which only one can be selected. */

@@ -47,7 +47,10 @@ export function undoToast(): boolean {
   return true;
 }
 
-/** A modal dialog makes all around it inert, so each has its own toaster. Only the newest one shows the toast. */
+/**
+ * The mounted toasters, of which the newest shows the toast. Each modal dialog has its own, since all outside it is
+ * inert.
+ */
 const toasters = signal<readonly object[]>([]);
 
 export function Toaster(): JSX.Element {

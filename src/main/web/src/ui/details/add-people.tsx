@@ -9,7 +9,6 @@ import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
 import { t } from '../shared/texts';
 
-/** Adds people to a group or channel. */
 export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const { groups } = useParley();
   const [chosen, setChosen] = useState<readonly Address[]>([]);

@@ -1,4 +1,3 @@
-/** The description of a group. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { utf8 } from '../../engine/base/bytes';

@@ -15,7 +15,7 @@ import { MemberSheet } from './member-sheet';
 
 /** A list of more members than this can be searched. */
 const SEARCH_ABOVE = 8;
-/** A channel can have thousands of members, so rows are added in steps. Scrolling adds none: the rows below must stay in reach. */
+/** How many member rows each press adds. There is no infinite scrolling, so that the rows below stay reachable. */
 const STEP = 50;
 
 /** The user first, then the admins, then the others by name. */
@@ -32,7 +32,6 @@ function matching(members: readonly Member[], query: string): readonly Member[] 
   return members.filter(({ person }) => matches.has(person));
 }
 
-/** The members of a group or channel. */
 export function Members({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const me = parley.me.value?.address;

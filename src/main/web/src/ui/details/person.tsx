@@ -15,7 +15,6 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
 
-/** The cards about the other person of a private chat. */
 export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
   const groups = useParley().people.commonGroups(person.address);
   if (person.isMe) {

@@ -27,7 +27,6 @@ const vanishing = (action: () => void) => ({
   },
 });
 
-/** The files that are attached to the next message. */
 export function Attachments({ attached, waiting, onRemove }: Props): JSX.Element {
   const all = [...waiting, ...attached];
   const notes = [

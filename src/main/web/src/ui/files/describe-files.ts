@@ -13,7 +13,7 @@ function commonKind(files: readonly Attachment[]) {
   return !other ? kind : files.every(isVisual) ? 'visual' : 'document';
 }
 
-/** For example "3 photos", "Voice message" or "Programme.pdf". */
+/** Summarizes files, for example as "3 photos", "Voice message" or "Programme.pdf". */
 export function describeFiles(files: readonly Attachment[]): string {
   const kind = commonKind(files);
   const count = files.length;

@@ -1,4 +1,3 @@
-/** Saves and shares the files of a message. */
 import { kindOf } from '../../file-format';
 import type { Chat, ChatFile, FileState, Format, Message, Time } from '../../model';
 import type { MenuItem } from '../components/menu';
@@ -11,7 +10,7 @@ import { describeFailure, filesOf, isInterrupted, receivedOf, sentOf } from './f
 
 type OnFailure = (text: string) => void;
 
-/** Only photos are shared. Another app might run any other file. */
+/** Whether the browser can share photos. No other files are shared, since the receiving app might execute them. */
 export const canSharePhotos = (): boolean =>
   navigator.canShare?.({ files: [new File([], 'photo.jpg', { type: 'image/jpeg' })] }) ?? false;
 
@@ -86,7 +85,7 @@ function nameFor(message: Message, index: number, { kind, type }: Format): strin
   return endings.some(ending => name.toLowerCase().endsWith(`.${ending}`)) ? name : `${name}.${endings[0]}`;
 }
 
-/** Chromium drops downloads that start faster than ten in a second. */
+/** The delay between saved files, since Chromium drops downloads that start faster than ten per second. */
 const SAVE_PAUSE_MS = 150;
 let nextSave: Promise<unknown> = Promise.resolve();
 

@@ -10,7 +10,6 @@ import { bytes } from '../shared/units';
 
 export type Failed = Extract<FileState, { state: 'failed' }>;
 
-/** One file of a message. */
 export interface Item {
   readonly message: Message;
   readonly index: number;

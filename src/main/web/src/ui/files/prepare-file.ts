@@ -1,4 +1,3 @@
-/** Prepares a chosen file for sending. */
 import { type NewFile, Refusal } from '../../model';
 import { gifBlocks, gifStart, pictureIn } from '../../picture';
 import { probe } from '../media/probe';

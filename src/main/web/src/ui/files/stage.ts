@@ -37,7 +37,7 @@ export class Stage {
   readonly zoom = signal<Zoom>(WHOLE);
   /** How far a swipe or a pull has moved the photos. */
   readonly offset = signal<Point>(MIDDLE);
-  /** While the photo follows a finger or the wheel, it must not be animated. */
+  /** Whether the photo is following a finger or the wheel, and so must not be animated. */
   readonly isFollowing = signal(false);
   readonly canZoomIn = computed(() => this.zoom.value.scale < MAX_SCALE);
   readonly canZoomOut = computed(() => this.zoom.value.scale > 1);
@@ -56,7 +56,6 @@ export class Stage {
 
   constructor(private readonly actions: { readonly current: StageActions }) {}
 
-  /** The event handlers of the stage's element. */
   readonly handlers = {
     onPointerDown: (event: PointerEvent) => this.press(event),
     onPointerMove: (event: PointerEvent) => this.move(event),
@@ -149,7 +148,7 @@ export class Stage {
     else this.tapTimer = window.setTimeout(() => this.actions.current.tap(), DOUBLE_TAP_MS);
   }
 
-  /** The system decides what a double click is. A single click beside the photo closes the viewer. */
+  /** Handles mouse clicks: a double click toggles the zoom, and a single click beside the photo closes the viewer. */
   private click({ detail: clicks }: MouseEvent): void {
     if (!this.usesMouse || this.gesture !== 'tap' || !this.photo) return;
     // The first half of a double click may have opened the viewer.

@@ -102,7 +102,7 @@ export function useFiles(chat: ChatId): Files {
     set([...own, ...now.attached]);
   }, [returned.value]);
 
-  /** Files are read one after the other, since a photo takes much memory. */
+  /** Attaches a file. Files are read sequentially, since a photo takes much memory. */
   const attach = (file: File): Attached => {
     const one = new Attached(file.name, file.type);
     const read = now.lastRead.then(async () => (await import('./prepare-file')).prepareFile(file, largest.peek()));

@@ -10,7 +10,6 @@ export const incoming = signal<Shared | 'lost' | undefined>(undefined);
 /** The share that waits for the composer of the chosen chat. */
 export const addressed = signal<{ readonly chat: ChatId; readonly shared: Shared } | undefined>(undefined);
 
-/** Asks the service worker for a share. */
 export function fetchShare(id: string): void {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = ({ data }: MessageEvent<Shared | undefined>) => {

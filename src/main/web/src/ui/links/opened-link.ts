@@ -1,4 +1,6 @@
-/** The invite link that the user is looking at: the one that opened the page, or one that was pasted or tapped. */
+/**
+ * The invite link that the user is looking at: the one that opened the web client, or one that was pasted or tapped.
+ */
 import { signal } from '@preact/signals';
 import { pageBase } from '../../base-url';
 import type { Parley } from '../../model';

@@ -19,7 +19,6 @@ interface Props {
   onShared?: () => void;
 }
 
-/** The buttons that copy and share a link. */
 export function ShareButtons({ text, disabled, onShared }: Props): JSX.Element {
   const press = (action: (text: string) => void) => (): void => {
     action(text);

@@ -58,7 +58,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
   );
 }
 
-/** The author and the text are separate boxes, so that each has its own direction and the line has the page's. */
+/** Renders a chat's last message. Author and text are separate boxes, so that each has its own text direction. */
 function preview(chat: Conversation, me: Address | undefined): JSX.Element {
   const { draft, last, kind, peer, typing, newAccount, returning } = chat;
   if (typing) {

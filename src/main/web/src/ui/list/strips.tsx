@@ -49,7 +49,7 @@ export function ConnectionAnnouncer(): JSX.Element {
   );
 }
 
-/** Problems of the whole page, a new version, and the reminder to save the recovery words. */
+/** Shows client-wide problems, an available update, and the reminder to save the recovery words. */
 export function Notices(): JSX.Element {
   const parley = useParley();
   const update = parley.update.value;

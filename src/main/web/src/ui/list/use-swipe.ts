@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { ChatId } from '../../model';
 
-/** A finger that has moved this far opens or closes the actions. */
+/** The swipe distance that opens or closes a row's actions. */
 const THRESHOLD_PX = 40;
 
 interface Swipe {

@@ -1,6 +1,6 @@
 /**
- * Converts a video to H.264 in MP4 with the browser's own codecs. With its library, this is a large script of its own,
- * so it must import nothing else of the page.
+ * Converts a video to H.264 in MP4 with the browser's own codecs. With its library, this is a large separate bundle, so
+ * it must import nothing else of the web client.
  */
 import {
   type AudioCodec,
@@ -105,7 +105,7 @@ async function codecFor(sound: InputAudioTrack): Promise<AudioCodec> {
   return codec === 'mp3' ? codec : 'opus';
 }
 
-/** Each chunk becomes a Blob at once, which the browser may move out of memory. */
+/** Collects the output. Each chunk becomes a Blob at once, which the browser may move out of memory. */
 class BlobWriter {
   private parts: Blob[] = [];
   private size = 0;

@@ -45,7 +45,8 @@ async function measure(video: HTMLVideoElement, declaredType: string): Promise<F
   if (!(await happens('loadedmetadata'))) return undefined;
   const { videoWidth: width, videoHeight: height } = video;
   const isVideo = width > 0 && height > 0 && !declaredType.startsWith('audio/');
-  // The first frame is often black. But a seek in a recording without a duration may end without a frame.
+  // Seeks past the first frame, which is often black. In a recording without a duration, a seek may end without a
+  // frame.
   const reachFrame = async (): Promise<boolean> =>
     Number.isFinite(video.duration)
       ? seek(Math.min(1, video.duration / 2))

@@ -3,7 +3,7 @@ import type { NewFile } from '../../model';
 import { reportUnexpected } from '../shared/errors';
 import { BARS, writeLevels } from './levels';
 
-/** Current browsers all play Opus in WebM. Safari before 18.4 records only MP4, which they all play too. */
+/** The recording formats, best first. Current browsers play all of them; Safari before 18.4 records only MP4. */
 const TYPES = ['audio/webm;codecs=opus', 'audio/mp4;codecs=mp4a.40.2', 'audio/mp4'];
 const BITS_PER_SECOND = 32_000;
 const MAX_MINUTES = 60;

@@ -26,7 +26,7 @@ export function isWorthShrinking(video: NewFile, largest: number): boolean {
   return video.blob.size > Math.min(largest, Math.max(SMALL_BYTES, SMALL_FACTOR * copyBytes));
 }
 
-/** A long video gets fewer bits and pixels, to fit into `largest` bytes. Undefined if it cannot fit. */
+/** Chooses the bit rate and resolution at which a video fits into `largest` bytes; undefined if it cannot fit. */
 function targetOf(video: NewFile, largest: number): Target | undefined {
   const bytes = Math.min(largest, video.blob.size, MAX_COPY_BYTES);
   const bitrate = Math.round(
@@ -39,7 +39,7 @@ function targetOf(video: NewFile, largest: number): Target | undefined {
   return { width: scaled(video.width), height: scaled(video.height), bitrate, bytes };
 }
 
-/** One video is converted at a time. */
+/** The tail of the conversion queue: videos are converted one at a time. */
 let last: Promise<unknown> = Promise.resolve();
 
 /**

@@ -12,7 +12,7 @@ import { useFilePlayer } from './use-file-player';
 import { SeekBar } from './wave';
 
 const SPEEDS = [1, 1.5, 2];
-/** All voice messages play at the speed that was chosen last. */
+/** The playback speed that all voice messages share. */
 const voiceSpeed = signal(1);
 
 /** A voice message, or a sound with a name. Its parent has the class `sound`. */

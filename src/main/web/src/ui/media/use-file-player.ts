@@ -9,7 +9,6 @@ interface FilePlayer {
   readonly isExpired: boolean;
 }
 
-/** The player of a message's file. */
 export function useFilePlayer(props: FileProps): FilePlayer {
   const { chat, message, index, file } = props;
   const content = chat.file(message.id, index);

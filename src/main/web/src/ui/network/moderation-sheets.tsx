@@ -37,7 +37,7 @@ export function ConfirmPurge({ what, ...sheet }: Props & { what: Purge; title: s
   return <Confirm {...sheet} action={t('purge.go')} danger onConfirm={purge} />;
 }
 
-/** `byLink`: the user has opened a link, and does not see the message. */
+/** Confirms the purge of a message. `byLink`: the user has opened a report's link, and does not see the message. */
 export function PurgeMessage({
   message,
   byLink,

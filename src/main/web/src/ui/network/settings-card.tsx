@@ -16,7 +16,6 @@ export function QuotaRow({ network }: { network: Network }): JSX.Element {
   );
 }
 
-/** The private network in the user's settings. */
 export function NetworkCard(): JSX.Element | null {
   const network = useParley().network.value;
   if (!network) return null;

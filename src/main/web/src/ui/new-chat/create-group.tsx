@@ -16,7 +16,6 @@ import { PeoplePicker } from '../shared/people-picker';
 import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** The page that creates a group. */
 export function CreateGroup(): JSX.Element {
   const parley = useParley();
   const [title, setTitle] = useState('');

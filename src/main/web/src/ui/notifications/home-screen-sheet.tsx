@@ -9,7 +9,7 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { InstallSteps } from './install-steps';
 
-/** Explains to a user with an account how to install the page on an iPhone. The app does not get Safari's storage. */
+/** Explains to a signed-in user how to install the web client on an iPhone. The app does not share Safari's storage. */
 export function HomeScreenSheet({ onClose }: { onClose: () => void }): JSX.Element {
   const isSaved = useParley().me.value?.saved;
   const saveWords = (

@@ -5,7 +5,7 @@ import { t } from '../shared/texts';
 import { HomeScreenSheet } from './home-screen-sheet';
 import { install, needsHomeScreen } from './install';
 
-/** The row of the settings that installs the page as an app, where that is possible. */
+/** The settings row that installs the web client as an app, where that is possible. */
 export function InstallRow(): JSX.Element | null {
   const start = needsHomeScreen() ? () => present(close => <HomeScreenSheet onClose={close} />) : install.value;
   return start ? <Row icon="addToHome" label={t('install')} arrow onClick={start} /> : null;

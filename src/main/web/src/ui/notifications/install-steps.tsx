@@ -8,7 +8,7 @@ import { t } from '../shared/texts';
 
 const number = (step: number): JSX.Element => <span class="step-number">{step}</span>;
 
-/** How to install the page on an iPhone. `afterwards` says what to do in the app. */
+/** The steps for installing the web client on an iPhone. `afterwards` says what to do in the app. */
 export function InstallSteps({ afterwards }: { afterwards?: string }): JSX.Element {
   return (
     <Card>

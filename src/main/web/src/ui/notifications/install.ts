@@ -1,4 +1,4 @@
-/** Whether and how the page can be installed as an app. */
+/** Whether and how the web client can be installed as an app. */
 import { signal } from '@preact/signals';
 
 /** Detects iPhones and iPads. An iPad's user agent claims to be a Macintosh. */
@@ -9,8 +9,8 @@ export const isIphone = (): boolean =>
 const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches;
 
 /**
- * In an iPhone's browser a page gets no notifications, and loses its data after a week without a visit. Over plain HTTP the
- * installed app could not notify either.
+ * Whether the client should be installed on an iPhone's Home Screen. In the browser it gets no notifications, and loses
+ * its data after a week without a visit. Over plain HTTP the app could not notify either.
  */
 export const needsHomeScreen = (): boolean => isIphone() && !isInstalled() && isSecureContext;
 
@@ -21,10 +21,10 @@ const IN_APP = /; wv\)|FBAN|FBAV|FB_IAB|Instagram|Line\/|MicroMessenger|Snapchat
 export const isInOtherApp = (): boolean =>
   !isInstalled() && (IN_APP.test(navigator.userAgent) || (isIphone() && !navigator.userAgent.includes('Safari')));
 
-/** An app on an iPhone's Home Screen has storage of its own: it starts without the account from the browser. */
+/** Whether the client runs from an iPhone's Home Screen, where it has its own storage without the browser's account. */
 export const isHomeScreenApp = (): boolean => isIphone() && isInstalled() && isSecureContext;
 
-/** Shows the browser's dialog for installing. Only some browsers offer it, and only while the page is not installed. */
+/** Shows the browser's install prompt. Only some browsers offer it, and only while the client is not installed. */
 export const install = signal<(() => void) | undefined>(undefined);
 
 addEventListener('beforeinstallprompt', event => {

@@ -1,4 +1,4 @@
-/** System notifications while the page is open. A chat has at most one, whose tag is the chat's id. */
+/** System notifications while the web client is open. A chat has at most one, whose tag is the chat's id. */
 import { notificationIcons, pageBase } from '../../base-url';
 import type { Arrival, ChatId, MessageId, Parley } from '../../model';
 import { go } from '../shared/route';
@@ -7,7 +7,7 @@ import { notificationText } from './notification-text';
 /** The notifications that were shown without a service worker. */
 const shown = new Map<ChatId, Notification>();
 
-/** On phones the service worker must show notifications, and open the conversation when one is pressed. */
+/** Shows a notification. On phones the service worker must do that, and open the chat when it is pressed. */
 async function show(title: string, body: string, chat: ChatId, message: MessageId): Promise<void> {
   const worker = await navigator.serviceWorker?.getRegistration();
   // `renotify` alerts again when it replaces the chat's previous notification.
@@ -22,7 +22,7 @@ async function show(title: string, body: string, chat: ChatId, message: MessageI
   };
 }
 
-/** Shows a notification while the page is in the background. */
+/** Shows a notification while the tab is in the background. */
 export function notify(parley: Parley, { chat, message }: Arrival): void {
   const { notify: wanted, notifyWithText } = parley.settings.value;
   const { id, content } = message;

@@ -2,15 +2,15 @@ import { tolerate } from '../../engine/base/errors';
 import { type Parley, Refusal } from '../../model';
 import { pageEnvironment } from '../shared/errors';
 
-/** Browsers offer notifications only over HTTPS and on this machine. */
+/** Whether notifications are available, which requires HTTPS or localhost. */
 export const canNotify = (): boolean => 'Notification' in window && isSecureContext;
 
-/** Notifications while no page is open need a service worker and a push service. */
+/** Whether Web Push is available, for notifications while no tab is open. */
 export const canPush = (): boolean => canNotify() && 'PushManager' in window && 'serviceWorker' in navigator;
 
 /**
- * Asks the browser for its permission, and turns notifications on. Returns whether they also come while the page is
- * closed. Browsers ask only in answer to a click.
+ * Requests the permission, and turns notifications on. Returns whether they also work while the client is closed. Must
+ * be called from a click.
  */
 export async function turnOnNotifications(parley: Parley): Promise<boolean> {
   if ((await Notification.requestPermission()) !== 'granted') throw new Refusal({ code: 'push_forbidden' });

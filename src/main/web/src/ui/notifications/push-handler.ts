@@ -36,7 +36,7 @@ export class PushHandler {
     this.generalTag = scopedName('new', base);
   }
 
-  /** Pushes are handled one at a time, so that an older message never replaces a newer one. */
+  /** Handles a push. Pushes are serialized, so that an older message never replaces a newer one. */
   handle(end = timeoutSignal(this.env, TIMEOUT_MS)): Promise<void> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
@@ -106,7 +106,7 @@ export class PushHandler {
   private async showGeneral({ isComplete, hasRung }: Outcome): Promise<void> {
     const tag = this.generalTag;
     await this.show(t('notifications.pushed'), { body: '', tag, data: null }, !isComplete && !hasRung);
-    // Without read receipts, the node does not know what the user has just read in the page.
+    // Without read receipts, the node does not know what the user has just read in an open tab.
     if (isComplete && (await this.isPageVisible()))
       for (const one of await this.registration.getNotifications({ tag })) one.close();
   }

@@ -10,7 +10,6 @@ import { HomeScreenSheet } from './home-screen-sheet';
 import { needsHomeScreen } from './install';
 import { canNotify, canPush, turnOnNotifications } from './permission';
 
-/** The rows of the settings for notifications. */
 export function NotificationRows(): JSX.Element {
   const label = t('notifications');
   if (needsHomeScreen()) {

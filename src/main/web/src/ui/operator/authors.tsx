@@ -16,7 +16,7 @@ import { bytes } from './figures';
 import { describeRefusal } from './refusal';
 import { chatText, t } from './texts';
 
-/** Anybody can take any name, so the address is always shown too. */
+/** Abbreviates an address, which is always shown beside the name since anybody can take any name. */
 const short = (address: Address): string => `${address.slice(0, 8)}…${address.slice(-6)}`;
 
 /** The card with the users who store the most, and the blocked ones. A private network has its own cards instead. */

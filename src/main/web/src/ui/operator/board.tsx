@@ -1,4 +1,3 @@
-/** The parts that the cards of the operator's page share. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId } from 'preact/hooks';
 import type { NodeState, Operator } from '../../operator';

@@ -1,11 +1,10 @@
-/** Numbers with their units, in the user's language. */
 import { DAY, HOUR, MINUTE } from '../../engine/base/time';
 import { locale } from '../shared/texts';
 import { clock, date, isSameDay } from '../shared/time';
 
 const SECOND = 1_000;
 
-/** Largest first: a duration is shown in the first unit that it reaches. */
+/** The time units, largest first. A duration is shown in the first unit that it reaches. */
 const TIMES = [
   ['year', 365 * DAY],
   ['month', 30 * DAY],

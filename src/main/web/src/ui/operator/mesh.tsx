@@ -7,7 +7,7 @@ import { t } from './texts';
 
 /** The maximum number of peers in the picture; more labels would not fit. */
 const MOST = 8;
-/** With more peers than this, their names would overlap. */
+/** The most peers whose names fit into the diagram without overlapping. */
 const MAX_NAMED = 4;
 const CENTRE = { x: 50, y: 50 };
 const RADIUS = { x: 36, y: 34 };

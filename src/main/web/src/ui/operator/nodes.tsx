@@ -15,7 +15,6 @@ import { t } from './texts';
 /** The number of peers shown at first. */
 const FIRST = 12;
 
-/** This node and the nodes that it knows. */
 export function Nodes({ controls, state }: NodeProps): JSX.Element {
   const [chosen, setChosen] = useState<string | null>(null);
   const [adding, setAdding] = useState(false);

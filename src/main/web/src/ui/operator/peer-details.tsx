@@ -86,7 +86,7 @@ function Fact({ name, value }: { name: string; value: string }): JSX.Element {
   return <Row label={name} detail={<bdi>{value}</bdi>} />;
 }
 
-/** The details of the node that serves the page. */
+/** The details of the node that serves the web client. */
 export function OwnDetails({ state: { node }, onClose }: { state: NodeState; onClose: () => void }): JSX.Element {
   return (
     <Sheet title={t('nodes.self')} picture={<NodeFlag peer={node.peer_id} size={56} />} onClose={onClose}>

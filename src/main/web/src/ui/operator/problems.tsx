@@ -11,7 +11,7 @@ import { ToneIcon } from './tone';
 
 const TONES = { error: 'alarm', warning: 'warn', note: 'quiet', ok: 'calm' } as const;
 
-/** A node describes its problems in English, as in its log and in the documentation. */
+/** Renders a node's problem text, which is always English, as in its log and in the documentation. */
 const inEnglish = (text: string): JSX.Element => (
   <bdi lang="en">{text.split('`').map((part, index) => (index % 2 ? <code key={index}>{part}</code> : part))}</bdi>
 );

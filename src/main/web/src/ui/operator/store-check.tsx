@@ -8,7 +8,6 @@ import { moment } from './figures';
 import { describeRefusal } from './refusal';
 import { t } from './texts';
 
-/** The progress or the result of the latest check. */
 export function CheckResult({ check }: { check: StoreCheck }): JSX.Element {
   if (check.running) return <>{t('check.progress', { read: check.read, tables: check.tables })}</>;
   const time = moment(check.started);

@@ -1,4 +1,3 @@
-/** The forms for a new poll and a new event. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { MAX_EVENT_MINUTES, MAX_OPTIONS, pollFormat } from '../../engine/features/polls/format';
@@ -49,7 +48,7 @@ export function NewPoll({ onSend, onClose }: FormProps): JSX.Element {
   );
 }
 
-/** Enter after an option must not send a poll that is half written: it cannot be edited. */
+/** Makes Enter move to the next field instead of sending a half-written poll, which could not be edited. */
 function goToNextField(event: KeyboardEvent): void {
   if (event.key !== 'Enter' || event.isComposing) return;
   event.preventDefault();

@@ -15,7 +15,7 @@ export interface Crop {
  */
 const SIDES = [256, 192, 160, 128, 96, 64, 40];
 const QUALITIES = [0.8, 0.65, 0.5];
-/** A larger photo is scaled down once, so that moving it stays smooth. */
+/** The longest side of a photo during cropping. A larger one is scaled down once, so that dragging stays smooth. */
 const WORKING_SIDE = 1_600;
 
 export async function openPhoto(file: File): Promise<HTMLCanvasElement> {

@@ -18,7 +18,7 @@ import { t } from '../shared/texts';
 /** The Swedish locale formats dates as in ISO 8601: 2026-12-28. */
 const fileName = (): string => `parley-backup-${new Date().toLocaleDateString('sv')}.parley`;
 
-/** Saves an archive, encrypted with a passphrase that the page proposes. */
+/** Saves an archive, encrypted with a passphrase that the client proposes. */
 export function Backup(): JSX.Element {
   const parley = useParley();
   const clickable = useClickGuard();

@@ -12,7 +12,7 @@ import { ChatFlag, Name, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 
-/** A blocked person can create any number of groups, so they are shown in steps. */
+/** How many hidden groups are shown per step, since a blocked person can create any number of them. */
 const STEP = 50;
 
 /** The blocked people, and the groups to which they have added the user. */

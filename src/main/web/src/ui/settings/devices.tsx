@@ -12,7 +12,6 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { clock, date, isSameDay } from '../shared/time';
 
-/** The devices on which the user is logged in. */
 export function Devices(): JSX.Element {
   const { devices } = useParley();
   const [own, ...others] = devices.all.value;

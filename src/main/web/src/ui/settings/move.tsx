@@ -13,7 +13,7 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { CodeCard, ConfirmDevice, Offering } from './link-device';
 
-/** Moves the account to the page of the server in use, or to its new address, which is linked as a new device. */
+/** Moves the account to the web client of the server in use, or at its new address, by linking that as a new device. */
 export function Move({ me }: { me: Me }): JSX.Element {
   const { elsewhere } = useParley().connection.value;
   if (!elsewhere || elsewhere.isSelfHosted)

@@ -1,4 +1,3 @@
-/** Rows that open a page of the settings. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Me } from '../../model';
 import { Badge } from '../components/badge';

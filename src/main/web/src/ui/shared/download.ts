@@ -1,4 +1,3 @@
-/** Lets the browser save a file. */
 export function download(file: Blob, name: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(file);

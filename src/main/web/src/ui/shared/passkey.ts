@@ -15,7 +15,7 @@ const BACKED_UP = 0x10;
 /** The COSE identifiers of Ed25519, ES256 and RS256. */
 const ALGORITHMS = [-8, -7, -257];
 
-/** Plain HTTP and web views have no passkeys, and an IP address cannot own one. */
+/** Whether passkeys are available. They are not over plain HTTP, in web views, or at an IP address. */
 export const canUsePasskeys = (): boolean => 'PublicKeyCredential' in window && !/^[\d.]+$|^\[/.test(location.hostname);
 
 let isBuiltIn = false;

@@ -1,7 +1,10 @@
 import { DAY } from '../../engine/base/time';
 import type { Parley } from '../../model';
 
-/** Safari deletes a site's data after seven days without a visit, so the reminder returns well before that. */
+/**
+ * How long the reminder to save the recovery words is snoozed: well below the seven days after which Safari deletes an
+ * unvisited site's data.
+ */
 const SNOOZE_MS = 3 * DAY;
 
 export const snoozeReminder = (parley: Parley): void => parley.change({ remindAfter: Date.now() + SNOOZE_MS });

@@ -81,7 +81,10 @@ function show(next: Route): void {
   route.value = next;
 }
 
-/** A browser keeps only the latest entries, and ignores a jump beyond them. */
+/**
+ * Goes back past the current route's extra history entries. The jump is clamped, since a browser ignores one beyond its
+ * history.
+ */
 const skipExtraEntries = (): void => history.go(-Math.min(here.extra + 1, Math.max(1, history.length - 1)));
 
 addEventListener('popstate', () => {

@@ -27,7 +27,7 @@ const format = (time: number, style: Style): string => formats.value(style).form
 
 export const midnight = (time: number): number => new Date(time).setHours(0, 0, 0, 0);
 
-/** A signal, so that "Today" becomes "Yesterday" on a page that stays open. */
+/** The start of the current day. It is a signal, so that "Today" becomes "Yesterday" in a tab that stays open. */
 const today = signal(midnight(Date.now()));
 const updateToday = (): void => void (today.value = midnight(Date.now()));
 // The service worker has no document, and shows no dates.

@@ -1,4 +1,3 @@
-/** The size of the window, and the kind of pointer. */
 import { signal } from '@preact/signals';
 
 const TWO_COLUMNS = matchMedia('(width >= 45rem)');
@@ -13,7 +12,9 @@ for (const query of [TWO_COLUMNS, THREE_COLUMNS]) {
   query.addEventListener('change', () => (columns.value = countColumns()));
 }
 
-/** Devices without a mouse mostly have a keyboard on the screen, which hides half of a chat. */
+/**
+ * Whether the primary pointer is a mouse. Other devices mostly have an on-screen keyboard, which hides half of a chat.
+ */
 export const hasMouse = matchMedia('(pointer: fine)').matches;
 
 /**

@@ -7,7 +7,6 @@ import { Form } from '../components/form';
 import { t } from './texts';
 
 interface Props {
-  /** The label of the button. */
   action: string;
   onSubmit: (words: string) => Promise<unknown>;
 }

@@ -68,7 +68,7 @@ export function completionAt(
   return options.length > 0 ? { start, end, options } : undefined;
 }
 
-/** An admin who types `@all` and goes on with a space or a comma need not choose it from the list. */
+/** Turns an admin's typed `@all` into a mention when a space or a comma follows. */
 export function withTypedAll(chat: Chat, written: Written, caret: number): Written {
   const end = caret - 1;
   const start = end - ALL.length;

@@ -93,7 +93,7 @@ export function formattedText({ blocks }: Formatted, length: number, marked: rea
   return <>{shown}</>;
 }
 
-/** The button copies the whole block, also if only its beginning is shown. */
+/** A code block with a button that copies all of it, even if only its beginning is shown. */
 function CodeBlock({ block, children }: { block: Block<Mention>; children: ComponentChildren }): JSX.Element {
   return (
     <span class="code-block" dir="ltr">

@@ -10,7 +10,7 @@ const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
 /** A link that ends this close to a truncation may be incomplete, as "ada@example.co." is without "uk". */
 const NEAR_CUT = 3;
 
-/** An invite link opens in this page, where the user's account is. */
+/** Renders an invite link so that it opens in this client, which has the user's account. */
 function InviteLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
   const parley = useParley();
   const open = (event: MouseEvent): void => {

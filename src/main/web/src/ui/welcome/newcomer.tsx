@@ -14,7 +14,7 @@ import { problemOf, reportUnexpected } from '../shared/errors';
 import { createPasskey, suggestPasskeys } from '../shared/passkey';
 import { t } from '../shared/texts';
 
-/** Loads the rest of the page while the user is busy with a form. A failure is shown when the script is needed. */
+/** Preloads the rest of the client while the user fills in a form. A failure is shown when the script is needed. */
 export function usePreload(isBusy = true): void {
   useEffect(() => void (isBusy && import('../main-layout').catch(reportUnexpected)), [isBusy]);
 }

@@ -72,7 +72,7 @@ export function Welcome(): JSX.Element {
 
 const linkOf = (inviter: Address): string => `${pageBase().href}#${inviter}`;
 
-/** An invitation may lead to a stranger's server, so this screen offers no way to enter an existing account. */
+/** The first screen for a personal invitation. It offers no sign-in, since the link may lead to a stranger's server. */
 function Invitation({ by }: { by: Address }): JSX.Element {
   const inviter = usePerson(by);
   return (

@@ -17,7 +17,6 @@ interface PeopleParts extends AcceptParts {
   readonly contacts: { groupsWith(address: Address): ChatId[] };
 }
 
-/** The user's actions that concern other people. */
 export class PeopleActions implements Model {
   constructor(
     private readonly env: Environment,

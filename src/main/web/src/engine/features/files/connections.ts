@@ -12,7 +12,7 @@ export const MAX_BULK_REQUESTS = 3;
 export const MAX_SMALL_REQUESTS = 24;
 const SMALL_PER_PIECE = MAX_SMALL_REQUESTS / MAX_REQUESTS;
 
-/** A file up to this size is no bulk transfer. */
+/** The largest file that is not treated as a bulk transfer. */
 export const SMALL_FILE_BYTES = 8 * 1024 * 1024;
 
 interface Waiting {

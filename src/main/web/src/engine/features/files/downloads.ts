@@ -14,7 +14,7 @@ import type { Budget } from './budget';
 import { type FileApi, filePath } from './file-api';
 import { type StoredFiles, nameOf, type Source } from './stored-files';
 
-/** A node may get the record of a file this much later than its message. */
+/** For this long after a message, its missing file is assumed to be still replicating to the node. */
 export const LATE_MS = 10 * 60_000;
 /** The size of the slice cache. A media player reads the same piece many times. */
 const CACHED_SLICES = 16;

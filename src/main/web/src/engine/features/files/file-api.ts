@@ -1,4 +1,3 @@
-/** The node's endpoints for files. */
 import type { Address } from '../../../model';
 import { concat, Malformed, uint, unhex } from '../../base/bytes';
 import { chatContent, pathOf } from '../../protocol/records';

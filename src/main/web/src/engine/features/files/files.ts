@@ -129,7 +129,6 @@ export class Files {
     else await this.tables.outgoing.change(outgoing.id, () => outgoing);
   }
 
-  /** See {@link Encryptor.retry}. */
   retry(message: string): Promise<boolean> {
     return this.encryptor.retry(message);
   }

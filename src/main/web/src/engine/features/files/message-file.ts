@@ -14,7 +14,7 @@ import { MAX_BULK_REQUESTS, SMALL_FILE_BYTES } from './connections';
 import { type Downloads, type Need, Unavailable } from './downloads';
 import { type StoredFiles, nameOf, type Source } from './stored-files';
 
-/** A picture is checked in memory. A larger one can only be saved. */
+/** The size limit for displaying a picture, which is validated in memory. A larger one can only be saved. */
 const MAX_PICTURE_BYTES = 64 * 1024 * 1024;
 /** The maximum number of consecutive retries for a piece after a connection failure. */
 const RECONNECTS = 4;
@@ -38,7 +38,7 @@ export interface Parts {
 
 const bytesOf = async (blob: Blob): Promise<Uint8Array> => new Uint8Array(await blob.arrayBuffer());
 
-/** Any frame of a GIF can be too large, so all of a picture is checked. */
+/** Detects a file's format. A picture is checked in full, since any frame of a GIF can be too large. */
 async function formatOfWhole(blob: Blob): Promise<Format> {
   const first = await bytesOf(blob.slice(0, SLICE_BYTES));
   const format = formatOf(first);
@@ -77,7 +77,7 @@ export class MessageFile implements ChatFile {
   private loading: AbortController | undefined;
 
   /**
-   * @param size as the message claims it
+   * @param size the file's size as the message claims it
    * @param locate finds the file's item, or its bytes if they need no decryption. Rejects with `Unavailable`.
    */
   constructor(
@@ -163,7 +163,7 @@ export class MessageFile implements ChatFile {
     return concat(...parts);
   }
 
-  /** Each slice becomes a Blob at once, which the browser may move out of memory. */
+  /** Loads the whole file. Each slice becomes a Blob at once, which the browser may move out of memory. */
   private async whole(signal: AbortSignal, show?: (state: FileState) => void): Promise<Blob> {
     const { downloads, budget, held } = this.parts;
     let done = 0;

@@ -91,7 +91,7 @@ export class HousekeepingPlan {
     return graph.ops.findLast((op, i) => (authorities[i] ?? add) < add && ends(op, i)) !== undefined;
   }
 
-  /** A timestamp in the future must not postpone a task. */
+  /** Returns the time of an HLC timestamp, or 0 if it is far in the future, so that it cannot postpone a task. */
   private clampedTime(hlc: bigint): Time {
     const time = timeOf(String(hlc));
     return time > this.now + GRACE_MS ? 0 : time;

@@ -7,7 +7,7 @@ export const CODE_BYTES = 16;
 /** Crockford's alphabet, which omits U and the digit-like I, L and O. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 26;
-/** 26 characters hold 130 bits, so the first one is at most 7. */
+/** The form of a device code. Its 26 characters hold 130 bits, so the first one is at most 7. */
 const CODE = /^[0-7][0-9A-HJKMNP-TV-Z]{25}$/;
 
 function encode(code: Uint8Array): string {
@@ -20,7 +20,7 @@ function encode(code: Uint8Array): string {
 /** Formats a device code in groups of four characters. */
 export const showCode = (code: Uint8Array): string => encode(code).replace(/(.{4})(?=.)/g, '$1 ');
 
-/** The link that opens the page at `base` with the code. */
+/** The link that opens the web client at `base` with the code. */
 export const codeLink = (base: URL, code: Uint8Array, name: 'device' | 'move' = 'device'): string =>
   `${base.href}#${name}=${encode(code)}`;
 

@@ -7,7 +7,6 @@ import type { Account, JoinAttempt } from '../../store/documents';
 import { type Host, startAndPersist } from '../host';
 import { entropyOfPasskey, newEntropy, secretOf, signingKey } from './words';
 
-/** Imported keys. */
 export interface Keys {
   readonly key: Uint8Array;
   readonly secret?: Uint8Array | undefined;

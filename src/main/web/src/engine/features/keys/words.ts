@@ -38,10 +38,8 @@ export function entropyOf(text: string): Uint8Array {
   }
 }
 
-/** Derives the secret for encryption from the entropy of the words. */
 export const secretOf = (entropy: Uint8Array): Uint8Array => derive(new Uint8Array(), entropy, 'first', [], 32);
 
-/** Derives the signing key from the entropy of the words. */
 export async function signingKey(entropy: Uint8Array): Promise<Uint8Array> {
   const seed = await mnemonicToSeed(wordsOf(entropy));
   let node: Uint8Array = hmac(sha512, utf8('Bitcoin seed'), seed);

@@ -10,7 +10,7 @@ import { problemOf } from '../../sync/node/problems';
 import { type Change, sendAndStoreOps, type SendOptions } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 
-/** The node lists up to 100 links on a page. */
+/** The pagination limit for listing links, at up to 100 links per page. */
 const MAX_PAGES = 50;
 /**
  * How many limited ops (joins by links or nodes) the user's ops may reference per day without confirmation. Referenced

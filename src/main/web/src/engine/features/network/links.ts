@@ -27,9 +27,9 @@ import { type Form, JoinLink } from './link';
 /** The default lifetime and use limit of an invite link. */
 const DAYS = 7;
 const GROUP_USES = 100;
-/** A poster never expires. Its date only makes its key unique. */
+/** The nominal lifetime of a poster. A poster never expires: the date only makes its key unique. */
 const POSTER_DAYS = 3_650;
-/** A link without a time limit still has a date, since that makes its key unique. */
+/** The nominal lifetime of a link without a time limit. Its date still makes its key unique. */
 const NEVER_DAYS = 36_500;
 /** The maximum number of names that are verified for one list of links. */
 const MAX_NAMES = 500;

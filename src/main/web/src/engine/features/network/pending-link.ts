@@ -1,4 +1,3 @@
-/** The link that the page was opened with. */
 import { type Signal, signal } from '@preact/signals';
 
 /** Extracts the code of an invite link from a text. A malformed code is returned too, and reported later. */

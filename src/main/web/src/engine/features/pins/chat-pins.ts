@@ -1,4 +1,3 @@
-/** The pinned messages of the open chat. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { MessageId, Quote } from '../../../model';
 import type { Pin } from '../../protocol/group-info';

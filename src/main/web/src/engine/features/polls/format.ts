@@ -84,7 +84,7 @@ export const optionsIn = (mask: number): number[] => [...Array(16).keys()].filte
 
 const maskOf = (options: readonly number[]): number => options.reduce((mask, one) => mask | (1 << one), 0);
 
-/** A vote without options withdraws the earlier one. */
+/** Builds a vote. One without options withdraws the earlier vote. */
 export const voteFor = (options: readonly number[]): Answer => ({
   kind: VOTE,
   subKey: '',

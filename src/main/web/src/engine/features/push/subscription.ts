@@ -1,4 +1,4 @@
-/** Web Push: the browser's push service wakes the service worker, even while no page is open. A push has no content. */
+/** Web Push: the browser's push service wakes the service worker, even while no tab is open. A push has no content. */
 import { type Problem, Refusal } from '../../../model';
 import { equal, unbase64 } from '../../base/bytes';
 import type { Environment } from '../../base/environment';

@@ -10,7 +10,7 @@ import type { Part, Transfer } from '../../store/documents';
 import type { Session } from '../../sync/session';
 import { ownDialog } from './parts';
 
-/** With this first byte, a note never looks like an encrypted message. */
+/** The first byte of every note, which distinguishes it from an encrypted message. */
 const PREFIX = Uint8Array.of(0);
 const SALT_BYTES = 16;
 const FIRST_PAGE = 8;

@@ -33,7 +33,7 @@ export abstract class Side {
     this.notes = new Notes(parts.session, this.state);
   }
 
-  /** Sends or stores a part. Returns false if it has to wait. */
+  /** Sends or stores a part. Returns false if this side has to wait. */
   protected abstract advance(signal: AbortSignal): Promise<boolean>;
 
   /** The ids of the files that may still be on the nodes. */

@@ -1,4 +1,3 @@
-/** The reactions to one text. */
 import type { Address } from '../../../model';
 import { REACTION } from '../content';
 import { type ChatFacts, isHidden, mayRespond } from './chat-facts';

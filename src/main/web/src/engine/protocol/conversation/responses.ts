@@ -52,6 +52,8 @@ export function responsesTo(
   });
 }
 
-/** Former members are not counted. Otherwise a user with a new key would be counted twice. */
+/**
+ * Whether a user's responses are tallied. Those of former members are not, or a user with a new key would vote twice.
+ */
 const isCounted = (facts: ChatFacts, user: Address): boolean =>
   isMember(facts, user) && mayRespond(facts, user, NOW) && !isHidden(facts, user);

@@ -16,7 +16,6 @@ export interface Context {
   readonly author: Address;
 }
 
-/** The plaintext of a message. */
 export interface Content {
   readonly type: number;
   readonly text: string;

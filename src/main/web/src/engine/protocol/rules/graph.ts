@@ -65,7 +65,6 @@ export class Graph {
     if (++this.checks > MAX_CHECKS) throw new TooComplex();
   }
 
-  /** The ancestors of all these ops. */
   ancestorsOf(ops: readonly number[]): Bits {
     const past = new Bits(this.ops.length);
     ops.forEach(i => past.addAll(this.ancestorSets[i]!));

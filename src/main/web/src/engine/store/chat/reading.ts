@@ -1,7 +1,6 @@
 import type { Address, Time } from '../../../model';
 import type { Posted } from '../../protocol/conversation/posted';
 
-/** Read positions and unread counts. */
 export interface ReadingFields {
   /** The read position: the HLC timestamp up to which the user has read. */
   readonly position: string;

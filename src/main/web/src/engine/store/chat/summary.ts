@@ -39,5 +39,7 @@ export interface Preview {
   readonly closed?: Closed | undefined;
 }
 
-/** Why a message is undecrypted. `waiting`: its key may still come. `unavailable`: an earlier version encrypted it. */
+/**
+ * Why a message is undecryptable. `waiting`: its key may still arrive. `unavailable`: an earlier version encrypted it.
+ */
 export type Closed = 'waiting' | 'unavailable' | 'newer_version' | 'damaged';

@@ -24,7 +24,7 @@ import type { Preview } from '../chat/summary';
 import type { Change, Message } from '../documents';
 
 const PREVIEW_CHARS = 140;
-/** Larger pictures and voice messages are fetched only when the user opens them. */
+/** The size limit for prefetching pictures and voice messages. Larger ones are fetched when opened. */
 const MAX_PREFETCH_BYTES = 16 * 1024 * 1024;
 /** The placeholder for a mention in a stored preview, since the person's display name can change. */
 export const MENTION_MARK = '\ufffc';

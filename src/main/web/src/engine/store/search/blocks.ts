@@ -18,7 +18,7 @@ import type { StoredBlock, Write } from '../schema';
 /** The sort position of a message, and its Bloom filter. */
 export type Entry = readonly [order: string, filter: string];
 
-/** A block with more entries is split. */
+/** The most entries in an index block. A larger one is split. */
 const BLOCK_SIZE = 256;
 const ORDER_BYTES = 18;
 

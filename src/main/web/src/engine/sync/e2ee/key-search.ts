@@ -9,7 +9,9 @@ import { timeOf } from '../../protocol/records';
 import type { FailedSearch } from '../../store/documents';
 import type { Waiting } from './undecrypted';
 
-/** For this long, a restore or the end of a partition may still bring a grant with an old timestamp. */
+/**
+ * For this long, a failed key search still covers old grants, which a restore or a healed partition may deliver late.
+ */
 const LATE_GRANTS_MS = 7 * DAY;
 const MAX_KEYS = 1_024;
 

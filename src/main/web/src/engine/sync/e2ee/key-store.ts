@@ -68,7 +68,6 @@ export class KeyStore {
     return this.session.store.tables;
   }
 
-  /** The keys of a chat, by id. */
   async of(chat: ChatId): Promise<ReadonlyMap<string, HeldKey>> {
     const stored = chat === this.ownDialog ? this.ofOwnDialog() : ((await this.tables.keys.read(chat)) ?? []);
     if (!this.parsed.has(stored))

@@ -186,7 +186,7 @@ export class Sealer {
     await this.keys.change(chat.id, stored.id, old => ({ ...old, grant }));
   }
 
-  /** A reader whose identity is invalid counts as one without a public key. */
+  /** Fetches the readers' identities. A reader with an invalid identity is treated as having no public key. */
   private async fetchIdentities(readers: readonly Address[]): Promise<void> {
     await this.people.refresh(readers).catch(e => {
       if (!(e instanceof Malformed)) throw e;

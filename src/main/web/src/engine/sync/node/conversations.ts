@@ -1,4 +1,3 @@
-/** The node's list of the user's conversations. */
 import type { WireConversation } from '../../protocol/wire';
 import type { Api } from './api';
 

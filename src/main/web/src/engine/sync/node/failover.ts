@@ -90,7 +90,6 @@ export class Failover {
     return () => stops.forEach(stop => stop());
   }
 
-  /** Called when a request has failed. */
   failed(e: unknown): void {
     if (isFailure(e)) this.session.background(this.check());
   }

@@ -58,8 +58,8 @@ export function configuredNodes(listed: NodeInfo['other_nodes'] = [], base: stri
 }
 
 /**
- * The node's new base URL, if the page at `base` is at a former one. Fails unless the node answers there too, so that
- * nobody is sent to a mistyped name.
+ * Returns the node's new base URL, if `base` is a former one. Fails unless the node responds there too, so that nobody
+ * is sent to a mistyped name.
  */
 export async function newUrlIn(env: Environment, info: NodeInfo, base: string): Promise<string | undefined> {
   if (env.isSelfHosted) return undefined;

@@ -34,7 +34,7 @@ export const isTemporary = (e: unknown): boolean =>
   e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
 
 /**
- * Converts an error to a problem that the page can show. An unexpected error is reported too.
+ * Converts an error to a problem that the UI can show. An unexpected error is reported too.
  * @param quota the user's quota in bytes, for errors of messages
  */
 export function problemOf(env: Environment, e: unknown, quota = 0): Problem {

@@ -23,9 +23,9 @@ export class Siblings {
   exist: boolean | undefined;
   private chosen: string | undefined;
   private refused: string | undefined;
-  /** The first node that has answered at this URL, until another one has. */
+  /** The first node that has responded at this URL, until another one does. */
   private first: string | undefined;
-  /** Whether several nodes have answered at this URL. */
+  /** Whether several nodes have responded at this URL. */
   isBalanced = false;
   private writes: Named[] = [];
   private seenOps: Named[] = [];
@@ -41,7 +41,7 @@ export class Siblings {
     return this.chosen;
   }
 
-  /** The peer id to sign for. Siblings accept each other's, so the page keeps one, and sees no change of node. */
+  /** Returns the peer id to sign for. Siblings accept each other's ids, so the client sticks to one. */
   choose(answering: string): string {
     this.answered(answering);
     const known = this.chosen ?? this.remembered();

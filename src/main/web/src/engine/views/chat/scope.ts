@@ -70,7 +70,9 @@ export class ChatScope {
     return this.chats.change(this.id, old => old && edit(old));
   }
 
-  /** A group hides blocked authors. The dialog with a blocked person is left out of the list instead. */
+  /**
+   * Whether an author's messages are hidden, as those of blocked people are in groups. A dialog is unlisted instead.
+   */
   isHidden(author: Address): boolean {
     return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
   }

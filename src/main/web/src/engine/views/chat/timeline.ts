@@ -12,7 +12,7 @@ import { Notices } from './notices';
 import type { Receipts } from './receipts';
 import type { ChatScope, Parts } from './scope';
 
-/** After this time a missing key is unlikely to come. */
+/** After this time, a message is no longer shown as waiting for its key, which is unlikely to arrive. */
 const WAIT_FOR_KEY_MS = 7 * DAY;
 
 const missingBefore = ({ id, author, own, time }: Message): Message => ({

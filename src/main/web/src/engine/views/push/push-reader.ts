@@ -35,9 +35,9 @@ import { contentOf } from '../contents';
 import { OverlayDatabase } from './overlay-database';
 
 const MAX_CHATS = 16;
-/** A message is fetched with those that follow it, which may edit or delete it. */
+/** How many messages are fetched from the pushed one onwards, since later ones may edit or delete it. */
 const MAX_MESSAGES = 100;
-/** A message may take a day to reach the node, and its push another. */
+/** The maximum age of a message for a notification: it may take a day to reach the node, and its push another. */
 const MAX_AGE_MS = 2 * DAY;
 
 /** The cause of a push: a message, or, without `msg_id`, the user's addition to a group. */
