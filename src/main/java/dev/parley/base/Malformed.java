@@ -19,8 +19,9 @@ public final class Malformed extends RuntimeException {
 
   /**
    * Creates an exception for an invalid field.
+   *
    * @param reason what is wrong with the field, as the end of a sentence that begins with the
-   * field's name
+   *     field's name
    */
   public Malformed(@Nullable String field, String reason) {
     super(printable(reason), null, false, false);

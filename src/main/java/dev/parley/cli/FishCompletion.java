@@ -27,6 +27,7 @@ final class FishCompletion {
 
   /**
    * Adds the completions of a command.
+   *
    * @param path the subcommand names that lead to the command
    */
   private void add(CommandSpec command, List<String> path) {

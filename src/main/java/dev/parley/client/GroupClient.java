@@ -57,6 +57,7 @@ public interface GroupClient {
   /**
    * Changes the description; an empty one removes it. It is not encrypted, and nodes keep it for
    * ever.
+   *
    * @return fails with {@link Malformed} if the description has more than 500 bytes of UTF-8
    */
   Future<Receipt> setDescription(Hash chat, String description);
@@ -72,6 +73,7 @@ public interface GroupClient {
 
   /**
    * Changes the picture; an empty array removes it. It is not encrypted.
+   *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
    * @return fails with {@link Malformed} if the file is not such a picture
    */

@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * The text of a message that the bot sends.
+ *
  * @param markdown whether the text is in Parley's Markdown
  */
 record Text(String words, boolean markdown) {

@@ -30,7 +30,9 @@ final class DemosChatSession implements Callable<Integer> {
   private final AtomicReference<@Nullable String> current;
   private volatile boolean over;
 
-  /** @param current holds the recipient of typed lines */
+  /**
+   * @param current holds the recipient of typed lines
+   */
   DemosChatSession(
       DemosLink<SignalingClient> link,
       AtomicReference<@Nullable String> current,

@@ -31,6 +31,7 @@ final class DemosOutput {
 
   /**
    * A queued line.
+   *
    * @param done completes when the line was printed; null for notices
    */
   private record Queued(@Nullable Line line, @Nullable Promise<Void> done) {}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Formats a message of an L2PS network.
+ *
  * @param failure why the message can't be decrypted, otherwise empty
  */
 record L2psLine(String from, L2psLetter letter, String failure) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A person, node or link that the user has named.
+ *
  * @param isNode whether the target was named by the peer id or the name of a node
  */
 record Target(Address address, boolean isNode) {

@@ -68,6 +68,7 @@ final class DirectoryOwner {
 
   /**
    * Runs the command again as the owner, and returns its exit code.
+   *
    * @param input the command's standard input
    * @param omitted options that are not passed on
    */

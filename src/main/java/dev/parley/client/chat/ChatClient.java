@@ -85,9 +85,10 @@ public interface ChatClient {
   /**
    * Sends a text, files or both. To keep the order of messages, wait for each before the next. The
    * message gets the chat's {@link #timer}.
+   *
    * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key (see
-   * {@link Outgoing#unencrypted}), and with {@link MissingKeysException} if this device does not
-   * have the user's keys
+   *     {@link Outgoing#unencrypted}), and with {@link MissingKeysException} if this device does
+   *     not have the user's keys
    */
   Future<Sent> send(Recipient to, Outgoing message);
 
@@ -99,18 +100,20 @@ public interface ChatClient {
 
   /**
    * Reacts to a message. The reaction replaces the user's earlier one.
+   *
    * @param emoji one emoji, or empty to retract the reaction
    * @return fails with {@link RefusedException} if the {@link #message} is not found, or if other
-   * clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
+   *     clients would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
    */
   Future<Sent> react(Recipient chat, Hash id, String emoji);
 
   /**
    * Votes in a poll, which {@link Outgoing#of(Poll)} has sent. The vote replaces the user's earlier
    * one.
+   *
    * @param options the indexes of the chosen options, from 0; none retracts the vote
    * @return fails with {@link RefusedException} if the {@link #message} is not found or is no poll,
-   * and with {@link Malformed} if the poll does not allow these options
+   *     and with {@link Malformed} if the poll does not allow these options
    */
   Future<Sent> vote(Recipient chat, Hash id, List<Integer> options);
 
@@ -235,6 +238,7 @@ public interface ChatClient {
   /**
    * Searches the stored messages of all chats, without those of blocked users. Makes no request. An
    * edited message is found by its latest words.
+   *
    * @param words a message must contain all of them, ignoring case and accents
    */
   Future<ChatPage> search(String words, MessageFilter filter);
@@ -276,6 +280,7 @@ public interface ChatClient {
 
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
+   *
    * @return fails with {@link Malformed} if the name has control or invisible characters
    */
   Future<Void> setName(String name);
@@ -291,6 +296,7 @@ public interface ChatClient {
 
   /**
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
+   *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
    * @return fails with {@link Malformed} if the file is not such a picture
    */

@@ -295,6 +295,7 @@ final class ChatWriter {
 
   /**
    * Sends any content but a text, such as a reaction, an edit, a delete or a timer.
+   *
    * @return null if an earlier attempt has arrived
    * @throws RefusedException if other clients would ignore the change
    */

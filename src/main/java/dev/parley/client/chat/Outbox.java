@@ -87,8 +87,9 @@ public interface Outbox {
   /**
    * Queues a message. A file that was given as a path must stay there until it is sent; other files
    * are copied into the storage. To keep the order of messages, wait for each call before the next.
+   *
    * @return completes when the entry is stored; fails with {@link FullException} if the outbox is
-   * full
+   *     full
    */
   Future<Entry> add(Recipient chat, Outgoing message);
 

@@ -127,6 +127,7 @@ public final class OutboxImpl implements Outbox {
 
   /**
    * Stores a job from the gateway's queue of 1.0.0-rc.1, before {@link #start}. Blocks.
+   *
    * @param journal the job's signed attempt; empty if it has none
    */
   public void importEntry(Entry entry, List<FileUpload> files, JsonObject journal) {

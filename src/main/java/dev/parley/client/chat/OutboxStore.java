@@ -256,6 +256,7 @@ final class OutboxStore {
 
   /**
    * Records the attempt that is about to be sent.
+   *
    * @param content the signed content, with the ids and keys of its files
    * @return false if the entry is gone, or has another attempt than the expected one
    */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The peer of a dialog has read a message.
+ *
  * @param time when the message was read; known only for the message at the peer's read position
  */
 public record ReadReceipt(@Nullable Instant time) {

@@ -372,6 +372,7 @@ public sealed interface Content {
 
   /**
    * The author's last text in the same chat. With it, readers notice that a message is missing.
+   *
    * @param ts the signed time of that text, in Unix milliseconds
    */
   record Previous(Hash id, long ts) {}

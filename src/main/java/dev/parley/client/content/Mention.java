@@ -5,6 +5,7 @@ import dev.parley.protocol.Address;
 
 /**
  * A part of a text that names a user. Readers show their own name for the user in its place.
+ *
  * @param start the index in the string at which the mention begins
  * @param end the index after its last character
  * @param user {@link #ALL} for everybody in the group

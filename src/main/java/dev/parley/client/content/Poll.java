@@ -166,6 +166,7 @@ public final class Poll {
 
   /**
    * Parses a poll from the lines of a text; empty if they are not a valid poll.
+   *
    * @param event the event's time, which is dropped if the poll cannot be an event
    */
   static Optional<Poll> parse(String text, boolean several, @Nullable Event event) {

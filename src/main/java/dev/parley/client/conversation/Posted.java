@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A verified, locally stored message, as input to the display rules. Times are Unix milliseconds.
+ *
  * @param ts the signed time
  * @param hlc the HLC timestamp
  * @param isText whether the message's type is 0, even if it is undecryptable or erased

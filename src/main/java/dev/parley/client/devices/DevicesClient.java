@@ -62,6 +62,7 @@ public final class DevicesClient {
   /**
    * Reads the changes of the other devices, and sends those of this one. If there are none, it
    * usually takes one request.
+   *
    * @return fails with {@link MissingKeysException} if this device does not have the user's keys
    */
   public Future<Void> sync() {

@@ -7,10 +7,11 @@ import java.time.Instant;
 
 /**
  * An entry in the user's device list. The list is informational: devices register voluntarily.
+ *
  * @param name not escaped
  * @param seen when the device was last active, updated once a day
  * @param isNew whether the listed device was added after this one, and the user has not been
- * notified
+ *     notified
  */
 public record OwnDevice(
     Bytes id, String name, Instant added, Instant seen, boolean isThis, boolean isNew) {

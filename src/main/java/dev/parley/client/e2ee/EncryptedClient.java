@@ -186,8 +186,9 @@ public final class EncryptedClient {
 
   /**
    * Encrypts and sends a message. A text with a timer is deleted by the nodes too.
+   *
    * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key, and
-   * with {@link MissingKeysException} if this device does not have the user's keys
+   *     with {@link MissingKeysException} if this device does not have the user's keys
    */
   public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
     return send(to, timer -> draft, new Delivery(concern, 0, false));
@@ -544,6 +545,7 @@ public final class EncryptedClient {
 
   /**
    * Sets the user's public name, of at most 64 bytes; an empty name removes it.
+   *
    * @return fails with {@link Malformed} if the name has control or invisible characters
    */
   public Future<Void> setName(String name) {
@@ -552,6 +554,7 @@ public final class EncryptedClient {
 
   /**
    * Sets the user's public picture; an empty array removes it. It is not encrypted.
+   *
    * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
    * @return fails with {@link Malformed} if the file is not such a picture
    */

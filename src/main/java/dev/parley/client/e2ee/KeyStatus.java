@@ -7,6 +7,7 @@ public sealed interface KeyStatus {
 
   /**
    * This device has the keys, and the public key is published.
+   *
    * @param since when the user's identity was last published
    */
   record Ready(Instant since) implements KeyStatus {}
@@ -14,6 +15,7 @@ public sealed interface KeyStatus {
   /**
    * The keys were created or replaced on another device. This device needs their recovery words, or
    * a new secret (a key reset).
+   *
    * @param since when the keys were published
    */
   record Elsewhere(Instant since) implements KeyStatus {}
@@ -21,6 +23,7 @@ public sealed interface KeyStatus {
   /**
    * The node shows no key of the user, but it may be hiding one. So a key is published only if the
    * user confirms that no other device has keys.
+   *
    * @param seenBefore whether this device has seen a key of the user
    */
   record Unpublished(boolean seenBefore) implements KeyStatus {}

@@ -5,6 +5,7 @@ import java.time.Instant;
 
 /**
  * Somebody who has become a reader of a group after this device first downloaded it.
+ *
  * @param learned when this device learned of the new reader, whatever date the op has
  * @param isReader false if the user has lost access again
  */

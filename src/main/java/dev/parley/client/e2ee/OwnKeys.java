@@ -302,6 +302,7 @@ public final class OwnKeys {
 
   /**
    * Imports the keys from the user's newest mnemonic, which is the second one after a reset.
+   *
    * @return fails with {@link Malformed} if the user's current keys do not derive from the mnemonic
    */
   public Future<KeyStatus> importMnemonic(Mnemonic words) {

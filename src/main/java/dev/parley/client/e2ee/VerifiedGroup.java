@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a group, computed from its signed ops without trusting the node.
+ *
  * @param state the state, excluding the node of a listed group
  * @param history the ops that the state was computed from
  * @param resolved the basis for resolving later ops incrementally

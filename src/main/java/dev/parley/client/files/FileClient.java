@@ -58,7 +58,7 @@ public final class FileClient {
 
   /**
    * @param uploads stores the keys of unfinished uploads. If this store outlasts the process,
-   * sending the same path to the same chat resumes within a day.
+   *     sending the same path to the same chat resumes within a day.
    */
   public static FileClient of(EncryptedClient client, DeviceStore uploads) {
     return new FileClient(client, uploads);

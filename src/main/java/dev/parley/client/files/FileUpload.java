@@ -66,6 +66,7 @@ public final class FileUpload {
   /**
    * Creates an upload of a file on this machine, which must not change until it is sent. This
    * method blocks.
+   *
    * @throws Malformed if the file is empty
    * @throws FileException if the file is too large
    */

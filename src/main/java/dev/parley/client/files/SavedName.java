@@ -22,6 +22,7 @@ final class SavedName {
 
   /**
    * A name that the directory's file system accepts, and that is neither a device nor an option.
+   *
    * @param title the sanitized name from {@link Attachment#title}
    */
   static String in(Path directory, String title) {

@@ -110,6 +110,7 @@ public final class OpSender {
 
   /**
    * Sends a change with exactly these parents.
+   *
    * @param undo whether the op is meant to invalidate ops that are not its ancestors
    */
   public Future<Receipt> sendAfter(

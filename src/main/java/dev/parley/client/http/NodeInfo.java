@@ -6,6 +6,7 @@ import java.util.Map;
 
 /**
  * The fields of {@code GET /node} that do not change while a node runs.
+ *
  * @param limits limits by their name in the API
  * @param isPrivate whether the node serves only the members of a network
  */

@@ -25,6 +25,7 @@ public final class ProfilePicture {
 
   /**
    * Strips a picture's metadata for publishing. An empty file stays empty.
+   *
    * @throws Malformed if the file is not a valid profile picture
    */
   public static Bytes prepare(byte[] file) {

@@ -72,6 +72,7 @@ public final class Housekeeping {
 
   /**
    * Fetches the chat's new ops. Call this constructor only in a procedure.
+   *
    * @param isOut whether a key is excluded from the network
    */
   public Housekeeping(ParleyClientImpl client, Hash chat, Predicate<Address> isOut) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 
 /**
  * The limits of a new link.
+ *
  * @param uses the maximum number of joins
  * @param lifetime at most ten years
  */

@@ -35,6 +35,7 @@ public final class DirectServer {
 
   /**
    * Listens for direct sessions.
+   *
    * @param port 0 for a free one
    * @param handler receives each session after its key exchange
    */

@@ -23,6 +23,7 @@ final class Rpc {
 
   /**
    * A SUBSCRIBE or UNSUBSCRIBE.
+   *
    * @param topic null if this host hasn't joined the topic
    * @param hash the hash of the topic's name
    */

@@ -63,8 +63,9 @@ public final class Identify {
 
   /**
    * Registers the protocol handlers; the host must be ready for that.
+   *
    * @param identified called after the address book was updated, for the first response and each
-   * change
+   *     change
    */
   public Identify(Host host, IdentifyOptions options, BiConsumer<Connection, PeerInfo> identified) {
     this.host = host;

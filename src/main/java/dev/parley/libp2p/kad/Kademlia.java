@@ -88,6 +88,7 @@ public final class Kademlia {
 
   /**
    * Joins the network through bootstrap peers, and retries until one responds.
+   *
    * @return completes when this node has found its closest peers
    */
   public Future<Void> bootstrap(List<Multiaddr> seeds) {

@@ -53,6 +53,7 @@ final class KademliaClient {
 
   /**
    * Sends a FIND_NODE request.
+   *
    * @param reachedAt the address at which this node reached the peer before
    */
   Future<Answer> ask(PeerAddresses peer, @Nullable Multiaddr reachedAt, byte[] name) {

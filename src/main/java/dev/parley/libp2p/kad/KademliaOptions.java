@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 /**
  * Options of a Kademlia node. The defaults suit a network of up to a million nodes.
+ *
  * @param protocol the protocol's id; networks with different ids are separate
  * @param mode whether this node serves queries
  * @param k the size of a bucket, of a response and of a lookup's result

@@ -2,6 +2,7 @@ package dev.parley.libp2p.kad;
 
 /**
  * The limits of a Kademlia lookup.
+ *
  * @param parallelism α: the number of concurrent queries
  * @param queryTimeoutMillis the timeout of one query, including the dial
  * @param totalMillis the deadline of a lookup, which then returns its partial result

@@ -2,6 +2,7 @@ package dev.parley.libp2p.peers;
 
 /**
  * Options for finding the peers of the last run again.
+ *
  * @param enoughConnections the number of connections at which dialling stops
  * @param dialPauseMillis the delay between two dials
  * @param saveMillis how often the file is written

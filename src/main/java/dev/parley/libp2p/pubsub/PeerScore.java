@@ -4,6 +4,7 @@ import dev.parley.libp2p.keys.PeerId;
 
 /**
  * The GossipSub score of a peer and its parts, for operators.
+ *
  * @param score the sum of the rest
  * @param topics P1 to P4 of all topics, capped
  * @param application P5: the score from the application

@@ -18,8 +18,9 @@ public interface Topic {
 
   /**
    * Publishes a message to the peers of the topic.
+   *
    * @return the number of recipients, which may be 0; fails if the message is too long or was
-   * published already, or if the topic was left
+   *     published already, or if the topic was left
    */
   Future<Integer> publish(Buffer data);
 

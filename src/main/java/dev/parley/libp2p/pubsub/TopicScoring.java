@@ -56,6 +56,7 @@ public record TopicScoring(
 
   /**
    * The mesh delivery penalty (P3): the squared deficit below the threshold.
+   *
    * @param activationMillis how long a peer must be in the mesh before the penalty applies
    * @param windowMillis how long after a message's first arrival a duplicate still earns credit
    */

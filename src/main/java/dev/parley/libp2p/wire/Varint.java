@@ -29,6 +29,7 @@ public final class Varint {
 
   /**
    * Reads a number of at most {@code maxBytes} bytes, at most 9, so never a negative one.
+   *
    * @return {@link #INCOMPLETE}, with nothing consumed, if the source ends inside the varint
    * @throws Malformed if the varint is longer, or longer than its value needs
    */

@@ -1,13 +1,15 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.base.SecretFile;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.Parley;
 import dev.parley.node.config.NodeOptions;
 import dev.parley.node.store.db.DiskGuard;
-import dev.parley.node.store.db.PinnedFiles.Version;
 import dev.parley.node.store.db.PinnedFiles;
+import dev.parley.node.store.db.PinnedFiles.Version;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
@@ -38,6 +39,7 @@ public record BackupJob(
 
   /**
    * A finished backup.
+   *
    * @param newBytes the bytes that are not shared with the previous backup
    * @param deleted the names of the pruned backups
    * @param notes warnings for the operator

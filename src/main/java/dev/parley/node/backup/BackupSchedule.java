@@ -67,7 +67,7 @@ public final class BackupSchedule {
 
   /**
    * @param isEmpty whether the node still awaits its initial sync. Backups are skipped until then,
-   * since empty ones would displace complete ones
+   *     since empty ones would displace complete ones
    */
   public BackupSchedule(NodeOptions node, Warnings warnings, BooleanSupplier isEmpty) {
     this.isEmpty = isEmpty;

@@ -1,9 +1,9 @@
 package dev.parley.node.backup;
 
 import dev.parley.node.store.db.DatabaseCopy;
+import dev.parley.node.store.db.PinnedFiles;
 import dev.parley.node.store.db.PinnedFiles.Pinned;
 import dev.parley.node.store.db.PinnedFiles.Version;
-import dev.parley.node.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

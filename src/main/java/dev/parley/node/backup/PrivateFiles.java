@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -12,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import static java.util.Objects.requireNonNull;
 
 /** Creates files and directories that only their owner can read. */
 final class PrivateFiles {

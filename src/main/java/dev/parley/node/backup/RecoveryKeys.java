@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.HexSecretFile;
@@ -26,7 +28,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * A printable backup of the secrets that no other node has, from which a new server can replace

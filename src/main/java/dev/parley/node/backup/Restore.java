@@ -56,6 +56,7 @@ public final class Restore {
   /**
    * Restores a data directory, verifying each file as it is copied. A failure leaves the directory
    * empty.
+   *
    * @param backup null to restore only the keys, and sync the records from peers
    * @param keys null to restore only the backup
    */

@@ -10,6 +10,7 @@ import dev.parley.protocol.NodeId;
 /**
  * The event bus addresses of one node. They include its peer id, so that several nodes can share
  * one Vert.x, and the verticles of one node find each other in a cluster.
+ *
  * @param prefix the common prefix of all addresses, including those of extensions
  * @param writer consumes {@link Submission}s, and replies with {@link Outcomes}
  * @param reader consumes any {@link Query}

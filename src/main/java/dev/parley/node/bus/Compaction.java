@@ -17,6 +17,7 @@ public record Compaction(
 
   /**
    * Requests the compaction status.
+   *
    * @param start whether to start a compaction first, unless one is running
    */
   public record Request(boolean start) {}

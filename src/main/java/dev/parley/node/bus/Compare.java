@@ -39,6 +39,7 @@ public record Compare(List<Chat> chats) implements Query {
 
   /**
    * The comparison results for as many chats as {@link #MAX_ROWS} allows.
+   *
    * @param rows the number of rows read
    */
   public record Answer(List<Result> results, int rows) {}

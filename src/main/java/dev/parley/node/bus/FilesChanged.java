@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * Published after a commit that may have changed which files are live, that is, referenced by a
  * record.
+ *
  * @param refs the affected files; empty if any file may be affected
  */
 public record FilesChanged(List<FileRef> refs) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of an invitation to a group or to the network. Times are in Unix milliseconds.
+ *
  * @param address the address of the link's key
  * @param op the add that created the invitation
  * @param maker the member on whose behalf a node signed the add, or else its author
@@ -83,6 +84,7 @@ public record Invitation(
 
   /**
    * The chat that an invite link leads to.
+   *
    * @param members the member count, which for the roster excludes the root key
    */
   public record Destination(

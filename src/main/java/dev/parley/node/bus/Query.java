@@ -119,6 +119,7 @@ public sealed interface Query
   /**
    * Looks up the invitations of a link's key, including invalid ones. The reply is {@link
    * Invitation.Offer}.
+   *
    * @param group the first 16 or more bytes of a group's id; null to search only the roster
    */
   record InvitationOf(Address key, @Nullable Bytes group) implements Query {}
@@ -136,6 +137,7 @@ public sealed interface Query
   /**
    * Queries the pending maintenance ops of a node's listed groups. The reply is {@link
    * ListedGroup.Upkeep}.
+   *
    * @param chats null for all; groups that the node does not maintain are skipped
    */
   record UpkeepOf(Address node, @Nullable List<Hash> chats) implements Query {}
@@ -210,6 +212,7 @@ public sealed interface Query
 
     /**
      * A page of the arrival log.
+     *
      * @param cursor the position after this page; null if the store does not know {@code after}
      * @param more whether the next page is available immediately
      */
@@ -233,6 +236,7 @@ public sealed interface Query
 
   /**
    * Identifies a write, for read-your-writes consistency.
+   *
    * @param version the minimum version of a record that supersedes it; 0 if none can
    */
   record Write(Domain domain, Hash key, long version) {

@@ -13,6 +13,7 @@ public record RecoveryState(Saved saved, @Nullable Roster roster) {
 
   /**
    * The backup status recorded in the data directory.
+   *
    * @param backupMs the time of the newest backup
    * @param copyMs the time of the newest backup on another disk
    * @param restoredMs the time of a recently restored backup

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Storage usage by author: the response to {@link Query.LargestAuthors}.
+ *
  * @param total the bytes of all authors
  * @param strangers the bytes of authors without an authorized add in the roster
  * @param authors in descending order of usage

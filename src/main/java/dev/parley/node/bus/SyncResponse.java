@@ -27,6 +27,7 @@ public sealed interface SyncResponse {
 
   /**
    * The items of some Merkle buckets.
+   *
    * @param more whether the response was truncated
    */
   record Items(List<byte[]> items, boolean more) implements SyncResponse {
@@ -38,6 +39,7 @@ public sealed interface SyncResponse {
 
   /**
    * Encoded records.
+   *
    * @param more whether the response was truncated
    */
   record Records(List<byte[]> records, boolean more) implements SyncResponse {

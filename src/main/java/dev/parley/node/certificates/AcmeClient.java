@@ -1,5 +1,8 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.client.Procedures.await;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Backoff;
 import dev.parley.base.Malformed;
 import dev.parley.node.certificates.Challenges.Way;
@@ -40,8 +43,6 @@ import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JSON;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static dev.parley.client.Procedures.await;
-import static java.util.Objects.requireNonNull;
 
 /** A blocking ACME client, which obtains certificates from a certificate authority. */
 final class AcmeClient {

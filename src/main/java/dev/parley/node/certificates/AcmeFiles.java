@@ -39,7 +39,7 @@ final class AcmeFiles {
 
   /**
    * @param isOfThisAuthority false if {@code https.acme_url} has changed since the certificate was
-   * issued
+   *     issued
    */
   record Stored(CertifiedKey certified, boolean isOfThisAuthority) {}
 

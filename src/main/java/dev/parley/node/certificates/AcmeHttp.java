@@ -53,7 +53,9 @@ final class AcmeHttp extends GenericAcmeProvider {
   private @Nullable HttpClient client;
   private Duration retryAfter = Duration.ZERO;
 
-  /** @param roots the trusted root certificates; empty for Java's trust store */
+  /**
+   * @param roots the trusted root certificates; empty for Java's trust store
+   */
   AcmeHttp(List<X509Certificate> roots, InstantSource clock) {
     this.roots = roots;
     this.clock = clock;

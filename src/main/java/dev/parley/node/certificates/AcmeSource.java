@@ -47,7 +47,9 @@ final class AcmeSource implements CertificateSource {
 
   private volatile @Nullable Warning failure;
 
-  /** @param logFailure receives a log line for each failed attempt to obtain a certificate */
+  /**
+   * @param logFailure receives a log line for each failed attempt to obtain a certificate
+   */
   AcmeSource(
       HttpsOptions options,
       AcmeFiles files,

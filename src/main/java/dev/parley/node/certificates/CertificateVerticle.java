@@ -1,5 +1,7 @@
 package dev.parley.node.certificates;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
 import dev.parley.node.config.FailureText;
@@ -20,7 +22,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Keeps the HTTPS listener supplied with a certificate, and runs the redirect on port 80. The start

@@ -17,6 +17,7 @@ final class Challenges {
 
   /**
    * An ACME challenge type.
+   *
    * @param port the port to which the certificate authority connects
    * @param ownPort the port on which the node listens
    */
@@ -26,7 +27,9 @@ final class Challenges {
   private final RedirectServer redirect;
   private final List<Way> ways;
 
-  /** @param redirectPort 0 if the redirect server does not listen */
+  /**
+   * @param redirectPort 0 if the redirect server does not listen
+   */
   Challenges(Certificates served, int httpsPort, RedirectServer redirect, int redirectPort) {
     this.served = served;
     this.redirect = redirect;

@@ -25,6 +25,7 @@ final class Diagnosis {
 
   /**
    * The certificate authority's error for a failed challenge.
+   *
    * @param type the last part of the ACME error's name, such as {@code connection}
    * @param address the IP address that the authority connected to; empty if unknown
    */
@@ -57,6 +58,7 @@ final class Diagnosis {
 
   /**
    * Diagnoses a failed ACME challenge.
+   *
    * @param port the port to which the certificate authority connects
    * @param ownPort the port on which the node serves the challenge
    */

@@ -1,5 +1,7 @@
 package dev.parley.node.certificates;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.parley.base.Malformed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +27,6 @@ import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** Reads and writes keys and certificates as PEM. Bad content throws {@link Malformed}. */
 final class Pem {

@@ -77,6 +77,7 @@ public final class Exposure {
 
   /**
    * Returns the node's public URL: the configured one, or else the listener's. Blocks.
+   *
    * @param port the HTTP port; not positive if unknown
    * @param httpsPort the HTTPS port; not positive if unknown
    */

@@ -24,6 +24,7 @@ public interface ExtensionProvider {
   /**
    * Reads all of the extension's settings, even if it has no role, since unread settings are
    * rejected as unknown.
+   *
    * @param roles the roles of the process
    * @return empty if none of the roles belongs to the extension
    * @throws InvalidSetting for the first invalid setting
@@ -32,6 +33,7 @@ public interface ExtensionProvider {
 
   /**
    * Repairs the extension's database in the data directory of a stopped node.
+   *
    * @param always whether to repair even an intact database
    * @param out receives a report
    */

@@ -1,13 +1,15 @@
 package dev.parley.node.config;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
-import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.node.http.HttpOptions;
+import dev.parley.node.http.HttpOptions.OperationsListener;
 import dev.parley.node.http.api.OtherNode;
 import dev.parley.node.http.events.EventStreamLimits;
 import dev.parley.node.http.server.HttpLimits;
@@ -39,7 +41,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The settings of a node: built-in defaults, then a TOML file, then {@code PARLEY_…} variables,

@@ -30,6 +30,7 @@ public final class ExportWriter {
 
   /**
    * Writes the export's header.
+   *
    * @param lines receives each line, and must append the line feed
    * @param version the program's version
    */

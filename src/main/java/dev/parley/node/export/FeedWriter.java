@@ -9,7 +9,9 @@ public final class FeedWriter {
 
   private final Consumer<byte[]> lines;
 
-  /** @param lines receives each line, and must append the line feed */
+  /**
+   * @param lines receives each line, and must append the line feed
+   */
   public FeedWriter(Consumer<byte[]> lines) {
     this.lines = lines;
   }

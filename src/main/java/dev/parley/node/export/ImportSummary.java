@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of importing an export file.
+ *
  * @param stored records that were new
  * @param known records that were already stored or superseded
  * @param expired messages and files older than the retention

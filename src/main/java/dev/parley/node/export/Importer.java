@@ -1,5 +1,7 @@
 package dev.parley.node.export;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.export.ExportReader.Line;
@@ -17,7 +19,6 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Verifies the lines of an export file, and stores the valid ones in batches. For one file. */
 public final class Importer {
@@ -46,14 +47,18 @@ public final class Importer {
   private long purged;
   private long refused;
 
-  /** @param signatures verifies a record's signature; called concurrently */
+  /**
+   * @param signatures verifies a record's signature; called concurrently
+   */
   public Importer(Target target, Predicate<SignedRecord> signatures, InstantSource clock) {
     this.target = target;
     this.signatures = signatures;
     this.clock = clock;
   }
 
-  /** @param progress receives the number of records read */
+  /**
+   * @param progress receives the number of records read
+   */
   public ImportSummary run(ExportReader file, LongConsumer progress) throws IOException {
     boolean inRoster = true;
     for (Line line = file.next(); line != null; line = file.next()) {

@@ -23,6 +23,7 @@ public record FileCheck(long size, BitSet sound, BitSet damaged, @Nullable Strin
 
   /**
    * Verifies a file's pieces against its piece list.
+   *
    * @param progress receives the length of each piece read
    */
   public static FileCheck of(Path path, FileRef ref, LongConsumer progress) throws IOException {

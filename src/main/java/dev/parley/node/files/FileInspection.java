@@ -1,5 +1,7 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.StoreInspection;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.records.FileRef;
@@ -12,13 +14,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Counts, verifies and repairs the files of a data directory, for commands. */
 public final class FileInspection {
 
   /**
    * The result of verifying all files.
+   *
    * @param files how many files were read
    * @param bytes the size of their intact pieces
    * @param damaged how many files are corrupt
@@ -61,6 +63,7 @@ public final class FileInspection {
 
   /**
    * Verifies the hash of every stored piece, and ignores missing ones. The node may be running.
+   *
    * @param problems receives the path and the problem of each corrupt file
    */
   public Summary verify(BiConsumer<String, String> problems) throws IOException {
@@ -93,6 +96,7 @@ public final class FileInspection {
   /**
    * Drops corrupt pieces, so that the node downloads them again. The node must be stopped. An
    * unreadable file is only reported, since the cause may be a permission.
+   *
    * @param out receives a line for each corrupt file
    */
   public void repair(Consumer<String> out) throws IOException {

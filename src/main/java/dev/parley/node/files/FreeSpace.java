@@ -1,12 +1,13 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.DiskSpace;
 import dev.parley.node.store.db.DiskGuard;
 import dev.parley.protocol.records.Pieces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import static java.util.Objects.requireNonNull;
 
 /** Decides whether files may take more of the disk. Blocks on disk I/O. */
 @FunctionalInterface
@@ -22,6 +23,7 @@ public interface FreeSpace {
   /**
    * Estimates a limit on the number of files, since Java cannot count free inodes: half of ext4's
    * default inode count for this disk size, which leaves inodes for the database.
+   *
    * @param diskBytes 0 if unknown
    */
   static long maxFilesOn(long diskBytes) {

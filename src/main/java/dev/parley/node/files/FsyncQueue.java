@@ -1,5 +1,7 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.records.FileRef;
 import dev.parley.protocol.records.Pieces;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Tracks written pieces, fsyncs them, and then marks them as durable. A file is not locked during

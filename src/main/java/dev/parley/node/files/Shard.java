@@ -1,10 +1,11 @@
 package dev.parley.node.files;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.protocol.records.FileRef;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The lock for the files of one folder, and their usage. The files are counted while others change,

@@ -2,6 +2,7 @@ package dev.parley.node.files;
 
 /**
  * The disk usage of attachments.
+ *
  * @param files the number of files that are not quarantined
  * @param bytes the size of their pieces
  * @param heldBytes the size of the pieces quarantined after a purge

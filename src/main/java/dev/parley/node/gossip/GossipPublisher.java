@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.pubsub.Topic;
 import dev.parley.protocol.records.Domain;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The outbound side of gossip: publishes the records of this node's clients to the GossipSub mesh.

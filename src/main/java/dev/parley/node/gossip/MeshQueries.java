@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.LateInit;
 import dev.parley.libp2p.Loop;
@@ -9,9 +11,9 @@ import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Outcomes;
 import dev.parley.node.bus.SyncQuery;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Domain;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Queries for single records, for a node that is still catching up. It asks the whole mesh; a node

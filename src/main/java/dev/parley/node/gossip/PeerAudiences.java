@@ -1,5 +1,7 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -16,7 +18,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The audience of each neighbour: the peers to which it sends its own records directly. This node

@@ -1,14 +1,16 @@
 package dev.parley.node.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.libp2p.pubsub.PubSubMessage;
 import dev.parley.libp2p.pubsub.Validation;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.clock.Hlc;
 import io.vertx.core.Future;
 import java.util.Arrays;
@@ -17,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The GossipSub validator for records: decides whether an inbound message is forwarded to the mesh,

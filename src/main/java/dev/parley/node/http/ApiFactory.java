@@ -1,5 +1,7 @@
 package dev.parley.node.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.Addresses;
@@ -103,7 +105,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Creates the parts of a node's API and connects them. It keeps the state that all event loops

@@ -55,7 +55,7 @@ final class HttpVerticle extends VerticleBase {
 
   /**
    * @param listenOn the HTTP port; null to disable it. All instances with the same negative number
-   * share one free port
+   *     share one free port
    * @param secureOn the HTTPS port, with the same conventions
    */
   HttpVerticle(

@@ -1,7 +1,9 @@
 package dev.parley.node.http;
 
-import dev.parley.node.http.request.Endpoint.Access;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.server.ClientIp;
@@ -32,7 +34,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Serves the web client of this jar to the browsers of this machine, and proxies the API to a

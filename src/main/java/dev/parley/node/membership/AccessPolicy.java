@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives a node's access mode from how its settings expose it to other machines.
+ *
  * @param reason a description of the first setting that makes it reachable
  * @param bootstrap a bootstrap address on another machine
  */
@@ -17,6 +18,7 @@ public record AccessPolicy(@Nullable String reason, @Nullable Multiaddr bootstra
 
   /**
    * Decides a node's access mode.
+   *
    * @param remembered the mode saved in its data directory
    */
   Access decide(MembershipOptions options, Access remembered) {

@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.JoinLink;
@@ -28,7 +30,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Appoints those who join by a link of the root key for admins, and offers the first such link

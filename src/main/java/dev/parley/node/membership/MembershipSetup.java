@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.SecretFile;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.CannotStart;
@@ -18,7 +20,6 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /** Determines the node's access mode before the store opens, and saves it in the data directory. */
 public final class MembershipSetup {
@@ -37,6 +38,7 @@ public final class MembershipSetup {
 
   /**
    * Creates or joins a private network if necessary.
+   *
    * @param key the node's own key
    */
   public Future<NetworkFile> run(AccessPolicy exposure, SigningKey key) {

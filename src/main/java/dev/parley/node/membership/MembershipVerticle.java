@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
@@ -19,7 +21,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Runs beside the store. It tells the node's other processes who may use the node, and does what
@@ -124,6 +125,7 @@ public final class MembershipVerticle extends VerticleBase {
 
   /**
    * Creates a new invite link for the first admin, unless the network has an admin. Never fails.
+   *
    * @param url the node's public URL
    */
   public Future<Void> renewFirstLink(URI url) {

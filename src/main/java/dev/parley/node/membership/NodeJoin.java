@@ -1,5 +1,7 @@
 package dev.parley.node.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -26,7 +28,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /** Joins a private network by a link for nodes, over HTTP. */
 final class NodeJoin {

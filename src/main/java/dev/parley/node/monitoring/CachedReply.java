@@ -1,11 +1,12 @@
 package dev.parley.node.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import io.vertx.core.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Caches a response of the store for {@code GET /node}, which everybody may call. Confined to one
@@ -24,7 +25,9 @@ public final class CachedReply<T extends @Nullable Object> {
   private @Nullable Future<T> asked;
   private long askedAt;
 
-  /** @param initial the value returned until the store has responded */
+  /**
+   * @param initial the value returned until the store has responded
+   */
   public CachedReply(Supplier<Future<T>> question, @Nullable T initial, LongSupplier nanoTime) {
     this.question = question;
     this.known = initial;

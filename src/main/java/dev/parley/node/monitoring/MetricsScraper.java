@@ -39,6 +39,7 @@ public final class MetricsScraper {
 
   /**
    * Renders all metrics in the Prometheus text format. Call it on a worker thread.
+   *
    * @param stats null if the store does not respond
    * @param recovery null if the store does not respond
    */

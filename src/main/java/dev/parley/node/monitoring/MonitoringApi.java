@@ -40,7 +40,9 @@ public final class MonitoringApi {
   private final FilesClient files;
   private final BooleanSupplier serves;
 
-  /** @param serves whether the node is ready for client traffic */
+  /**
+   * @param serves whether the node is ready for client traffic
+   */
   public MonitoringApi(
       Vertx vertx,
       NodeDescription node,

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The node information that clients can query.
+ *
  * @param id the peer id for which requests are signed
  * @param version the software version
  * @param releasedMs when that version was released, in Unix milliseconds

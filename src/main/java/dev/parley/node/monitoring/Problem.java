@@ -5,6 +5,7 @@ import java.util.Map;
 
 /**
  * A problem that the health checks report to the operator.
+ *
  * @param sinceMs when it began, in Unix milliseconds
  * @param reason a description, with the observed values
  * @param values the observed values by name, for programs

@@ -1,5 +1,7 @@
 package dev.parley.node.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.network.NetworkState;
@@ -14,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Assesses disaster recovery: whether the network would survive the loss of this machine or of an

@@ -1,11 +1,13 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Backoff;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
@@ -24,7 +26,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a

@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
@@ -52,7 +54,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link

@@ -1,5 +1,7 @@
 package dev.parley.node.peers;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.address.Multiaddr;
@@ -7,7 +9,6 @@ import dev.parley.libp2p.kad.KademliaMode;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.node.config.NetworkOptions;
 import java.util.List;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings

@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.http.authentication.Authenticator;
@@ -15,7 +17,6 @@ import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Consumer;
-import static java.util.Objects.requireNonNull;
 
 /** Endpoints with which browsers ask for notifications by Web Push. */
 public final class PushApi {

@@ -72,6 +72,7 @@ final class PushClaims {
 
   /**
    * Claims the right to send a push among the nodes of the pool.
+   *
    * @param hasWaited whether the grace period for reading the message in an open client has passed
    */
   Future<Verdict> claim(Address user, Notification notification, boolean hasWaited) {

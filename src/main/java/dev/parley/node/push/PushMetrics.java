@@ -1,12 +1,13 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import static java.util.Objects.requireNonNull;
 
 /** Metrics of Web Push. */
 public final class PushMetrics {

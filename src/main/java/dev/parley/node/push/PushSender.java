@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.push.PushMetrics.Result;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Sends notifications without content to push services (RFC 8030). Confined to one Vert.x context.

@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
@@ -34,7 +36,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Sends a push for each unread message in a conversation that its user has accepted, or that a

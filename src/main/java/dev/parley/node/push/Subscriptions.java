@@ -1,5 +1,7 @@
 package dev.parley.node.push;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * All subscriptions of a node, within limits. When the node is full, the network with the most
@@ -55,8 +56,9 @@ public final class Subscriptions {
 
   /**
    * A user's subscription state, as replicated within a pool.
+   *
    * @param isEdited whether this node has modified it, rather than only recorded a visit or been
-   * asked for it
+   *     asked for it
    */
   record Copy(List<String> lines, long seenMs, boolean isEdited) {}
 

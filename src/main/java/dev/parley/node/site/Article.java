@@ -29,6 +29,7 @@ public record Article(
 
   /**
    * A language of the code examples.
+   *
    * @param key the code fence's info string, with dashes between its words
    */
   public record Language(String key, String title) {}

@@ -1,9 +1,11 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.CannotStart;
 import dev.parley.node.bus.Warning;
-import dev.parley.node.certificates.CertificateVerticle.Listener;
 import dev.parley.node.certificates.CertificateVerticle;
+import dev.parley.node.certificates.CertificateVerticle.Listener;
 import dev.parley.node.config.FailureText;
 import dev.parley.node.config.HostPort;
 import dev.parley.node.config.HttpsSettings;
@@ -35,7 +37,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /** Runs the HTTP server and keeps its certificates, if the process has the role http. */
 public final class HttpPart implements NodePart {

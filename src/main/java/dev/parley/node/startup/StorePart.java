@@ -1,5 +1,7 @@
 package dev.parley.node.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -28,7 +30,6 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Determines the access mode, and runs the database, file storage and backups. A process without

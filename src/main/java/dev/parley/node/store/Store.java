@@ -304,6 +304,7 @@ public final class Store implements AutoCloseable {
 
   /**
    * Compacts all tables of a store that is not deployed. Blocks.
+   *
    * @param percent receives the progress
    */
   public void compact(IntConsumer percent) {

@@ -38,6 +38,7 @@ final class ChunkedStore implements RequestWindow.Source {
 
   /**
    * Stores records in chunks, and stops at the first chunk with a forged one.
+   *
    * @param listener receives the result of each chunk
    */
   static Future<Stored> store(

@@ -1,5 +1,7 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.keys.PeerId;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -9,7 +11,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Round-robin queue of the tasks of all peers: a peer with many expensive requests delays only

@@ -1,13 +1,15 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.keys.PeerId;
+import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.bus.network.PeerDifferences.DomainDifference;
 import dev.parley.node.bus.network.PeerDifferences.RecordDifference;
-import dev.parley.node.bus.network.PeerDifferences;
 import dev.parley.node.sync.Comparison.Copy;
 import dev.parley.node.sync.Comparison.Difference;
 import dev.parley.node.sync.Comparison.Result;
@@ -18,7 +20,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Compares this node with a connected peer, and stores nothing. Confined to the libp2p event loop.

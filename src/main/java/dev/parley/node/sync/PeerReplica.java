@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 /**
  * A per-peer view of the replica, which accounts the peer's records and throttles it above its
  * bandwidth limit.
+ *
  * @param isPush whether the peer pushes the records. Pushes never wait, since that would delay
- * those of other peers
+ *     those of other peers
  * @param isUnlimited whether the peer is currently exempt from the limit
  */
 record PeerReplica(

@@ -1,8 +1,8 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Backoff;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.network.NetworkState.DomainState;
 import dev.parley.node.bus.network.PeerClocks;

@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * A pending reconciliation step for one range.
+ *
  * @param own this node's record count in it; 0 before the comparison
  * @param theirs the peer's record count in it; 0 before the comparison
  * @param alone whether it has failed in a batch, and is now retried by itself

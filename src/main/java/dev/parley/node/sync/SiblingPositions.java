@@ -76,6 +76,7 @@ public final class SiblingPositions {
 
   /**
    * Requests a sibling's arrival log position before a sync session. Never fails.
+   *
    * @return a callback for the time up to which that session has fetched all records
    */
   Future<LongConsumer> beforeSession(PeerId peer) {

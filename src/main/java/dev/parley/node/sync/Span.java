@@ -6,6 +6,7 @@ import dev.parley.protocol.sync.Range;
 
 /**
  * The time window that a sync session compares.
+ *
  * @param fromMs older messages may have expired
  * @param toMs newer records may still be in transit
  * @param isPrivate whether all ops are compared, whatever their timestamps

@@ -1,13 +1,13 @@
 package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.sync.wire.SyncCodec;
 import dev.parley.node.sync.wire.SyncRequest;

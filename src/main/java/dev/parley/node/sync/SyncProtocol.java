@@ -83,7 +83,9 @@ final class SyncProtocol {
     this(host, replica, WorkerPool.INLINE, (peer, records) -> {});
   }
 
-  /** @param received receives the outcome of the records that a peer has pushed */
+  /**
+   * @param received receives the outcome of the records that a peer has pushed
+   */
   SyncProtocol(
       Host host, Replica replica, WorkerPool workers, BiConsumer<PeerId, Stored> received) {
     this.host = host;

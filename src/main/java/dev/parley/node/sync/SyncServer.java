@@ -1,13 +1,15 @@
 package dev.parley.node.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.keys.PeerId;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
-import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.node.replication.verification.Replica;
+import dev.parley.node.replication.verification.Replica.Stored;
 import dev.parley.node.replication.verification.WorkerPool;
 import dev.parley.node.sync.sketch.Sketch;
 import dev.parley.node.sync.wire.ShortDigests;
@@ -25,7 +27,6 @@ import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Handles the requests of one peer on one stream, in both versions of the protocol. */
 final class SyncServer {

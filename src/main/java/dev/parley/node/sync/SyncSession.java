@@ -95,6 +95,7 @@ final class SyncSession implements SessionStats.Listener {
 
   /**
    * Syncs all domains. If one fails, the others are still tried before the future fails.
+   *
    * @param prepared a precondition that must succeed first
    */
   Future<Void> run(SyncProtocol protocol, Future<Void> prepared) {

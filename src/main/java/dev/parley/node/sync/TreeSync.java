@@ -2,8 +2,8 @@ package dev.parley.node.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.async.AsyncLoop;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.node.bus.SyncQuery;
 import dev.parley.node.bus.SyncResponse;
 import dev.parley.node.replication.verification.Replica;

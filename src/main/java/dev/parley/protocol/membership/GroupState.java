@@ -1,5 +1,7 @@
 package dev.parley.protocol.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.MemberOp;
@@ -15,7 +17,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The state of a group, computed from its ops. It is a pure function of the set of ops (a CRDT), so

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A private node's self-description, stored in the blob of its {@link Identity} as a sequence of
  * {@code u8 type, u8 length, value}. The node's peer id is the origin of that record.
+ *
  * @param name may be empty
  * @param url the node's URL for clients
  * @param addresses its TCP multiaddresses without a peer id, in order of preference

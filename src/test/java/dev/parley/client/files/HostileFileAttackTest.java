@@ -123,7 +123,8 @@ class HostileFileAttackTest {
   void an_answer_that_is_longer_than_a_piece_is_not_read() {
     liar.changeBytes(path + "/list", list -> Arrays.copyOf(list, Pieces.PIECE_BYTES + 1));
 
-    assertThat(failure(ben.files().read(download()))).hasMessageContaining("endless");
+    assertThat(failure(ben.files().read(download())))
+        .hasMessageContaining("exceeds the size limit");
   }
 
   @Test

@@ -45,7 +45,7 @@ public final class MailClient {
 
   /**
    * @param maxInFlight how many changes and how many queries may wait; further ones fail with
-   * {@link Refusal#OVERLOADED}
+   *     {@link Refusal#OVERLOADED}
    */
   public MailClient(Vertx vertx, Addresses addresses, int maxInFlight) {
     this.vertx = vertx;
@@ -67,6 +67,7 @@ public final class MailClient {
   /**
    * Queues a message that was posted as not {@code away}, because its recipient has disconnected or
    * not confirmed it. Quotas don't apply, since it was accepted before.
+   *
    * @param posted the result of posting the message
    */
   public Future<Void> enqueue(Letter letter, PostResult posted) {
@@ -112,6 +113,7 @@ public final class MailClient {
   /**
    * Stores a value for a name, replacing the old one. The number of names in a realm is limited:
    * beyond the limit, the oldest value is evicted, preferably of a name without waiting messages.
+   *
    * @param name as in {@link Letter}
    * @param value at most {@link #MAX_VALUE_BYTES}
    */

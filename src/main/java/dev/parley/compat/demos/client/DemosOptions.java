@@ -5,11 +5,12 @@ import java.time.Duration;
 
 /**
  * Connection options of a client.
+ *
  * @param url {@code ws://host:port} or {@code wss://host:port}, with any path
  * @param connectTimeout the timeout for a new connection
  * @param callTimeout the timeout of a request
  * @param keepAlive the ping interval for a silent server; after twice this time the connection is
- * considered lost
+ *     considered lost
  * @param firstRetry the first delay before reconnecting; it doubles with each failure
  * @param lastRetry the longest delay
  * @param maxMessageBytes the longest frame; a longer one ends the connection

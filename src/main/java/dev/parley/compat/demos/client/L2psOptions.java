@@ -6,6 +6,7 @@ import java.time.InstantSource;
 
 /**
  * Identity options of an L2PS client.
+ *
  * @param connection the connection options
  * @param key the client's Ed25519 key: the public half, in hex, is its address
  * @param network the network that it joins

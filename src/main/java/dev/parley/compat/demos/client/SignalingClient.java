@@ -92,6 +92,7 @@ public final class SignalingClient {
 
   /**
    * Encrypts a text and sends it.
+   *
    * @return the result, when the server has handled the message
    */
   public Future<SendResult> send(String peer, String text) {

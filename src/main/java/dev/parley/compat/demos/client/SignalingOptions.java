@@ -7,9 +7,10 @@ import java.util.HexFormat;
 
 /**
  * Identity options of a signaling client.
+ *
  * @param connection the connection options
  * @param id the client's id: a chosen name, or {@link #idOf} its key; strict servers accept only
- * the latter
+ *     the latter
  * @param proof the signing key for the registration; servers may reserve an id for its first key
  * @param kem the key for decryption
  * @param known the stored keys of others

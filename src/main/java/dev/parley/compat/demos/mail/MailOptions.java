@@ -7,12 +7,13 @@ import java.time.Duration;
 
 /**
  * Options of the mail, the store of the Demos servers.
+ *
  * @param store directory, durability and queue limit
  * @param keepLetters how long messages are kept, waiting or in the history
  * @param keepLog how long the audit log is kept; {@link Duration#ZERO} to keep it forever
  * @param boxLimit the most messages in a recipient's queue
  * @param conversationLimit the most messages in the history of two users; beyond this limit, the
- * oldest are deleted
+ *     oldest are deleted
  * @param nameLimit the most names with a value in a realm
  * @param signer signs the audit log
  */

@@ -213,6 +213,7 @@ final class MailWrites implements AutoCloseable {
 
   /**
    * Deletes expired messages, at most {@code limit}, and writes the change.
+   *
    * @return the number of deleted messages
    */
   int expire(int limit) throws RocksDBException {

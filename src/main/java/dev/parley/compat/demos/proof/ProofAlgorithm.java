@@ -73,8 +73,9 @@ public enum ProofAlgorithm {
 
   /**
    * Verifies a signature.
+   *
    * @throws InvalidProof if the key or signature is malformed; the original server responds with
-   * INTERNAL_ERROR then
+   *     INTERNAL_ERROR then
    */
   public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
     if (publicKey.length != publicKeyBytes) {

@@ -15,6 +15,7 @@ final class AttemptWindow {
 
   /**
    * Counts an attempt, unless the window already has {@code most}.
+   *
    * @return 0 if the attempt is allowed, otherwise the nanoseconds until the next one is
    */
   long take(int most, long now) {

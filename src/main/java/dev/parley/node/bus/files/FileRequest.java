@@ -19,6 +19,7 @@ public sealed interface FileRequest {
 
   /**
    * Stores a piece or the piece list. The reply is whether it was new.
+   *
    * @param hash the hash of the bytes if a client has sent them; null if a peer has
    */
   record Write(LiveFile file, int index, Bytes bytes, @Nullable Hash hash) implements FileRequest {}

@@ -5,6 +5,7 @@ import java.util.BitSet;
 
 /**
  * Describes which pieces of a file a node stores.
+ *
  * @param pieces the file's total number of pieces
  * @param stored a bitmap of the stored pieces, in the format of {@link BitSet#toByteArray}
  */

@@ -112,6 +112,7 @@ public record NetworkState(
 
   /**
    * The result of the last sync session with a peer, for one domain.
+   *
    * @param equalAt when both nodes were last in sync
    * @param missingHere how many records only the peer had
    * @param missingThere how many records only this node had

@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * The differences between this node's replica and a peer's.
+ *
  * @param fromMs older messages were not compared, because they may have expired
  * @param toMs newer records were not compared, because they may still be in transit
  * @param records some records that differ, newest day first

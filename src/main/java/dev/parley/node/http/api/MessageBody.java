@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.GroupOpsPage;
 import dev.parley.node.http.request.HttpError;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** The JSON body of a request to send a message. */
 public record MessageBody(

@@ -162,7 +162,9 @@ public final class NodeApi {
     return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
   }
 
-  /** @param kept the retention and file size limits; null until the store has responded */
+  /**
+   * @param kept the retention and file size limits; null until the store has responded
+   */
   private JsonWriter basics(NetworkState state, StoreCondition.@Nullable Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
@@ -14,10 +16,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The result of one op in a batch request.
+ *
  * @param outcome null if the store gave no outcome
  */
 public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpError error) {
@@ -53,6 +55,7 @@ public record OpResult(MemberOp op, @Nullable Outcome outcome, @Nullable HttpErr
   /**
    * Responds with the results of all ops. If no op is new, the first error becomes the response's
    * error.
+   *
    * @param confirmed the ops that a sibling has confirmed
    */
   static void answer(HttpCall call, List<OpResult> results, Set<Hash> confirmed) {

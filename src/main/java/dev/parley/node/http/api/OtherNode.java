@@ -5,6 +5,7 @@ import dev.parley.protocol.NodeId;
 
 /**
  * A failover node for the clients of an open network.
+ *
  * @param url the node's URL
  * @param id the peer id for which clients sign requests there
  */

@@ -1,5 +1,7 @@
 package dev.parley.node.http.api;
 
+import static dev.parley.node.bus.files.FileRequest.LIST;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.LiveFile;
 import dev.parley.node.bus.Query;
@@ -24,7 +26,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import static dev.parley.node.bus.files.FileRequest.LIST;
 
 /** The endpoints under {@code /files}, by which clients upload and download the bytes of files. */
 public final class PiecesApi {
@@ -38,6 +39,7 @@ public final class PiecesApi {
 
   /**
    * The file and piece that a request path addresses.
+   *
    * @param index the piece's index, or {@code LIST} if the path has none
    */
   private record Target(FileRef ref, int index) {}

@@ -1,5 +1,10 @@
 package dev.parley.node.http.api;
 
+import static dev.parley.client.Procedures.await;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.base.Backoff;
@@ -29,10 +34,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import static dev.parley.client.Procedures.await;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
 
 /**
  * Provides read-your-writes consistency across siblings. A write's response carries a token in a
@@ -98,7 +99,7 @@ public final class ReadYourWrites implements AccessControl {
   /**
    * @param isStranger whether the node is private, and a user is not a member
    * @param next the access control, which runs after the wait, since the awaited write may be the
-   * user's join
+   *     user's join
    */
   public ReadYourWrites(
       Vertx vertx,

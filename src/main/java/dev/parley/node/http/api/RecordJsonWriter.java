@@ -58,6 +58,7 @@ public final class RecordJsonWriter {
 
   /**
    * Writes one inbox entry.
+   *
    * @param withMessage false to omit the preview of the newest message
    */
   static void conversation(JsonWriter json, Conversation conversation, boolean withMessage) {
@@ -97,6 +98,7 @@ public final class RecordJsonWriter {
 
   /**
    * Writes a membership op as an event.
+   *
    * @param standing the receiver's role after the op, null if not a member
    */
   public static void op(JsonWriter json, MemberOp op, @Nullable Role standing) {
@@ -128,6 +130,7 @@ public final class RecordJsonWriter {
 
   /**
    * Writes a read mark as an event.
+   *
    * @param peer the other user of the dialog
    */
   public static void read(JsonWriter json, ReadMark mark, ChatKind kind, @Nullable Address peer) {

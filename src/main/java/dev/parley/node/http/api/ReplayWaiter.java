@@ -25,7 +25,7 @@ public final class ReplayWaiter {
 
   /**
    * @param maxWaiting how many ops may wait; further ones fail with {@link Refusal#GROUP_BUSY}.
-   * Anybody can create a slow group, whose ops must not starve other requests
+   *     Anybody can create a slow group, whose ops must not starve other requests
    */
   public ReplayWaiter(Vertx vertx, int maxWaiting) {
     this.vertx = vertx;

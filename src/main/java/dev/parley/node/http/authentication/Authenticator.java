@@ -166,6 +166,7 @@ public final class Authenticator {
   /**
    * Charges a batch request to the rate limits of both the user and the IP address, since user keys
    * are free to create.
+   *
    * @param requests the batch's weight, including the one request already charged
    */
   public void chargeBatch(HttpCall call, int requests) {
@@ -178,6 +179,7 @@ public final class Authenticator {
   /**
    * Charges a request's worst-case work to the rate limits in advance, overdrawing them if
    * necessary. Otherwise any number of such requests could run concurrently.
+   *
    * @return a callback that refunds the unused tokens
    */
   public IntConsumer chargeWork(HttpCall call, int tokens) {

@@ -1,5 +1,7 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.events.EventPage;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** The event streams of one event loop, which share a listener at the store's event feed. */
 public final class EventStreams {

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The payload of the {@code node} event, which saves clients from polling {@code GET /node}.
+ *
  * @param limits null until the store has responded
  * @param replicated each peer's replication watermark: the time up to which it has the same
- * messages
+ *     messages
  */
 public record NodeStatus(
     String version,

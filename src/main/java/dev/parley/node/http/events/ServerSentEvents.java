@@ -1,5 +1,7 @@
 package dev.parley.node.http.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.node.bus.events.EventPage;
 import dev.parley.node.http.events.StreamMetrics.End;
@@ -12,7 +14,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The server-sent events (SSE) stream of one client, which is the last hop of a message.

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP server's dependencies on the rest of the node.
+ *
  * @param key the node's key, which signs the invitations that members request
  * @param peers accepts the WebSockets of other nodes
  * @param pool the other nodes behind the same load balancer

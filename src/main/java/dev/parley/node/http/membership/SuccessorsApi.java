@@ -1,5 +1,7 @@
 package dev.parley.node.http.membership;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
@@ -42,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The lock-out endpoints: admit the successor key that a leave names, and list such leaves. The

@@ -1,5 +1,7 @@
 package dev.parley.node.http.request;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Conditions;
 import dev.parley.node.bus.Outcome;
@@ -9,7 +11,6 @@ import dev.parley.protocol.codec.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 public final class HttpError extends RuntimeException {

@@ -26,7 +26,9 @@ public final class QueryParameters {
 
   private final Map<String, String> values = new HashMap<>();
 
-  /** @param query the raw query string, without the question mark */
+  /**
+   * @param query the raw query string, without the question mark
+   */
   public QueryParameters(@Nullable String query, Set<String> known) {
     if (query == null || query.isEmpty()) {
       return;

@@ -46,7 +46,8 @@ public final class Cors {
 
   /**
    * @param allowed origins, {@code *} for all; none for the default
-   * @param isNode whether an origin is that of a node of the network, whose web client is always allowed
+   * @param isNode whether an origin is that of a node of the network, whose web client is always
+   *     allowed
    * @param isLocal whether a request came to a node that serves this machine only: then the default
    *     is its own pages
    */

@@ -54,6 +54,7 @@ public final class FormerUrls {
 
   /**
    * Loads the node's URL history. Blocks on disk I/O.
+   *
    * @param url the node's current URL
    */
   public static FormerUrls read(Path data, @Nullable URI url) {

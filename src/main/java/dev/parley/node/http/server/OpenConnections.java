@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.netty.Channels;
 import dev.parley.protocol.Address;
 import io.netty.util.AttributeKey;
@@ -9,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Limits the open connections of one event loop, in total and per IP address. At the limit, a new

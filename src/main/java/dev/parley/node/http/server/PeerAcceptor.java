@@ -25,6 +25,7 @@ public interface PeerAcceptor {
 
   /**
    * Completes the WebSocket upgrade, and takes ownership of the connection.
+   *
    * @param channel completes once the channel is deregistered from its event loop
    * @param remote the peer's address, which behind a proxy differs from the channel's
    * @param key the request's Sec-WebSocket-Key

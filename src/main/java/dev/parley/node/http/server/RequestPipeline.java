@@ -1,9 +1,11 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.async.Alarm;
 import dev.parley.node.http.request.Credentials;
-import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.Endpoint;
+import dev.parley.node.http.request.Endpoint.Access;
 import dev.parley.node.http.request.ErrorCode;
 import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Siblings;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The entry point of every HTTP request on one event loop. It applies admission control, and then

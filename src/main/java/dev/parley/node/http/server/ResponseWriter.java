@@ -1,5 +1,7 @@
 package dev.parley.node.http.server;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.base.netty.Channels;
 import io.netty.handler.codec.http2.Http2Error;
@@ -17,7 +19,6 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Writes every response of one event loop, with the headers that all of them have. Closes the

@@ -59,6 +59,7 @@ public final class WriteLimit {
   /**
    * Charges a whole file to the IP address's quota when its record arrives, so that no upload stops
    * halfway. Throws if the quota is exhausted. A failed call is refunded.
+   *
    * @return a callback that refunds the charge
    */
   public Runnable chargeFile(HttpCall call, long size) {

@@ -4,16 +4,16 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
 import dev.parley.libp2p.keys.PeerId;
-import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.FramedStream;
+import dev.parley.libp2p.request.FramedStream.Prefix;
 import dev.parley.libp2p.request.MessageBudget;
 import dev.parley.libp2p.request.RequestOptions;
 import dev.parley.libp2p.request.Requests;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
+import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.node.replication.verification.RecordVerifier.Verdict;
 import dev.parley.node.replication.verification.RecordVerifier.Verified;
-import dev.parley.node.replication.verification.RecordVerifier;
 import dev.parley.protocol.records.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -46,7 +46,9 @@ public final class ConfirmServer {
   private final Function<List<SignedRecord>, Future<List<Outcome>>> writer;
   private final MessageBudget budget = new MessageBudget(MAX_HELD_BYTES);
 
-  /** @param writer submits a sibling's records, and completes when they are durable */
+  /**
+   * @param writer submits a sibling's records, and completes when they are durable
+   */
   public ConfirmServer(
       Host host,
       Predicate<PeerId> isSibling,

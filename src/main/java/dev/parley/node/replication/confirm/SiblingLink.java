@@ -106,6 +106,7 @@ final class SiblingLink {
 
   /**
    * Handles a sibling's response to a batch.
+   *
    * @param answers one status byte per record; null if the stream failed
    */
   private void answered(List<Unconfirmed> batch, byte @Nullable [] answers) {

@@ -25,6 +25,7 @@ final class MissingFiles {
 
   /**
    * An incomplete file whose retry is due.
+   *
    * @param isActive whether it is new, or has made progress since it was last due
    */
   record Due(FileRef ref, boolean isActive) {}

@@ -49,7 +49,9 @@ final class GuestOps {
   /** The buffered ops, in the order received. */
   private final Map<Hash, MemberOp> waiting = new LinkedHashMap<>();
 
-  /** @param guest the peer's address; null if the peer's key cannot be a node's */
+  /**
+   * @param guest the peer's address; null if the peer's key cannot be a node's
+   */
   GuestOps(Hash network, @Nullable Address guest, RosterStore store, RecordVerifier verifier) {
     this.network = network;
     this.guest = guest;

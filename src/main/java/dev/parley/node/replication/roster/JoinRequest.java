@@ -24,6 +24,7 @@ sealed interface JoinRequest {
 
   /**
    * Requests admission. The reply is one byte, a {@link Verdict}.
+   *
    * @param proof proves knowledge of the network id without revealing it
    * @param accepts whether the sender would admit the receiver
    */

@@ -2,8 +2,8 @@ package dev.parley.node.replication.roster;
 
 import dev.parley.base.Backoff;
 import dev.parley.libp2p.Host;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.address.Multiaddr;

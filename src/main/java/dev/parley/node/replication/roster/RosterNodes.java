@@ -48,7 +48,9 @@ final class RosterNodes {
   private boolean hasAdd;
   private boolean hasCompared;
 
-  /** @param onChange called when the set of accepted peers may have changed */
+  /**
+   * @param onChange called when the set of accepted peers may have changed
+   */
   RosterNodes(RosterStore store, PeerId self, List<PeerId> introducers, Runnable onChange) {
     this.store = store;
     this.self = addressOf(self);

@@ -1,5 +1,7 @@
 package dev.parley.node.replication.verification;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Signatures;
@@ -22,7 +24,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Authenticates records from peers: checks their timestamps and signatures on a worker pool, and

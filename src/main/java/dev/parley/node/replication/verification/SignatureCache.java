@@ -47,6 +47,7 @@ final class SignatureCache {
 
   /**
    * Verifies a record's signature, using the cache.
+   *
    * @param marksSeen false to cache the result but still report the record as new at the next check
    */
   Result check(SignedRecord record, boolean marksSeen) {

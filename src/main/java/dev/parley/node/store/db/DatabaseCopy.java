@@ -35,6 +35,7 @@ public final class DatabaseCopy {
 
   /**
    * Truncates a torn write at the end of a write-ahead log. Other files are ignored.
+   *
    * @return whether the file has changed
    */
   public boolean trim(String name) throws IOException {

@@ -18,6 +18,7 @@ public interface Salvage extends AutoCloseable {
 
   /**
    * Salvages a change from a write-ahead log, in log order.
+   *
    * @param value null for a deletion
    */
   void change(Family family, byte[] key, byte @Nullable [] value);

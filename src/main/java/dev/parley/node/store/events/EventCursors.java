@@ -66,6 +66,7 @@ final class EventCursors {
   /**
    * Records that this node has caught up with a sibling's arrival log up to a position, which later
    * cursors then include.
+   *
    * @param position the position in the sibling's {@link #mixed} form
    */
   void confirm(String peerId, String position) {

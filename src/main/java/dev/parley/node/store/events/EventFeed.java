@@ -1,10 +1,12 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.TokenBucket;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.events.Event;
-import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.EventPage;
+import dev.parley.node.bus.events.EventPage.Resync;
 import dev.parley.node.bus.events.EventQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -39,7 +41,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Turns committed records into per-user events: it pushes new events to live streams, and replays

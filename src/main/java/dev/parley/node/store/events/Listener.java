@@ -1,15 +1,16 @@
 package dev.parley.node.store.events;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.events.Event;
-import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.node.bus.events.LiveEvents;
+import dev.parley.node.bus.events.LiveEvents.Delivery;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import static java.util.Objects.requireNonNull;
 
 /**
  * An HTTP event loop that receives live events for its streams. It may be slower than the writer,

@@ -1,7 +1,9 @@
 package dev.parley.node.store.group;
 
-import dev.parley.node.bus.Invitation.State;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Invitation;
+import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Query;
 import dev.parley.node.store.rows.GroupRow;
 import dev.parley.node.store.rows.GroupRows;
@@ -29,7 +31,6 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Reads invitations, and decides whether they are live. That depends on this node's clock. */
 public final class Invitations {
@@ -39,6 +40,7 @@ public final class Invitations {
 
   /**
    * An invitation's state.
+   *
    * @param sinceMs when it entered this state; 0 if it is live
    */
   private record Status(State state, long sinceMs) {}

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Invitation.State;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -16,7 +18,6 @@ import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,

@@ -1,7 +1,9 @@
 package dev.parley.node.store.group;
 
-import dev.parley.node.bus.ListedGroup.Task;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.ListedGroup;
+import dev.parley.node.bus.ListedGroup.Task;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -24,7 +26,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Handles the queries about listed groups. A node is a member of the groups that it has created, so

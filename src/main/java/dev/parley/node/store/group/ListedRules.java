@@ -1,9 +1,11 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.ListedGroup.Action;
 import dev.parley.node.bus.ListedGroup.State;
 import dev.parley.node.bus.ListedGroup.Task;
-import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.rows.GroupKeys;
@@ -28,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The membership and role rules of one listed group, documented in the protocol under "Listed
@@ -251,6 +252,7 @@ final class ListedRules {
 
   /**
    * Returns the pending maintenance task for a member.
+   *
    * @param keys the member's current key, followed by the earlier ones
    */
   @Nullable Task taskFor(MemberRow member, RosterStatus rosterStatus, List<Address> keys) {

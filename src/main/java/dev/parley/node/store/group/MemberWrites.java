@@ -1,9 +1,11 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
-import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.bus.Submission;
+import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
@@ -44,7 +46,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Applies membership ops. They form a set by id; of two copies, the one with the lowest (hlc,

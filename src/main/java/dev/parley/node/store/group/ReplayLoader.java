@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.LateInit;
 import dev.parley.node.store.rows.GroupKeys;
 import dev.parley.node.store.rows.GroupRows;
@@ -28,7 +30,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Loads and resolves the ops that can affect a group's state. Anybody can store any number of

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Authorizes the ops of one re-upload request. Anybody who has a copy of an op can send it, and its

@@ -1,5 +1,7 @@
 package dev.parley.node.store.group;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RosterQuery;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.rows.Column;
@@ -35,7 +37,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
-import static java.util.Objects.requireNonNull;
 
 /** Handles {@link RosterQuery}s. Blocks on disk I/O. */
 public final class RosterHistory {

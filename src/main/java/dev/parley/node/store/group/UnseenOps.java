@@ -44,6 +44,7 @@ final class UnseenOps {
 
   /**
    * Returns the heads and their ancestors that are not ancestors of the new op.
+   *
    * @param heads all heads of the group
    * @param named the new op's parents; each must have a position in the graph
    * @return null if the search would visit too many ops

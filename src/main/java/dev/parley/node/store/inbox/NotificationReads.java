@@ -1,5 +1,7 @@
 package dev.parley.node.store.inbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Notification;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.ChatSummaries.Budget;
@@ -18,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Decides whether an event deserves a notification: it must be an invitation or still unread, in a

@@ -73,6 +73,7 @@ final class Eraser {
 
   /**
    * Deletes the purged records among these rows, and returns how many.
+   *
    * @param before receives the records before they are deleted
    */
   int erase(List<Row> rows, Purges purges, Consumer<List<SignedRecord>> before)

@@ -54,7 +54,9 @@ public final class PurgeSchedule {
     this.listener = listener;
   }
 
-  /** @param address the event bus address for requests to delete the undo files */
+  /**
+   * @param address the event bus address for requests to delete the undo files
+   */
   public Future<Void> start(String address) {
     check();
     checks = vertx.setPeriodic(CHECK_MS, timer -> check());

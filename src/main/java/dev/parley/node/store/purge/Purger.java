@@ -77,7 +77,9 @@ public final class Purger {
    */
   private long restoreAtMs;
 
-  /** @param undo null to keep no copies of purged records */
+  /**
+   * @param undo null to keep no copies of purged records
+   */
   public Purger(
       Database database,
       Batch batch,

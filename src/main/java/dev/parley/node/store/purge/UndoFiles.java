@@ -1,5 +1,9 @@
 package dev.parley.node.store.purge;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.SecretFile;
 import dev.parley.node.store.db.StoreOptions;
 import dev.parley.protocol.records.RecordCodec;
@@ -22,9 +26,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.WRITE;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The files with the records that purges deleted: one for each sweep, named by its time. A file is

@@ -1,5 +1,7 @@
 package dev.parley.node.store.purge;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.Storage;
 import dev.parley.node.store.db.Database;
@@ -16,7 +18,6 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Finds the groups that a key has created and in which no other person of the network has written,

@@ -1,7 +1,7 @@
 package dev.parley.node.store.read;
 
-import dev.parley.node.bus.Conditions.Part;
 import dev.parley.node.bus.Conditions;
+import dev.parley.node.bus.Conditions.Part;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.group.RosterTracker;
 import dev.parley.node.store.purge.PurgeFilter;

@@ -95,7 +95,9 @@ final class MessageReads {
         : held.message();
   }
 
-  /** @param keyPrefix the common prefix of the keys, which an HLC timestamp and an id follow */
+  /**
+   * @param keyPrefix the common prefix of the keys, which an HLC timestamp and an id follow
+   */
   private MessagesPage page(
       RocksIterator rows,
       byte[] keyPrefix,

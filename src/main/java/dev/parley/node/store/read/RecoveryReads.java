@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RecoveryState;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
@@ -14,7 +16,6 @@ import dev.parley.protocol.records.NodeIdentity;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** Reads a private network's admins and nodes, for the disaster recovery checks. Thread-safe. */
 final class RecoveryReads {

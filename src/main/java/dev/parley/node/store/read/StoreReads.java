@@ -1,5 +1,7 @@
 package dev.parley.node.store.read;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.bus.Compare;
 import dev.parley.node.bus.Conditions;
@@ -60,7 +62,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
-import static java.util.Objects.requireNonNull;
 
 /** Handles queries to the store. Blocks on disk I/O. */
 public final class StoreReads {

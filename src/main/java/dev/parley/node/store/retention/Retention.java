@@ -1,5 +1,7 @@
 package dev.parley.node.store.retention;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
 import dev.parley.node.store.db.StoreOptions;
@@ -31,7 +33,6 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Deletes the messages and file records that are older than their retention period, oldest first,

@@ -21,7 +21,9 @@ public final class AuthorCheck {
 
   private long total;
 
-  /** @param disagreement receives a row's key or key prefix, and a description of the mismatch */
+  /**
+   * @param disagreement receives a row's key or key prefix, and a description of the mismatch
+   */
   public AuthorCheck(Database database, BiConsumer<byte[], String> disagreement) {
     this.database = database;
     this.disagreement = disagreement;

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -11,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The stored state of a current or former member.

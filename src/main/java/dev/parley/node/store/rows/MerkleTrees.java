@@ -23,6 +23,7 @@ public final class MerkleTrees {
 
   /**
    * Rebuilds the Merkle trees from all records.
+   *
    * @param progress receives counts of processed records
    */
   public static MerkleTrees compute(Database database, LongConsumer progress) {

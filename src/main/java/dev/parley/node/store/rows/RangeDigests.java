@@ -75,6 +75,7 @@ public final class RangeDigests {
 
   /**
    * Checkpoints the changed range digests.
+   *
    * @param records the number of records in the store
    */
   void save(long records) throws RocksDBException {
@@ -86,6 +87,7 @@ public final class RangeDigests {
 
   /**
    * Rebuilds all digest rows from the timeline, after the old ones were deleted.
+   *
    * @param progress receives counts of processed records
    */
   void rebuild(long records, LongConsumer progress) throws RocksDBException {

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Reads which keys of the roster are retired, and which have followed them. The rules are in the

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.Submission;
@@ -28,7 +30,6 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
 public final class RosterRows {

@@ -1,5 +1,7 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.StoreException;
@@ -18,7 +20,6 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The index for anti-entropy sync: the Merkle trees and range digests of all domains. Both are
@@ -277,6 +278,7 @@ public final class SyncIndex {
   /**
    * Verifies the checkpoint against the records. An unloadable checkpoint is not reported, since
    * the next startup rebuilds it.
+   *
    * @param disagreement receives a row's key, and a description of the mismatch
    */
   public static void verify(Database database, BiConsumer<byte[], String> disagreement) {

@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.node.bus.Refusal;
@@ -29,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Enforces quotas and daily allowances on this node's clients. It rejects files and large messages

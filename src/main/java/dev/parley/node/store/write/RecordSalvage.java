@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.DatabaseLayout.Family;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Writes records that were read from damaged files. They are applied like records from peers, which

@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.FilesChanged;
 import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Refusal;
@@ -36,7 +38,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Validates records and adds them to the write batch. Each record is stored, recognized as a

@@ -157,7 +157,9 @@ final class ReuploadWriter {
     return store(op);
   }
 
-  /** @param ancestors receives the buffered ops that must be stored before the op */
+  /**
+   * @param ancestors receives the buffered ops that must be stored before the op
+   */
   private @Nullable Refusal refusalOf(MemberOp op, List<MemberOp> ancestors)
       throws RocksDBException {
     Refusal refusal = members.lag(op.chat());

@@ -1,5 +1,7 @@
 package dev.parley.node.store.write;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Committed;
 import dev.parley.node.bus.Compaction;
@@ -34,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.util.Objects.requireNonNull;
 
 /**
  * The single writer of the database. Records from clients, gossip and sync all reach it over the

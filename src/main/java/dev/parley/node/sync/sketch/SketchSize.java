@@ -30,6 +30,7 @@ public final class SketchSize {
 
   /**
    * Returns the number of symbols to request next.
+   *
    * @param left the residual symbols, after the decoded differences were removed
    * @param found how many differences are decoded
    */

@@ -447,7 +447,7 @@ class SignalingClientTest {
             Duration.ofMillis(300));
     SignalingClient hasty = client(impatient, ProofAlgorithm.ED25519);
     await(hasty.connect());
-    assertThatThrownBy(() -> await(hasty.discover())).hasMessageContaining("no answer in time");
+    assertThatThrownBy(() -> await(hasty.discover())).hasMessageContaining("the request timed out");
     server.next("register");
     server.next("register");
     await(hasty.close());

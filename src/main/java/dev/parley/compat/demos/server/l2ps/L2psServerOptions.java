@@ -9,13 +9,14 @@ import java.util.stream.Collectors;
 
 /**
  * Options of the L2PS server. Start from {@link #DEFAULT}.
+ *
  * @param sockets the listen address and the limits for clients
  * @param networks the networks that exist
  * @param newestWins whether a registration closes the other sockets of its address, as in the
- * reference; otherwise all of them get its messages
+ *     reference; otherwise all of them get its messages
  * @param offlineLimit how many messages of one sender may be queued for offline recipients, 200
  * @param registrationsPerMinute how many registrations may come from one IP address in a minute,
- * 30; 0 for any number
+ *     30; 0 for any number
  */
 public record L2psServerOptions(
     SocketOptions sockets,

@@ -6,8 +6,9 @@ import java.util.Arrays;
 
 /**
  * The stored registration of a client id, kept until it is evicted.
+ *
  * @param challenged whether the registration used a challenge, as later registrations then should
- * too
+ *     too
  * @param fingerprint identifies the signing key of its last registration
  * @param publicKey the registered key, as raw JSON
  */

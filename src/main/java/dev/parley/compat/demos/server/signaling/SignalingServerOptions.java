@@ -5,10 +5,11 @@ import dev.parley.compat.demos.server.SocketOptions;
 
 /**
  * Options of the signaling server. Start from {@link #DEFAULT}.
+ *
  * @param sockets the listen address and the limits for clients
  * @param registerMode what a registration must prove; transitional by default
  * @param offlineKeys whether clients can get the last public key of an offline id; on by default,
- * since the common client needs it to write to offline ids
+ *     since the common client needs it to write to offline ids
  * @param offlineLimit how many messages of one sender may be queued for offline recipients, 100
  */
 public record SignalingServerOptions(
