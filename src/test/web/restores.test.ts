@@ -184,7 +184,7 @@ storyOfBoth('a member who was added again is not fooled by a backup from when he
   assert.deepEqual(shown(await runOracle(world), ben, club).sort(), ['t1', 't2', 't3']);
 });
 
-storyOfBoth('a member who is added again hands back what was lost while he was out', 1, async cast => {
+storyOfBoth('a member who is added again re-uploads what was lost while he was out', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   cem.setOnline(false);
   await world.servers.backUp(a);

@@ -40,7 +40,7 @@ export class Guarantees {
     return this.record.membership(this.room, person, action, 'timestamps' in action ? action.timestamps : []);
   }
 
-  /** In a dialog, both must be in the network for a message to be sent or handed back. */
+  /** In a dialog, both must be in the network for a message to be sent or re-uploaded. */
   private needed({ device }: UserAction): Person[] {
     return this.room.admin ? [device.person] : [...this.room.members.get(0)!];
   }

@@ -77,7 +77,7 @@ public interface Host {
    * Sets the admission policy, under which each new connection starts as a {@link Guest}. Call it
    * before the host listens.
    */
-  void reception(AdmissionPolicy reception);
+  void admissionPolicy(AdmissionPolicy admissionPolicy);
 
   /**
    * Adds an external listener, whose connections are subject to the usual limits. The host

@@ -34,7 +34,7 @@ final class RpcHandler {
    * The maximum number of messages per event loop turn, which bounds the time spent verifying
    * signatures.
    */
-  static final int MESSAGES_IN_A_TURN = 200;
+  static final int MESSAGES_PER_TICK = 200;
 
   private static final Logger LOG = LoggerFactory.getLogger(RpcHandler.class);
 
@@ -119,7 +119,7 @@ final class RpcHandler {
   /** Handles messages from an index on; reading from the peer is paused until all are done. */
   private void take(Peer peer, Rpc rpc, int from) {
     int all = rpc.messages.size();
-    int to = deferring ? all : Math.min(from + MESSAGES_IN_A_TURN, all);
+    int to = deferring ? all : Math.min(from + MESSAGES_PER_TICK, all);
     for (int i = from; i < to && acceptsRpcsFrom(peer); i++) {
       receiver.receive(peer, rpc.messages.get(i));
     }

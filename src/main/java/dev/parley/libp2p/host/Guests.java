@@ -39,7 +39,7 @@ final class Guests {
   /** The unadmitted connections, oldest first. */
   private final Set<GuestConnection> guests = new LinkedHashSet<>();
 
-  private @Nullable AdmissionPolicy reception;
+  private @Nullable AdmissionPolicy admissionPolicy;
 
   Guests(HostContext context, Connections connections, ConnectionGater gater) {
     this.context = context;
@@ -47,13 +47,13 @@ final class Guests {
     this.gater = gater;
   }
 
-  void reception(AdmissionPolicy reception) {
-    this.reception = reception;
+  void admissionPolicy(AdmissionPolicy admissionPolicy) {
+    this.admissionPolicy = admissionPolicy;
   }
 
   /** Returns why the host must not dial; null if it may. */
   @Nullable Libp2pException dialRefusal() {
-    String reason = reception == null ? null : reception.whyNotDial();
+    String reason = admissionPolicy == null ? null : admissionPolicy.whyNotDial();
     return reason == null ? null : new Libp2pException(Reason.DENIED, reason);
   }
 
@@ -63,7 +63,7 @@ final class Guests {
    */
   Future<Connection> add(Upgraded upgraded) {
     PeerConnection connection = new PeerConnection(upgraded, context);
-    if (reception != null) {
+    if (admissionPolicy != null) {
       return receive(connection, upgraded.link());
     }
     if (!connections.makeRoom()) {
@@ -82,7 +82,7 @@ final class Guests {
   private Future<Connection> receive(PeerConnection connection, CountedLink link) {
     GuestConnection guest =
         new GuestConnection(
-            this, connection, link, context.loop(), requireNonNull(reception).protocol());
+            this, connection, link, context.loop(), requireNonNull(admissionPolicy).protocol());
     PeerId peer = connection.remotePeer();
     makeRoom(MAX_ALIKE, other -> other.connection().remotePeer().equals(peer));
     if (isStranger(guest)) {
@@ -94,7 +94,7 @@ final class Guests {
     guests.add(guest);
     guest.admitted().onComplete(done -> guests.remove(guest));
     connection.restrictTo(guest);
-    reception.arrived(guest);
+    admissionPolicy.arrived(guest);
     connection.start(
         (closed, cause) -> {
           gater.leave(closed.remoteAddress());
@@ -105,7 +105,8 @@ final class Guests {
 
   private boolean isStranger(GuestConnection guest) {
     Connection connection = guest.connection();
-    return !connection.isInitiator() && !requireNonNull(reception).expects(connection.remotePeer());
+    return !connection.isInitiator()
+        && !requireNonNull(admissionPolicy).expects(connection.remotePeer());
   }
 
   private void makeRoom(int limit, Predicate<GuestConnection> kind) {
@@ -119,7 +120,7 @@ final class Guests {
   /** Returns why a guest cannot be admitted now; null if it can. */
   @Nullable Libp2pException refusal(GuestConnection guest) {
     PeerId peer = guest.connection().remotePeer();
-    if (guest.connection().isClosed() || !requireNonNull(reception).expects(peer)) {
+    if (guest.connection().isClosed() || !requireNonNull(admissionPolicy).expects(peer)) {
       return new Libp2pException(Reason.DENIED, "the peer is no longer expected: " + peer);
     }
     return connections.makeRoom() ? null : tooMany();

@@ -312,8 +312,8 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   @Override
-  public void reception(AdmissionPolicy reception) {
-    guests.reception(reception);
+  public void admissionPolicy(AdmissionPolicy admissionPolicy) {
+    guests.admissionPolicy(admissionPolicy);
   }
 
   @Override

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class IdentifyExchange {
 
   /** The rate limit on a peer's identify streams per period. */
-  private static final int MAX_HEARD = 10;
+  private static final int MAX_STREAMS_PER_PERIOD = 10;
 
   private static final long PERIOD_MILLIS = 10_000;
 
@@ -51,6 +51,6 @@ final class IdentifyExchange {
       periodStart = now;
       heard = 0;
     }
-    return ++heard <= MAX_HEARD;
+    return ++heard <= MAX_STREAMS_PER_PERIOD;
   }
 }

@@ -17,7 +17,7 @@ final class Candidate {
   private static final int MAX_ATTEMPTS = 3;
 
   /** The maximum number of tracked peers that have reported this candidate. */
-  private static final int MAX_TELLERS = 4;
+  private static final int MAX_REPORTERS = 4;
 
   /**
    * A source is distrusted once this many peers that it reported have failed, and none has
@@ -95,7 +95,7 @@ final class Candidate {
     if (sources.contains(source)) {
       return;
     }
-    if (!known && sources.size() < MAX_TELLERS) {
+    if (!known && sources.size() < MAX_REPORTERS) {
       sources.add(source);
     }
     boolean news = !addresses.containsAll(reported.addresses());

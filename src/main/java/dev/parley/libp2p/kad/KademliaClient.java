@@ -30,10 +30,10 @@ final class KademliaClient {
    * The time to live of addresses reported by third parties: enough for a dial, after which the
    * peer reports its own.
    */
-  private static final long HEARSAY_LIFETIME_MILLIS = 120_000;
+  private static final long UNVERIFIED_TTL_MILLIS = 120_000;
 
   /** How long a peer may keep the stream open after its response. */
-  private static final long FAREWELL_MILLIS = 5_000;
+  private static final long LINGER_MILLIS = 5_000;
 
   private final Host host;
   private final KademliaOptions options;
@@ -62,7 +62,7 @@ final class KademliaClient {
     }
     counters.queries++;
     if (host.connection(peer.peer()) == null && !peer.addresses().isEmpty()) {
-      host.addressBook().add(peer.peer(), peer.addresses(), HEARSAY_LIFETIME_MILLIS);
+      host.addressBook().add(peer.peer(), peer.addresses(), UNVERIFIED_TTL_MILLIS);
     }
     Request request = new Request(name);
     pending.add(request);
@@ -152,7 +152,7 @@ final class KademliaClient {
     private void succeed(Answer found) {
       pending.remove(this);
       timer.cancel();
-      timer = host.loop().schedule(FAREWELL_MILLIS, requireNonNull(stream)::reset);
+      timer = host.loop().schedule(LINGER_MILLIS, requireNonNull(stream)::reset);
       answer.complete(found);
     }
 

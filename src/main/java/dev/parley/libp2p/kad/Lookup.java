@@ -21,7 +21,7 @@ final class Lookup {
   private static final long SLOW_MILLIS = 1_500;
 
   /** The parallelism may grow to this multiple of α while peers are slow. */
-  private static final int HURRY = 3;
+  private static final int MAX_PARALLELISM_FACTOR = 3;
 
   private final Loop loop;
   private final LookupLimits limits;
@@ -114,7 +114,7 @@ final class Lookup {
   private boolean mayAsk() {
     return queries < limits.maxQueries()
         && inFlight - slow < limits.parallelism()
-        && inFlight < HURRY * limits.parallelism();
+        && inFlight < MAX_PARALLELISM_FACTOR * limits.parallelism();
   }
 
   private void ask(Candidate candidate) {

@@ -24,7 +24,7 @@ final class FrameScheduler {
   /**
    * The maximum number of queued bytes that are flushed before a stream's reset; more are dropped.
    */
-  private static final int MAX_LAST_WORDS = 4 << 10;
+  private static final int MAX_FINAL_BYTES = 4 << 10;
 
   /** The number of bytes written before yielding the event loop. */
   private static final int MAX_TURN = 256 << 10;
@@ -58,7 +58,7 @@ final class FrameScheduler {
 
   /** Sends queued bytes before a reset, if they are few and the window allows it. */
   void flushBeforeReset(YamuxStream stream) {
-    int count = stream.outgoing().sendable(MAX_LAST_WORDS);
+    int count = stream.outgoing().sendable(MAX_FINAL_BYTES);
     if (count > 0 && !stopped && stream.outgoing().waiting() == count) {
       stream.outgoing().send(answers, count);
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** RPCs that take several turns of the loop, and what may happen in between. */
 class RpcHandlerTest {
 
-  private static final int COUNT = 3 * RpcHandler.MESSAGES_IN_A_TURN;
+  private static final int COUNT = 3 * RpcHandler.MESSAGES_PER_TICK;
 
   private final VirtualTime time = new VirtualTime(1);
   private final RouterNode node = RouterNode.on(time);
@@ -25,7 +25,7 @@ class RpcHandlerTest {
   @Test
   void an_rpc_of_many_messages_is_taken_in_several_turns_while_its_peer_waits() {
     peer.say(messages());
-    assertThat(node.received).hasSize(RpcHandler.MESSAGES_IN_A_TURN);
+    assertThat(node.received).hasSize(RpcHandler.MESSAGES_PER_TICK);
     assertThat(peer.paused).isTrue();
     time.run(0);
 
@@ -49,7 +49,7 @@ class RpcHandlerTest {
     peer.leave();
     time.run(0);
 
-    assertThat(node.received).hasSize(RpcHandler.MESSAGES_IN_A_TURN);
+    assertThat(node.received).hasSize(RpcHandler.MESSAGES_PER_TICK);
     assertThat(topic.meshPeers()).isEmpty();
   }
 

@@ -81,7 +81,7 @@ class ValidationFloodAttackTest {
 
   @Test
   void only_one_decoded_rpc_waits_for_the_next_turn() {
-    byte[][] copies = new byte[2 * RpcHandler.MESSAGES_IN_A_TURN][];
+    byte[][] copies = new byte[2 * RpcHandler.MESSAGES_PER_TICK][];
     Arrays.fill(copies, RawRpcs.message("news", "again"));
     List<TestPeer> peers = IntStream.range(0, 10).mapToObj(i -> TestPeer.of(node)).toList();
 

@@ -78,7 +78,7 @@ public final class PrivatePeers implements AdmissionPolicy {
     dialer = new NodeDialer(host);
     bytes = verifier.peerBytes();
     bytes.countStrangers(store::rosterStatuses);
-    host.reception(this);
+    host.admissionPolicy(this);
     host.handle(JoinContext.PROTOCOL, STREAMS, this::serve);
     host.addListener(dialer);
   }

@@ -26,7 +26,7 @@ final class L2psRegistration {
   /** The cost of a registration in the rate limit, in messages. */
   private static final int COST = 20;
 
-  private static final int TOLD_A_CHARGE = 8;
+  private static final int NOTIFIED_PER_TOKEN = 8;
 
   private final Map<String, Room> rooms;
   private final Proofs proofs;
@@ -61,7 +61,7 @@ final class L2psRegistration {
     if (delay > 0) {
       throw RATE_LIMITED.because("Too many registrations, try again later", delay);
     }
-    session.socket().charge(COST + room.addresses().size() / TOLD_A_CHARGE);
+    session.socket().charge(COST + room.addresses().size() / NOTIFIED_PER_TOKEN);
     boolean acknowledges = members.get(DeliveryReceipts.ACKS).isTruthy();
     return proofs
         .signed(address, texts(request, room, key.text()), proof.text())

@@ -26,7 +26,7 @@ final class L2psServer implements SocketHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(L2psServer.class);
 
-  private static final int LISTED_A_CHARGE = 64;
+  private static final int LISTED_PER_TOKEN = 64;
 
   private final Vertx vertx;
   private final Map<String, Room> rooms = new LinkedHashMap<>();
@@ -109,7 +109,7 @@ final class L2psServer implements SocketHandler {
   private Future<Void> discover(L2psSession session, Request request) {
     session.requireRegistered("Register before discovering peers");
     Collection<String> peers = requireNonNull(session.room()).addresses();
-    session.socket().charge(peers.size() / LISTED_A_CHARGE);
+    session.socket().charge(peers.size() / LISTED_PER_TOKEN);
     session.socket().send(answers.discovered(request.id(), peers));
     return Future.succeededFuture();
   }

@@ -32,7 +32,7 @@ final class SignalingServer implements SocketHandler {
   static final String REALM = "signaling";
 
   private static final int CHALLENGE_BYTES = 32;
-  private static final int BYTES_A_CHARGE = 4_096;
+  private static final int BYTES_PER_TOKEN = 4_096;
   private static final int COST_OF_DISK = 4;
 
   private final Vertx vertx;
@@ -133,7 +133,7 @@ final class SignalingServer implements SocketHandler {
 
   private Future<Void> discover(SignalingSession session) {
     byte[] listed = clients.listed();
-    session.socket().charge(listed.length / BYTES_A_CHARGE);
+    session.socket().charge(listed.length / BYTES_PER_TOKEN);
     session.answer(listed);
     return Future.succeededFuture();
   }
