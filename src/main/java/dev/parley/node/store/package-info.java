@@ -1,7 +1,7 @@
 /**
  * Persists records in RocksDB. A single {@link WriterVerticle} commits all writes, and several
- * {@link ReaderVerticle}s answer queries, so no event loop touches the disk. {@link MessageKeys}
- * describes the key layout of messages.
+ * {@link ReaderVerticle}s answer queries, so no event loop touches the disk. {@link
+ * dev.parley.node.store.rows.MessageKeys} describes the key layout of messages.
  */
 @NullMarked
 package dev.parley.node.store;
