@@ -12,7 +12,10 @@ export interface Me {
   readonly saved: boolean;
   /** Why the user should save the recovery words now: somebody has replied, or the browser may evict its data. */
   readonly copyDue?: 'answered' | 'may_forget';
-  /** Set while a lost device is being locked out, and after that or a former member's return until `LostDevice.dismiss`. */
+  /**
+   * `running` while a lost device is being locked out, and `done` afterwards. `returned` if this user was removed and
+   * has rejoined with a new key. `LostDevice.dismiss` clears the last two.
+   */
   readonly lockOut?: 'running' | 'done' | 'returned';
   /** The id of this browser's push subscription at the node; undefined if push is off. */
   readonly push?: string | undefined;

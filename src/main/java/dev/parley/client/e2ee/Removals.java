@@ -53,7 +53,8 @@ final class Removals {
     for (Membership membership : state.users().values()) {
       membership.grants().forEach(add -> ids.add(state.revokers().get(add.seniority().op())));
     }
-    // Checks the create op separately, since a listed group's creator may be absent from the
+    // Also collects the op that revokes the creator's role, since a listed group's creator may be
+    // absent from the
     // state's users.
     ops.stream()
         .filter(op -> op.type() == OpType.CREATE)

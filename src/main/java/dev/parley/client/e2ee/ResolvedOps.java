@@ -48,7 +48,7 @@ record ResolvedOps(List<MemberOp> ops, GroupState state, Map<Hash, Integer> dept
     return new ResolvedOps(ops, GroupState.of(graph), depths);
   }
 
-  /** Resolves a later list of the group's ops. */
+  /** Resolves the complete, updated list of the group's ops, incrementally if possible. */
   ResolvedOps update(List<MemberOp> all) {
     return tryUpdate(all).orElseGet(() -> of(all));
   }
