@@ -15,7 +15,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} takes no messages: parley doctor says why."
+          summary: "{{ $labels.instance }} rejects writes: parley doctor says why."
       - alert: ParleyWarning
         expr: parley_warnings > 0
         for: 10m

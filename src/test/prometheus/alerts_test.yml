@@ -36,7 +36,7 @@ tests:
         exp_alerts:
           - exp_labels: { instance: "a", severity: "critical" }
             exp_annotations:
-              summary: "a takes no messages: parley doctor says why."
+              summary: "a rejects writes: parley doctor says why."
   - interval: 1m
     input_series:
       - series: 'parley_store_writable{instance="a"}'

@@ -27,7 +27,7 @@ final class LargeNodes {
 
   static final int MISSING = 10;
 
-  private static final Pattern SESSION = Pattern.compile("compared with \\S+ in \\d+ ms: .*");
+  private static final Pattern SESSION = Pattern.compile("synced with \\S+ in \\d+ ms: .*");
 
   private final LargeStore large;
   private final Path directory;
