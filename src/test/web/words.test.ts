@@ -80,9 +80,9 @@ test('the sources use every text', () => {
       ([, start = '', end = '']) =>
         key.startsWith(start) && key.endsWith(end) && literals.has(key.slice(start.length, key.length - end.length)),
     );
-  // A single word may also name an icon or a role, so it counts only inside a call of `t`.
+  // A single word may also name an icon or a role, so it counts only inside a call of `t` or as a label.
   const isNamed = (key: string): boolean =>
-    key.includes('.') ? literals.has(key) : new RegExp(`\\bt\\([^)]*'${key}'`).test(code);
+    key.includes('.') ? literals.has(key) : new RegExp(`\\b(t\\([^)]*|label: )'${key}'`).test(code);
   assert.deepEqual(
     Object.keys(TEXTS.en).filter(key => !isNamed(key) && !fitsTemplate(key) && !EVENTS.test(key)),
     [],
