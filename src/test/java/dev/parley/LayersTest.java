@@ -60,7 +60,7 @@ class LayersTest {
           Map.entry("libp2p", ""),
           Map.entry("client", "protocol crypto"),
           Map.entry("node.bus", "protocol"),
-          Map.entry("node.store", "protocol node.bus"),
+          Map.entry("node.store", "protocol crypto node.bus"),
           Map.entry("node.export", "protocol node.bus"),
           Map.entry("node.files", "protocol node.bus node.store"),
           Map.entry("node.replication", "libp2p"),

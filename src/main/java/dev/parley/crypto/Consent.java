@@ -11,6 +11,7 @@ import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The signature by which a new key agrees to succeed an old one. Without it, anybody could pass off
@@ -28,15 +29,41 @@ public final class Consent {
 
   /** Whether an op is a leave that names another key as successor, with that key's consent. */
   public static boolean isGiven(MemberOp leave) {
-    Address successor = GroupOp.of(leave).successor();
-    if (successor == null || successor.equals(leave.author())) {
+    return GroupOp.of(leave).successor() != null
+        && verifies(leave.chat(), leave.author(), leave.terms());
+  }
+
+  /** Returns the terms of the configure that confirms the successor in a leave. */
+  public static Terms confirmationOf(MemberOp leave) {
+    return Terms.NONE
+        .with(Term.REPLACES, leave.author())
+        .with(Term.SUCCESSOR, leave.terms().bytes(Term.SUCCESSOR))
+        .with(Term.CONSENT, leave.terms().bytes(Term.CONSENT));
+  }
+
+  /**
+   * Returns the successor that an op confirms; null if it lacks the consent, or one of the two keys
+   * has signed it. The caller checks that the op is authorized, and that the old key has named a
+   * successor.
+   */
+  public static @Nullable Address confirmedSuccessor(Hash network, GroupOp op) {
+    Address old = op.confirms();
+    if (old == null || old.equals(op.author()) || !verifies(network, old, op.terms())) {
+      return null;
+    }
+    Address successor = op.terms().address(Term.SUCCESSOR);
+    return op.author().equals(successor) ? null : successor;
+  }
+
+  private static boolean verifies(Hash network, Address old, Terms terms) {
+    Address successor = terms.address(Term.SUCCESSOR);
+    if (successor == null || successor.equals(old)) {
       return false;
     }
     try {
-      Signature consent = Signature.of(leave.terms().bytes(Term.CONSENT).view());
-      byte[] text = text(leave.chat(), leave.author(), successor);
+      Signature consent = Signature.of(terms.bytes(Term.CONSENT).view());
       return new Signatures(Secp256k1.load())
-          .signedBy(successor, SigningString.PLAIN, text, consent);
+          .signedBy(successor, SigningString.PLAIN, text(network, old, successor), consent);
     } catch (Malformed noSignature) {
       return false;
     }

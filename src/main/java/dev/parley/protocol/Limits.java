@@ -7,6 +7,12 @@ public final class Limits {
   /** The maximum length of a chain of successor keys that is followed. */
   public static final int KEY_CHANGES = 400;
 
+  /**
+   * How far an account deletion reaches past its signed time, since the user's other devices may
+   * have faster clocks.
+   */
+  public static final long DELETION_MARGIN_MS = 60_000;
+
   /** The largest difference between a signed time and the clock of the receiving node. */
   public static final long REQUEST_WINDOW_MS = 30_000;
 

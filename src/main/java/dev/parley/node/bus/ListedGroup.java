@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param members how many people are in it
  * @param admins how many of them are admins
  * @param node the node that has created it, and maintains it
+ * @param creator the member for whom the node has created it
  * @param link the add of its open link
  * @param forEveryone whether the network's settings name it
  */
@@ -25,6 +26,7 @@ public record ListedGroup(
     int members,
     int admins,
     Address node,
+    @Nullable Address creator,
     @Nullable Hash link,
     boolean forEveryone,
     State state) {

@@ -174,6 +174,30 @@ public record GroupState(
         && grant.from() == grant.until();
   }
 
+  /**
+   * Returns the leaves of a roster that request an account deletion, and are the first to revoke an
+   * add. A join that needs approval is not such an add, since anybody can sign one.
+   *
+   * @param ops looks up the ops from which this state was computed
+   */
+  public List<GroupOp> deletionRequests(Function<Hash, GroupOp> ops) {
+    return revokers.entrySet().stream()
+        .filter(revoked -> ops.apply(revoked.getValue()).requestsDeletion())
+        .filter(revoked -> !needsApproval(revoked.getKey(), ops))
+        .map(Map.Entry::getValue)
+        .distinct()
+        .map(ops)
+        .toList();
+  }
+
+  private boolean needsApproval(Hash add, Function<Hash, GroupOp> ops) {
+    if (!limitedOps.contains(add)) {
+      return false;
+    }
+    Hash link = ops.apply(add).prev().get(0);
+    return !limitedOps.contains(link) && ops.apply(link).terms().has(Term.APPROVAL);
+  }
+
   /** Whether this is a channel in which all members may respond. */
   public boolean takesResponses() {
     return group != null && group.takesResponses();

@@ -17,9 +17,9 @@ public enum Term {
    * asked for a listed group.
    */
   INVITER(4, Address.LENGTH),
-  /** A term of an invitation in the roster: the lost key whose owner it is for. */
+  /** The old key, in an invitation for its owner or in the confirmation of its successor. */
   REPLACES(5, Address.LENGTH),
-  /** A term of a leave of the roster: its author's new key. */
+  /** The new key, in a leave of the roster or in a confirmation. */
   SUCCESSOR(6, Address.LENGTH),
   /** A term of the op that gives the title: the group's picture, as a list of bytes. */
   PICTURE(7, 1),
@@ -27,7 +27,7 @@ public enum Term {
   TIMER(8, 4),
   /** A term of an invitation in the roster: the group that the link leads to. */
   GROUP(9, Hash.LENGTH),
-  /** A term of a leave with a successor: that key's signature, by which it agrees. */
+  /** The signature by which the key in {@link #SUCCESSOR} agrees. */
   CONSENT(10, Signature.LENGTH),
   /** A term of a create or set_title: 1 if new members may read earlier messages. */
   HISTORY(11, 1),
@@ -61,7 +61,11 @@ public enum Term {
   /** A term of a purge: addresses. */
   AUTHORS(34, Address.LENGTH),
   /** A term of a purge: all keys that the roster does not know. */
-  STRANGERS(35, 0);
+  STRANGERS(35, 0),
+  /** A term of a purge: the ids of the purges and account deletions that it undoes. */
+  CANCELS(36, Hash.LENGTH),
+  /** A term of a leave of the roster: it is an account deletion. */
+  ERASE(37, 0);
 
   private final int type;
   private final int length;

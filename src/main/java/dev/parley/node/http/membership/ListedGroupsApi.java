@@ -88,7 +88,12 @@ public final class ListedGroupsApi {
   private static JsonWriter write(JsonWriter json, ListedGroup group) {
     json.object().field("chat_id", group.chat()).field("kind", group.kind().toString());
     json.field("title", group.title()).field("members", group.members());
-    json.field("admins", group.admins()).field("node", group.node());
+    json.field("admins", group.admins()).field("node", group.node()).name("creator");
+    if (group.creator() == null) {
+      json.nullValue();
+    } else {
+      json.address(group.creator());
+    }
     return json.field("everyone", group.forEveryone())
         .field("state", group.state().toString())
         .end();

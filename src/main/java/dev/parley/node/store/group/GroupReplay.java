@@ -12,6 +12,7 @@ import dev.parley.node.store.rows.OpPosition;
 import dev.parley.node.store.rows.OpPosition.Part;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.membership.Grant;
@@ -154,6 +155,16 @@ public final class GroupReplay {
       }
     }
     deriveWaiting();
+    if (state.group() != null && state.group().kind() == ChatKind.NETWORK) {
+      state
+          .deletionRequests(this::op)
+          .forEach(leave -> wanted.putAll(GroupRows.rowsOfDeletion(chat, leave)));
+    }
+  }
+
+  private GroupOp op(Hash id) {
+    int index = graph.indexOf(id);
+    return index < 0 ? GroupOp.of(requireNonNull(rows.op(chat, id))) : graph.op(index);
   }
 
   private void putPosition(Hash op, OpPosition opPosition) {
@@ -194,6 +205,7 @@ public final class GroupReplay {
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
     deleteObsolete(GroupKeys.OP_POSITION, end);
     deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.BAN + 1)));
+    deleteObsolete(GroupKeys.CONFIRMED, GroupKeys.prefix(chat, (byte) (GroupKeys.DELETION + 1)));
     if (deletionBytes < 0) {
       changes.add(new Change(Column.REPLAYS, chat.view(), new byte[0]));
       return;

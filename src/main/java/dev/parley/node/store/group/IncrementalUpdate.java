@@ -212,11 +212,23 @@ final class IncrementalUpdate {
     } else if (seenAdds.isEmpty()) {
       return true;
     }
+    seenGrants.forEach(this::recordDeletion);
     seenAdds.forEach(add -> change.limited(add.revokedAt(opPosition.time(), false)));
     change.putPosition(op.id(), opPosition);
     change.list(op);
     change.write(existingGroup(), op.id());
     return true;
+  }
+
+  /** Records a request for account deletion, given a grant that the op is the first to revoke. */
+  private void recordDeletion(Grant revoked) {
+    if (!op.requestsDeletion() || existingGroup().group().kind() != ChatKind.NETWORK) {
+      return;
+    }
+    LimitedAdd link = rows.linkOf(chat, revoked);
+    if (link == null || !rows.needsApproval(chat, link.id())) {
+      change.rows(GroupRows.rowsOfDeletion(chat, op));
+    }
   }
 
   private boolean isInTrunk(Hash id) {
@@ -336,6 +348,9 @@ final class IncrementalUpdate {
       boolean revokes = overrules || takes && op.isSteppingDown();
       if (revokes && movesRevocation(grant.until())) {
         return false;
+      }
+      if (revokes && grant.isOpen()) {
+        recordDeletion(grant);
       }
       Grant left = overrules ? grant.withoutAuthority() : grant;
       grants.add(revokes ? left.revokedBy(op) : left);

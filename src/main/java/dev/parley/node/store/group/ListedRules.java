@@ -28,6 +28,9 @@ import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Term;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,13 +60,16 @@ final class ListedRules {
   private final Hash chat;
   private final GroupRow group;
   private final Address node;
+  private final @Nullable Address creator;
 
-  private ListedRules(GroupRows rows, RosterRows roster, Hash chat, GroupRow group, Address node) {
+  private ListedRules(
+      GroupRows rows, RosterRows roster, Hash chat, GroupRow group, MemberOp create) {
     this.rows = rows;
     this.roster = roster;
     this.chat = chat;
     this.group = group;
-    this.node = node;
+    this.node = create.author();
+    this.creator = create.terms().address(Term.INVITER);
   }
 
   /**
@@ -76,7 +82,7 @@ final class ListedRules {
         group == null || !group.group().isListed() ? null : rows.op(chat, group.created());
     return group == null || create == null || !roster.isOrWasNode(create.author())
         ? null
-        : new ListedRules(rows, roster, chat, group, create.author());
+        : new ListedRules(rows, roster, chat, group, create);
   }
 
   /**
@@ -126,6 +132,7 @@ final class ListedRules {
         group.people(),
         admins,
         node,
+        creator,
         link(),
         forEveryone,
         stateOf(keys, forEveryone));
@@ -274,11 +281,11 @@ final class ListedRules {
       return null;
     }
     List<Grant> asAdmin = member.membership().grants().stream().filter(Grant::isAdmin).toList();
-    List<Address> earlier = keys.subList(1, keys.size());
-    if (asAdmin.isEmpty()) {
+    List<Address> earlier = confirmedEarlierKeys(keys);
+    if (hasNoOwnAdminHistory(member.membership())) {
       return wasAppointed(earlier) ? task(Action.APPOINT, key) : null;
     }
-    // An undo may have invalidated the appointment of the old key.
+    // An undo may have invalidated the appointment of the old key, or the confirmation.
     boolean hasInherited =
         member.isAdmin() && asAdmin.stream().filter(Grant::isOpen).allMatch(this::isInherited);
     return hasInherited && !wasAppointed(earlier) ? task(Action.DEMOTE, key) : null;
@@ -297,13 +304,40 @@ final class ListedRules {
   }
 
   /**
+   * Whether a key was never an admin, except by an inheritance that the node itself has revoked.
+   */
+  private boolean hasNoOwnAdminHistory(Membership member) {
+    Set<Long> demotions =
+        member.grants().stream()
+            .filter(grant -> !grant.isAdmin() && grant.by().equals(node))
+            .map(Grant::from)
+            .collect(Collectors.toSet());
+    return member.grants().stream()
+        .filter(Grant::isAdmin)
+        .allMatch(grant -> isInherited(grant) && demotions.contains(grant.until()));
+  }
+
+  /** Returns the keys after the first, up to the first succession that no admin has confirmed. */
+  private List<Address> confirmedEarlierKeys(List<Address> keys) {
+    return IntStream.range(1, keys.size())
+        .takeWhile(
+            i ->
+                roster
+                    .retired()
+                    .confirmedSuccessor(keys.get(i))
+                    .equals(Optional.of(keys.get(i - 1))))
+        .mapToObj(keys::get)
+        .toList();
+  }
+
+  /**
    * Whether a user's last key in the group was an admin appointed by a person, until the node
    * removed it.
    */
   private boolean wasAppointed(List<Address> keys) {
     for (Address key : keys) {
       Membership its = rows.member(chat, key).membership();
-      if (its == null || its.grants().isEmpty()) {
+      if (its == null || hasNoOwnAdminHistory(its) && !rows.hasBan(chat, key)) {
         continue;
       }
       List<Grant> last =

@@ -373,12 +373,15 @@ public final class MemberWrites {
   }
 
   /**
-   * Invalidates the access-control caches after an op that can lock a key out without revoking a
-   * role.
+   * Invalidates what is cached about people, after an op that can lock a key out or change its
+   * successor without revoking a role.
    */
   private void noteLockOut(MemberOp op) {
     GroupOp it = GroupOp.of(op);
-    if (it.successor() != null || it.replaces() != null || op.type() == OpType.REMOVE) {
+    if (it.successor() != null
+        || it.replaces() != null
+        || it.confirms() != null
+        || op.type() == OpType.REMOVE) {
       roster.changed(op.chat(), true);
     }
   }

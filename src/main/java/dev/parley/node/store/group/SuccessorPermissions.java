@@ -2,6 +2,7 @@ package dev.parley.node.store.group;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.rows.GroupRows;
 import dev.parley.node.store.rows.MemberRow;
@@ -50,6 +51,12 @@ final class SuccessorPermissions {
         return Refusal.KEY_IN_USE;
       }
       return wasMember(op.replaces()) ? null : Refusal.NOT_FOUND;
+    }
+    if (op.confirms() != null) {
+      boolean isValid =
+          Consent.confirmedSuccessor(chat, op) != null
+              && !retired.leavesOf(op.confirms()).isEmpty();
+      return isValid ? null : Refusal.INVALID;
     }
     boolean addsRetired = op.isAdd() && !retired.leavesOf(op.target()).isEmpty();
     return addsRetired ? Refusal.KEY_RETIRED : null;

@@ -67,8 +67,7 @@ final class GroupVerifier {
               key,
               "has a wrong length");
       default -> {
-        int form = key[GroupKeys.FORM] & 0xff;
-        if (form >= GroupKeys.CREATE && (form < GroupKeys.REPLACED || form > GroupKeys.BAN)) {
+        if (!GroupKeys.isReplayed(key[GroupKeys.FORM])) {
           index(key, value);
         }
       }

@@ -10,16 +10,13 @@ import dev.parley.node.store.inbox.InboxRows;
 import dev.parley.node.store.rows.Batch;
 import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.SignedRecord;
-import dev.parley.protocol.records.Term;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -102,21 +99,23 @@ public final class Purger {
     rosterChanged();
   }
 
-  /** Reloads the authorized purges from the roster. */
+  /** Reloads the purges and account deletions from the roster. */
   public void rosterChanged() {
-    List<MemberOp> ops = roster.purges();
-    if (ops.isEmpty() && authorized.isEmpty() && swept.purges().isEmpty()) {
+    Purges current = Purges.of(roster);
+    if (current.isEmpty() && authorized.isEmpty() && swept.purges().isEmpty()) {
       return;
     }
-    Set<Hash> ids = idsOf(ops);
-    if (!ids.containsAll(idsOf(authorized.ops()))) {
+    Set<Hash> ids = current.ids();
+    if (sweep != null && !ids.containsAll(sweep.purges().ids())) {
       sweep = null;
+    }
+    if (!ids.containsAll(authorized.ids())) {
       restoreAtMs = 0;
     } else if (authorized.coversStrangers()) {
       // A stranger may have joined, whose purged records must then be restored.
       restoreAtMs = Math.min(restoreAtMs, restedAtMs);
     }
-    authorized = ids.equals(idsOf(authorized.ops())) ? authorized : new Purges(ops);
+    authorized = current;
 
     Set<Hash> done = new HashSet<>(swept.purges());
     done.retainAll(ids);
@@ -124,22 +123,16 @@ public final class Purger {
     if (invalidations != swept.invalidations() && authorized.coversStrangers()) {
       // Repeat the purges of strangers, since a user whose add has become unauthorized may have
       // records anywhere.
-      done.removeAll(idsOf(ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).toList()));
+      current.idsOfStrangerPurges().forEach(done::remove);
       sweep = null;
     }
     setSwept(new CompletedPurges(done, invalidations));
   }
 
-  private static Set<Hash> idsOf(List<MemberOp> ops) {
-    return ops.stream().map(MemberOp::key).collect(Collectors.toSet());
-  }
-
   private void setSwept(CompletedPurges next) {
     CompletedPurges before = swept;
     swept = next;
-    unswept =
-        new Purges(
-            authorized.ops().stream().filter(op -> !next.purges().contains(op.key())).toList());
+    unswept = authorized.without(next.purges());
     filter.set(authorized, unswept);
     try {
       if (!next.equals(before)) {
@@ -190,7 +183,7 @@ public final class Purger {
       return;
     }
     if (sweep == null) {
-      sweep = new Sweep(database, unswept);
+      sweep = new Sweep(database, unswept.nextSweep());
       if (undo != null) {
         undo.files().beginSweep();
       }
@@ -199,7 +192,7 @@ public final class Purger {
       deleted += eraser.erase(sweep.slice(), sweep.purges(), this::save);
     } else {
       Set<Hash> done = new HashSet<>(swept.purges());
-      done.addAll(idsOf(sweep.purges().ops()));
+      done.addAll(sweep.purges().ids());
       sweep = null;
       setSwept(new CompletedPurges(done, swept.invalidations()));
       LOG.info("deleted {} purged records", deleted);

@@ -1,5 +1,6 @@
 package dev.parley.node.store.purge;
 
+import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.FileRecord;
@@ -9,17 +10,20 @@ import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.Term;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of purges, and the records that they cover. Coverage depends only on signed data, not on
- * HLC timestamps, the clock or arrival order, so nodes with the same records delete and reject the
- * same ones. Immutable.
+ * A set of purges and account deletions, and the records that they cover. Coverage depends only on
+ * signed data, not on HLC timestamps, the clock or arrival order, so nodes with the same records
+ * delete and reject the same ones. Immutable.
  */
 public final class Purges {
 
@@ -32,7 +36,7 @@ public final class Purges {
     @Nullable MemberOp create(Hash chat);
   }
 
-  public static final Purges NONE = new Purges(List.of());
+  public static final Purges NONE = new Purges(List.of(), Map.of());
 
   /** A sentinel before every signed time. */
   private static final long NEVER = Long.MIN_VALUE;
@@ -44,21 +48,26 @@ public final class Purges {
   static final long STRANGERS_AHEAD_MS = 60_000;
 
   private final List<MemberOp> ops;
+  private final Map<Address, Long> deletedAccounts;
 
   /** The ids of messages, and the purge ids of files. */
   private final Set<Hash> named = new HashSet<>();
 
   private final Set<Hash> chats = new HashSet<>();
 
-  /** For each author, the signed time of the latest purge that names it. */
+  /** For each author, the last signed time that is covered. */
   private final Map<Address, Long> authors = new HashMap<>();
 
   private final long strangersUntil;
 
-  /**
-   * @param ops authorized purges in the roster
-   */
-  public Purges(List<MemberOp> ops) {
+  /** Loads the purges and account deletions that are in force. */
+  public static Purges of(RosterRows roster) {
+    return new Purges(roster.purges(), roster.deletedAccounts());
+  }
+
+  private Purges(List<MemberOp> ops, Map<Address, Long> deletedAccounts) {
+    this.deletedAccounts = deletedAccounts;
+    authors.putAll(deletedAccounts);
     this.ops = List.copyOf(ops);
     long strangers = NEVER;
     for (MemberOp op : ops) {
@@ -75,7 +84,7 @@ public final class Purges {
   }
 
   public boolean isEmpty() {
-    return ops.isEmpty();
+    return ops.isEmpty() && deletedAccounts.isEmpty();
   }
 
   public boolean covers(SignedRecord record, Context context) {
@@ -108,8 +117,7 @@ public final class Purges {
     if (chats.contains(op.chat())) {
       return true;
     }
-    boolean isOfRoster = op.chat().equals(ops.get(0).chat());
-    if (isOfRoster || !isOfStranger(op, context)) {
+    if (!isOfStranger(op, context) || op.chat().equals(ops.get(0).chat())) {
       return false;
     }
     MemberOp create = op.type() == OpType.CREATE ? op : context.create(op.chat());
@@ -124,8 +132,39 @@ public final class Purges {
     return record.signed().originTs() <= strangersUntil && context.isStranger(record.author());
   }
 
-  List<MemberOp> ops() {
-    return ops;
+  /**
+   * Returns an id for each purge and for each deleted key, by which completed sweeps are recorded.
+   */
+  Set<Hash> ids() {
+    return Stream.concat(
+            ops.stream().map(MemberOp::key), deletedAccounts.entrySet().stream().map(Purges::idOf))
+        .collect(Collectors.toSet());
+  }
+
+  private static Hash idOf(Map.Entry<Address, Long> deleted) {
+    return Hash.of(
+        ByteBuffer.allocate(Hash.LENGTH)
+            .put(deleted.getKey().view())
+            .putLong(deleted.getValue())
+            .array());
+  }
+
+  Stream<Hash> idsOfStrangerPurges() {
+    return ops.stream().filter(op -> op.terms().has(Term.STRANGERS)).map(MemberOp::key);
+  }
+
+  Purges without(Set<Hash> ids) {
+    Map<Address, Long> accounts = new HashMap<>(deletedAccounts);
+    accounts.entrySet().removeIf(deleted -> ids.contains(idOf(deleted)));
+    return new Purges(ops.stream().filter(op -> !ids.contains(op.key())).toList(), accounts);
+  }
+
+  /**
+   * Returns what to sweep next. Purges come first, since a flood of account deletions could keep
+   * restarting a shared sweep.
+   */
+  Purges nextSweep() {
+    return ops.isEmpty() ? this : new Purges(ops, Map.of());
   }
 
   Set<Hash> named() {

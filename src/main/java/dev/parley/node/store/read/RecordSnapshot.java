@@ -58,7 +58,7 @@ public final class RecordSnapshot implements AutoCloseable {
    * other ops, identities, read positions, files, messages.
    */
   public void forEach(Consumer<SignedRecord> action) {
-    Purges purges = new Purges(new RosterRows(database).purges());
+    Purges purges = Purges.of(new RosterRows(database));
     PurgeFilter context = new PurgeFilter(database);
     Consumer<SignedRecord> unlessPurged =
         record -> {

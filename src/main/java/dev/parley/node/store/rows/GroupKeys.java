@@ -102,6 +102,15 @@ public final class GroupKeys {
   /** {@code target[20] op_id[32]}: an Add of a person in a roster, whether authorized or not. */
   static final byte ROSTER_ADD = 23;
 
+  /**
+   * {@code old[20] depth[4] op_id[32]} to the successor that an authorized configure in a roster
+   * confirms. A replay changes these rows, and those of the next form.
+   */
+  public static final byte CONFIRMED = 24;
+
+  /** {@code ~hlc[8] op_id[32]}: a roster's requests for account deletion, newest first. */
+  public static final byte DELETION = 25;
+
   public static final int FORM = Hash.LENGTH;
 
   private static final int BODY = FORM + 1;
@@ -142,6 +151,29 @@ public final class GroupKeys {
 
   public static byte[] listed(Hash chat, long number) {
     return key(chat, LISTED, 8).putLong(number).array();
+  }
+
+  static byte[] confirmed(Hash chat, Address old, Seniority seniority) {
+    return key(chat, CONFIRMED, Address.LENGTH + 4 + Hash.LENGTH)
+        .put(old.view())
+        .putInt(seniority.depth())
+        .put(seniority.op().view())
+        .array();
+  }
+
+  static byte[] deletion(Hash chat, GroupOp leave) {
+    return key(chat, DELETION, 8 + Hash.LENGTH)
+        .putLong(~leave.hlc())
+        .put(leave.id().view())
+        .array();
+  }
+
+  /**
+   * Whether the rows of a form are derived from the group's state, so that a replay checks them.
+   */
+  public static boolean isReplayed(int form) {
+    return form >= OP_POSITION && form < LAST_LISTED
+        || form >= REPLACED && form <= DELETION && form != ROSTER_ADD;
   }
 
   /** The key of a row whose fields are these ids and addresses, or the start of such keys. */

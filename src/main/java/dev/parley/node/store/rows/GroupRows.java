@@ -1,6 +1,9 @@
 package dev.parley.node.store.rows;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.Malformed;
+import dev.parley.crypto.Consent;
 import dev.parley.node.bus.Refusal;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.db.RefusedQuery;
@@ -367,10 +370,7 @@ public final class GroupRows {
       return rows;
     }
     return switch (op.type()) {
-      case CONFIGURE ->
-          Map.of(
-              Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, seniority)),
-              op.terms().bytes().view());
+      case CONFIGURE -> rowsOfConfigure(chat, op, seniority);
       case PURGE ->
           Map.of(Bytes.of(GroupKeys.seniority(chat, GroupKeys.PURGE, seniority)), NOTHING);
       default -> Map.of();
@@ -388,5 +388,23 @@ public final class GroupRows {
 
   public static Map<Bytes, byte[]> rowsOfBan(Hash chat, GroupOp ban) {
     return Map.of(Bytes.of(GroupKeys.of(chat, GroupKeys.BAN, ban.target(), ban.id())), NOTHING);
+  }
+
+  public static Map<Bytes, byte[]> rowsOfDeletion(Hash chat, GroupOp leave) {
+    return Map.of(Bytes.of(GroupKeys.deletion(chat, leave)), NOTHING);
+  }
+
+  private static Map<Bytes, byte[]> rowsOfConfigure(Hash chat, GroupOp op, Seniority seniority) {
+    Map<Bytes, byte[]> rows = new HashMap<>();
+    rows.put(
+        Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, seniority)),
+        op.terms().bytes().view());
+    Address successor = Consent.confirmedSuccessor(chat, op);
+    if (successor != null) {
+      rows.put(
+          Bytes.of(GroupKeys.confirmed(chat, requireNonNull(op.confirms()), seniority)),
+          successor.view());
+    }
+    return rows;
   }
 }

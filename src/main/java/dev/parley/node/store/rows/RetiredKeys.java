@@ -2,6 +2,7 @@ package dev.parley.node.store.rows;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.parley.crypto.Consent;
 import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -10,13 +11,18 @@ import dev.parley.protocol.membership.Grant;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.membership.People;
 import dev.parley.protocol.records.MemberOp;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * documentation of the protocol, under "Key revocation".
  */
 public final class RetiredKeys {
+
+  /**
+   * The maximum number of replaced and confirmed keys that are loaded. Each takes an admin's op.
+   */
+  private static final int MAX_SUCCESSIONS = 10_000;
+
   private final GroupRows groups;
   private final @Nullable Hash roster;
 
@@ -160,6 +172,62 @@ public final class RetiredKeys {
             && contains(old)
         ? old
         : null;
+  }
+
+  /** Loads the confirmed successions. */
+  public People people() {
+    Map<Address, Address> successors = new HashMap<>();
+    Stream.concat(oldKeys(GroupKeys.REPLACED), oldKeys(GroupKeys.CONFIRMED))
+        .distinct()
+        .limit(MAX_SUCCESSIONS)
+        .forEach(old -> confirmedSuccessor(old).ifPresent(next -> successors.put(old, next)));
+    return new People(successors);
+  }
+
+  private Stream<Address> oldKeys(byte form) {
+    return groups.scan(GroupKeys.prefix(rosterId(), form), (key, value) -> GroupKeys.userOf(key));
+  }
+
+  /** Returns a key's next key, if an admin has confirmed it by an invitation or a configure. */
+  public Optional<Address> confirmedSuccessor(Address old) {
+    if (!contains(old) || groups.member(rosterId(), old).equals(MemberRow.STRANGER)) {
+      return Optional.empty();
+    }
+    if (isReplaced(old)) {
+      return groups
+          .ids(GroupKeys.of(rosterId(), GroupKeys.REPLACED, old))
+          .flatMap(
+              link ->
+                  Stream.ofNullable(groups.opPosition(rosterId(), link))
+                      .map(position -> position.seniority(link)))
+          .filter(link -> groups.addedBy(rosterId(), link.op()).findAny().isPresent())
+          .max(Comparator.naturalOrder())
+          .flatMap(link -> onlyInvitee(old, link.op()));
+    }
+    return groups
+        .scan(GroupKeys.of(rosterId(), GroupKeys.CONFIRMED, old), (key, next) -> Address.of(next))
+        .reduce((older, younger) -> younger);
+  }
+
+  /** Returns the only key that has joined by a replacement link, if it was new or has consented. */
+  private Optional<Address> onlyInvitee(Address old, Hash link) {
+    Map<Hash, Address> joins =
+        groups
+            .addedBy(rosterId(), link)
+            .limit(MemberRow.MAX_GRANTS + 1)
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    if (joins.size() > MemberRow.MAX_GRANTS || Set.copyOf(joins.values()).size() != 1) {
+      return Optional.empty();
+    }
+    Address key = joins.values().iterator().next();
+    Grant first = firstGrant(key);
+    boolean wasNew = first != null && joins.containsKey(first.seniority().op());
+    return wasNew || hasConsented(old, key) ? Optional.of(key) : Optional.empty();
+  }
+
+  private boolean hasConsented(Address old, Address successor) {
+    Hash leave = first(GroupKeys.of(rosterId(), GroupKeys.SUCCESSOR, old, successor));
+    return leave != null && Consent.isGiven(requireNonNull(groups.op(rosterId(), leave)));
   }
 
   private List<Address> chain(Address key, UnaryOperator<Address> before) {

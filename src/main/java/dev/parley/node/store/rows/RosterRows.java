@@ -9,6 +9,7 @@ import dev.parley.node.store.db.Database;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
@@ -19,6 +20,7 @@ import dev.parley.protocol.records.Terms;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -47,6 +49,12 @@ public final class RosterRows {
 
   /** The memory limit for loaded purges: about 4 500 typical ones. */
   private static final int MAX_PURGE_BYTES = 3_000_000;
+
+  /**
+   * How many of the newest account deletions are obeyed. They have their own limit, so that they
+   * displace no purge.
+   */
+  public static final int MAX_DELETIONS = 2_000;
 
   /** How many people may wait for approval. Joins at two nodes at once can make it more. */
   public static final int MAX_WAITING = 20;
@@ -120,18 +128,58 @@ public final class RosterRows {
         .toList();
   }
 
-  /** The authorized purges, oldest first. The oldest are left out if not all fit in memory. */
+  /**
+   * The authorized purges that are not cancelled, oldest first. The oldest are left out if not all
+   * fit in memory.
+   */
   public List<MemberOp> purges() {
     Deque<MemberOp> newest = new ArrayDeque<>();
-    Iterator<Hash> ids = all(GroupKeys.PURGE, (key, none) -> GroupKeys.opOf(key)).iterator();
-    for (long bytes = 0; ids.hasNext(); ) {
-      newest.add(requireNonNull(groups.op(rosterId(), ids.next())));
+    Iterator<MemberOp> ops = ops(GroupKeys.PURGE).iterator();
+    boolean hasCancellation = false;
+    for (long bytes = 0; ops.hasNext(); ) {
+      newest.add(ops.next());
+      hasCancellation |= newest.getLast().terms().mentions(Term.CANCELS);
       bytes += Submission.bytesOf(newest.getLast());
       while (bytes > MAX_PURGE_BYTES) {
         bytes -= Submission.bytesOf(newest.remove());
       }
     }
-    return List.copyOf(newest);
+    return hasCancellation ? withoutCancelled(newest) : List.copyOf(newest);
+  }
+
+  /** Returns the keys of deleted accounts, each with the last signed time that is covered. */
+  public Map<Address, Long> deletedAccounts() {
+    List<MemberOp> leaves =
+        ops(GroupKeys.DELETION)
+            .limit(MAX_DELETIONS)
+            .filter(leave -> !retired.contains(leave.author()))
+            .toList();
+    if (leaves.isEmpty()) {
+      return Map.of();
+    }
+    Map<Address, List<Address>> earlier = retired.people().earlierKeys();
+    Map<Address, Long> deleted = new HashMap<>();
+    for (MemberOp leave : withoutCancelled(leaves)) {
+      long until = leave.signed().originTs() + Limits.DELETION_MARGIN_MS;
+      deleted.merge(leave.author(), until, Math::max);
+      earlier
+          .getOrDefault(leave.author(), List.of())
+          .forEach(key -> deleted.merge(key, until, Math::max));
+    }
+    return deleted;
+  }
+
+  /** Applies all cancellations, including those in purges that are cancelled or too old to obey. */
+  private List<MemberOp> withoutCancelled(Collection<MemberOp> ops) {
+    Map<Hash, MemberOp> byId = new LinkedHashMap<>();
+    ops.forEach(op -> byId.put(op.key(), op));
+    ops(GroupKeys.PURGE).forEach(purge -> purge.terms().ids(Term.CANCELS).forEach(byId::remove));
+    return List.copyOf(byId.values());
+  }
+
+  private Stream<MemberOp> ops(byte form) {
+    return all(form, (key, none) -> GroupKeys.opOf(key))
+        .map(op -> requireNonNull(groups.op(rosterId(), op)));
   }
 
   /** A number that grows whenever a key may have lost its last authorized add. */

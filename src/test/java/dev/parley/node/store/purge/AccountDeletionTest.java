@@ -1,0 +1,276 @@
+package dev.parley.node.store.purge;
+
+import static dev.parley.node.store.purge.PrivateStore.ADA;
+import static dev.parley.node.store.purge.PrivateStore.BEN;
+import static dev.parley.node.store.purge.PrivateStore.CLEO;
+import static dev.parley.node.store.purge.PrivateStore.ID;
+import static dev.parley.node.store.purge.PrivateStore.ROOT;
+import static dev.parley.node.store.purge.PrivateStore.STRANGER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.crypto.Consent;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.bus.Refusal;
+import dev.parley.node.bus.Submission.Source;
+import dev.parley.node.store.Records;
+import dev.parley.node.store.rows.AuthorBytes;
+import dev.parley.node.store.rows.RosterRows;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
+import dev.parley.protocol.records.SignedRecord;
+import dev.parley.protocol.records.Term;
+import dev.parley.protocol.records.Terms;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which records an account deletion covers, and how it is cancelled. */
+@Tag("slow")
+class AccountDeletionTest {
+
+  private static final Terms ERASE = Terms.NONE.with(Term.ERASE);
+  private static final Address LINK = Records.user(200);
+
+  @TempDir Path directory;
+  private final SigningKey next = SigningKey.random();
+  private PrivateStore club;
+
+  @BeforeEach
+  void open() {
+    club = new PrivateStore(directory);
+  }
+
+  @AfterEach
+  void close() {
+    club.close();
+  }
+
+  private Message write(Address author) {
+    return club.receive(Records.dialog(author, CLEO, "hello", club.tick()));
+  }
+
+  private <R extends SignedRecord> R apply(R record) {
+    club.receive(record);
+    club.finish();
+    return record;
+  }
+
+  private MemberOp leave(Address user, Terms terms) {
+    return apply(club.op(user, OpType.REMOVE, user, Role.MEMBER, terms));
+  }
+
+  private MemberOp lockOutBen() {
+    MemberOp leave = leave(BEN, Consent.terms(ID, BEN, next));
+    club.add(next.address());
+    return leave;
+  }
+
+  private MemberOp configure(Address admin, Terms terms) {
+    return club.op(admin, OpType.CONFIGURE, admin, Role.MEMBER, terms);
+  }
+
+  private MemberOp cancel(MemberOp op) {
+    return apply(club.purgeOp(Terms.NONE.with(Term.CANCELS, op.key())));
+  }
+
+  private MemberOp link(Terms terms) {
+    return apply(club.op(ADA, OpType.ADD, LINK, Role.INVITATION, terms));
+  }
+
+  private List<SignedRecord> joinAndDelete(MemberOp link, Address user) {
+    MemberOp join = club.op(LINK, OpType.ADD, user, Role.MEMBER, Terms.NONE, List.of(link.key()));
+    return List.of(
+        join, club.op(user, OpType.REMOVE, user, Role.MEMBER, ERASE, List.of(join.key())));
+  }
+
+  @Test
+  void a_deletion_reaches_a_minute_past_its_signed_time() {
+    Message before = write(BEN);
+    long end = leave(BEN, ERASE).signed().originTs() + 60_000;
+    club.nowMs = end;
+
+    assertThat(club.served(before)).isEmpty();
+    assertThat(club.offer(Records.dialog(BEN, CLEO, "late", end)).refusal())
+        .isEqualTo(Refusal.PURGED);
+    assertThat(club.served(write(BEN))).hasSize(1);
+  }
+
+  @Test
+  void an_admin_can_delete_her_own_account() {
+    Message text = write(ADA);
+    leave(ADA, ERASE);
+
+    assertThat(club.served(text)).isEmpty();
+  }
+
+  @Test
+  void a_deletion_and_its_cancellation_resume_after_a_crash() {
+    Message text = write(BEN);
+    MemberOp leave = club.receive(club.op(BEN, OpType.REMOVE, BEN, Role.MEMBER, ERASE));
+    club.crash();
+    club.finish();
+    assertThat(club.bytesOf(BEN)).isEqualTo(AuthorBytes.sizeOf(leave));
+
+    club.receive(club.purgeOp(Terms.NONE.with(Term.CANCELS, leave.key())));
+    club.crash();
+    club.finish();
+    assertThat(club.served(text)).hasSize(1);
+    assertThat(club.undoFiles()).isEmpty();
+  }
+
+  @Test
+  void a_cancellation_cannot_be_cancelled_but_can_become_unauthorized() {
+    Message text = write(BEN);
+    cancel(
+        cancel(
+            apply(
+                club.op(
+                    ROOT, OpType.PURGE, ROOT, Role.MEMBER, Terms.NONE.with(Term.AUTHORS, BEN)))));
+    assertThat(club.served(text)).hasSize(1);
+
+    club.undoAda();
+    club.finish();
+    assertThat(club.bytesOf(BEN)).isZero();
+  }
+
+  @Test
+  void only_the_first_revocation_of_an_add_is_a_deletion() {
+    Message text = write(BEN);
+    MemberOp earlier = club.op(BEN, OpType.REMOVE, BEN, Role.MEMBER, Terms.NONE);
+    leave(BEN, ERASE);
+    apply(earlier);
+    leave(BEN, ERASE);
+
+    assertThat(club.served(text)).hasSize(1);
+  }
+
+  @Test
+  void a_lock_out_voids_the_deletion_by_a_thief() {
+    Message text = write(BEN);
+    leave(BEN, ERASE);
+    lockOutBen();
+
+    assertThat(club.served(text)).hasSize(1);
+  }
+
+  @Test
+  void an_earlier_key_is_covered_only_while_its_succession_is_confirmed() {
+    Message old = write(BEN);
+    MemberOp lockOut = lockOutBen();
+    Message recent = write(next.address());
+    leave(next.address(), ERASE);
+    assertThat(club.served(old, recent)).containsExactly(old);
+
+    apply(configure(ADA, Consent.confirmationOf(lockOut)));
+    assertThat(club.served(old, recent)).isEmpty();
+
+    club.undoAda();
+    club.finish();
+    assertThat(club.served(old, recent)).containsExactly(old);
+  }
+
+  @Test
+  void a_confirmation_needs_the_lock_out_the_consent_and_a_third_key() {
+    Message[] texts = {write(BEN), write(ADA)};
+    Terms valid = Consent.confirmationOf(lockOutBen());
+    apply(club.op(ROOT, OpType.ADD, next.address(), Role.ADMIN, Terms.NONE));
+    Terms ofAda = Consent.terms(ID, ADA, next);
+
+    for (MemberOp invalid :
+        List.of(
+            configure(next.address(), valid),
+            configure(ROOT, valid.without(Term.CONSENT)),
+            configure(ROOT, ofAda.with(Term.REPLACES, BEN)),
+            configure(ROOT, ofAda.with(Term.REPLACES, ADA)),
+            configure(CLEO, valid))) {
+      assertThat(club.store.apply(List.of(invalid), Source.UNDO).outcomes().get(0).refusal())
+          .isIn(Refusal.INVALID, Refusal.NOT_ADMIN);
+      apply(invalid);
+    }
+    leave(next.address(), ERASE);
+
+    assertThat(club.served(texts)).hasSize(2);
+  }
+
+  @Test
+  void a_replacement_link_overrides_a_confirmation() {
+    Message old = write(BEN);
+    apply(configure(ADA, Consent.confirmationOf(lockOutBen())));
+    leave(next.address(), ERASE);
+
+    MemberOp link = link(Terms.NONE.with(Term.REPLACES, BEN));
+    assertThat(club.served(old)).hasSize(1);
+
+    joinAndDelete(link, STRANGER).forEach(this::apply);
+    assertThat(club.served(old)).isEmpty();
+  }
+
+  @Test
+  void an_applicant_deletes_nothing() {
+    Message text = write(STRANGER);
+    joinAndDelete(link(Terms.NONE.with(Term.APPROVAL)), STRANGER).forEach(this::apply);
+
+    assertThat(club.served(text)).hasSize(1);
+  }
+
+  @Test
+  void a_flood_of_deletions_displaces_no_purge_and_no_newer_deletion() {
+    Message purged = write(ADA);
+    Message deleted = write(BEN);
+    club.purge(Terms.NONE.with(Term.RECORDS, purged.key()));
+    MemberOp link = link(Terms.NONE);
+
+    club.store.apply(
+        IntStream.range(0, 3 * RosterRows.MAX_DELETIONS)
+            .mapToObj(i -> joinAndDelete(link, Records.user(1_000 + i)))
+            .flatMap(List::stream)
+            .map(PrivateStore::stamped)
+            .toList(),
+        Source.REPLICA);
+    leave(BEN, ERASE);
+
+    assertThat(club.served(purged, deleted)).isEmpty();
+  }
+
+  @Test
+  void the_order_of_arrival_does_not_matter() {
+    Message old = write(BEN);
+    Message kept = write(ADA);
+    MemberOp lockOut = leave(BEN, Consent.terms(ID, BEN, next));
+    MemberOp purge = apply(club.purgeOp(Terms.NONE.with(Term.RECORDS, kept.key())));
+    List<SignedRecord> records =
+        new ArrayList<>(
+            List.of(
+                old,
+                kept,
+                lockOut,
+                purge,
+                cancel(purge),
+                apply(club.op(ADA, OpType.ADD, next.address(), Role.MEMBER, Terms.NONE)),
+                apply(configure(ADA, Consent.confirmationOf(lockOut))),
+                leave(next.address(), ERASE)));
+
+    for (int seed = 0; seed < 20; seed++) {
+      Collections.shuffle(records, new Random(seed));
+      try (PrivateStore other = new PrivateStore(directory.resolve("other" + seed))) {
+        for (SignedRecord record : records) {
+          other.offer(record);
+          other.finish();
+        }
+        other.offer(kept); // Sync repeats a rejected record.
+        assertThat(other.served(old, kept)).as("seed %d", seed).containsExactly(kept);
+      }
+    }
+  }
+}
