@@ -12,7 +12,8 @@ const FOLDER = fileURLToPath(new URL('src/texts', import.meta.url));
 const isForOperator = key => key.startsWith('operator.');
 
 const formsOf = text => (typeof text === 'string' ? [text] : Object.values(text));
-const placeholdersIn = form => form.match(/\{[^{}]*\}?|\}/g) ?? [];
+/** Lists the placeholders that a caller fills. Every text may use or omit `{club}`. */
+const placeholdersIn = form => form.replaceAll('{club}', '').match(/\{[^{}]*\}?|\}/g) ?? [];
 
 const select = (texts, isWanted) => Object.fromEntries(Object.entries(texts).filter(entry => isWanted(...entry)));
 

@@ -63,3 +63,7 @@ test('a wrong placeholder fails the build, but a plural form may spell its numbe
   assert.throws(() => languagesOf({ fr: { files: { one: 'Un fichier', other } } }), /"files" lacks \{chat\}/);
   assert.ok(languagesOf({ fr: { files: { one: 'Un fichier dans {chat}', other } } })[0].texts.files);
 });
+
+test('any translation may use the name of the club', () => {
+  assert.equal(languagesOf({ fr: { bye: 'Salut de {club}' } })[0].texts.bye, 'Salut de {club}');
+});

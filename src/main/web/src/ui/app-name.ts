@@ -3,6 +3,7 @@ import { effect, signal } from '@preact/signals';
 import { enableOfflineCache } from '../engine/browser/offline';
 import type { Parley } from '../model';
 import { isIphone } from './notifications/install';
+import { clubName } from './shared/texts';
 
 /** The name of the network that a newcomer is invited to. */
 export const invitedTo = signal<string | undefined>(undefined);
@@ -23,6 +24,7 @@ export function followAppName(parley: Parley): void {
   const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker;
   const hasWorker = signal(Boolean(workers?.controller));
   workers?.addEventListener('controllerchange', () => (hasWorker.value = true));
+  effect(() => void (clubName.value = parley.network.value?.name || invitedTo.value));
   effect(() => {
     title.content = appName(parley);
     document.title = titlePrefix.value + appName(parley);

@@ -20,7 +20,7 @@ const FIRST = 10;
 
 /** The admin's card of listed groups. */
 export function Groups(): JSX.Element {
-  const { listed, network } = useParley();
+  const { listed } = useParley();
   const { value, problem } = usePolled(() => listed.list());
   const [showsAll, setShowsAll] = useState(false);
   const [opened, setOpened] = useState<ChatId>();
@@ -48,9 +48,7 @@ export function Groups(): JSX.Element {
       {groups.length > FIRST && !showsAll && (
         <Row label={<span class="link">{t('member.more')}</span>} onClick={() => setShowsAll(true)} />
       )}
-      {value?.length === 0 && (
-        <p class="board-text quiet">{t('listed.none', { network: network.value?.name ?? '' })}</p>
-      )}
+      {value?.length === 0 && <p class="board-text quiet">{t('listed.none')}</p>}
       {problem && (
         <div class="board-text">
           <ErrorMessage of={problem} />

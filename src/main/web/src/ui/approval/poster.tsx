@@ -22,7 +22,7 @@ export function PosterSheet({ network, onClose }: { network: Network; onClose: (
   return (
     <Sheet
       title={t(isAdmin ? 'poster' : 'invite.friend')}
-      text={value && t(url ? 'poster.text' : 'invite.adminsOnly', { network: network.name })}
+      text={value && t(url ? 'poster.text' : 'invite.adminsOnly')}
       onClose={onClose}
     >
       {!value && !problem && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />}

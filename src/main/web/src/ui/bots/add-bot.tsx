@@ -94,7 +94,7 @@ function WithApproval({
   if (!value.url) {
     return (
       <>
-        <small class="centered">{t('invite.adminsOnly', { network: network.name })}</small>
+        <small class="centered">{t('invite.adminsOnly')}</small>
         <Admins onOpened={onClose} />
       </>
     );

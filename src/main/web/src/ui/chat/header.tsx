@@ -104,7 +104,7 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
       {showsSize && <span>{t('member.count', { count: members })}</span>}
-      {openTo && <span class="truncated">{t('listed.open', { network: openTo })}</span>}
+      {openTo && <span class="truncated">{t('listed.open')}</span>}
       {timer > 0 && !isUpdating && (
         <span>
           <Icon name="timer" inline label={isBrief ? t('timer') : undefined} />{' '}

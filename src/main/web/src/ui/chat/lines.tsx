@@ -23,7 +23,7 @@ export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   const { peer, encryption, listed } = chat.conversation.value;
   const network = useParley().network.value;
   if (encryption.state === 'unknown') return null;
-  const members = listed && network ? t('log.listed', { network: network.name }) : t('log.onlyMembers');
+  const members = listed && network ? t('log.listed') : t('log.onlyMembers');
   const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : members;
   return (
     <p class="log-end">

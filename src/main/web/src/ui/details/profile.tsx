@@ -41,7 +41,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         </p>
         {listed && network.value && (
           <p class="quiet">
-            <Icon name="globe" inline /> {t('listed.open', { network: network.value.name })}
+            <Icon name="globe" inline /> {t('listed.open')}
           </p>
         )}
         {kind === 'channel' && (

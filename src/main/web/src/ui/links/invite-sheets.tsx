@@ -31,7 +31,7 @@ export function GroupInviteSheet({ conversation, onClose }: Props & { conversati
   return (
     <LinkSheet
       title={t('link.title', { title })}
-      text={isForMembers ? t('link.membersOnly', { network: network.name }) : t('link.anyone')}
+      text={isForMembers ? t('link.membersOnly') : t('link.anyone')}
       source={{ chat: id, create: options => parley.links.forGroup(id, options) }}
       days={DAYS}
       settings={<HistoryRow conversation={opened?.id === id ? opened.conversation.value : conversation} />}
@@ -93,7 +93,7 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
   return (
     <LinkSheet
       title={t('invite.friend')}
-      text={t('invite.friend.text', { network: network.name })}
+      text={t('invite.friend.text')}
       source={{
         includes: link => link.leadsTo === 'people' && link.uses === 1 && link.maker?.address === me.address,
         create: () => parley.links.forPerson(),

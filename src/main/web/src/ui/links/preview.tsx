@@ -94,7 +94,7 @@ function describeLink(
   if (leadsTo === 'person' && inviter) {
     return {
       picture: <PersonFlag person={inviter} size={size} />,
-      title: t(isInNetwork || !title ? 'join.person' : 'join.personTo', { name: nameOf(inviter), network: title }),
+      title: t(isInNetwork || !title ? 'join.person' : 'join.personTo', { name: nameOf(inviter), club: title }),
       text: <FlagRow address={inviter.address} />,
       body,
     };
@@ -115,7 +115,7 @@ function describeLink(
       </p>
     ),
     title,
-    text: joined ? t('join.member') : network ? `${t('join.inNetwork', { network })} · ${count}` : count,
+    text: joined ? t('join.member') : network ? `${t('join.inNetwork', { club: network })} · ${count}` : count,
     body,
   };
 }

@@ -4,7 +4,6 @@ import { SearchField } from '../components/field';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { ErrorMessage } from '../shared/action';
-import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { GroupCard } from './group-card';
@@ -15,13 +14,12 @@ const SEARCH_FROM = 10;
 
 /** The page with the groups that are open to everybody in the private network. */
 export function BrowseGroups(): JSX.Element {
-  const network = useParley().network.value?.name ?? '';
   const { value: all, problem } = useListedGroups();
   const [text, setText] = useState('');
   const groups = useMemo(() => filterGroups(all ?? [], text), [all, text]);
   return (
     <Page title={t('listed.title')}>
-      <p class="page-intro quiet">{t(all?.length === 0 ? 'listed.none' : 'listed.text', { network })}</p>
+      <p class="page-intro quiet">{t(all?.length === 0 ? 'listed.none' : 'listed.text')}</p>
       {all && all.length >= SEARCH_FROM && <SearchField label={t('listed.search')} value={text} onInput={setText} />}
       <ErrorMessage of={problem} />
       {groups.length > 0 && <GroupCard groups={groups} />}

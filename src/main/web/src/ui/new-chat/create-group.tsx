@@ -71,7 +71,7 @@ export function CreateGroup(): JSX.Element {
         {network && (
           <SwitchRow
             icon="globe"
-            label={t('listed.open', { network: network.name })}
+            label={t('listed.open')}
             detail={t(isListed ? 'create.listed.on' : 'create.listed.off')}
             checked={isListed}
             onChange={setWantsListed}

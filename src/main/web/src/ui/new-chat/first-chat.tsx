@@ -48,7 +48,7 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
   const hasNone = groups?.length === 0;
   const text = groups && t(!hasNone ? 'listed.pick' : isAdmin ? 'listed.createFirst' : 'network.find');
   return (
-    <Frame title={t('network.welcome', { network: network.name })} text={text}>
+    <Frame title={t('network.welcome')} text={text}>
       <ErrorMessage of={problem} />
       {groups && !hasNone && <GroupCard groups={groups} />}
       {hasNone && isAdmin && (

@@ -85,9 +85,7 @@ export function NewChat(): JSX.Element {
       )}
       {network && !end && (
         <div>
-          {colleagues.people.length > 0 && (
-            <Card label={t('network.others', { network: network.name })}>{colleagues.people.map(row)}</Card>
-          )}
+          {colleagues.people.length > 0 && <Card label={t('network.others')}>{colleagues.people.map(row)}</Card>}
           {colleagues.end}
         </div>
       )}

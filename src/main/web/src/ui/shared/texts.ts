@@ -22,6 +22,9 @@ const translation = signal<Texts>({});
 /** The tag of the user's language. */
 export const language = signal('en');
 
+/** The value of `{club}` in every text; undefined while the device does not know the private network's name. */
+export const clubName = signal<string | undefined>(undefined);
+
 const withoutRegion = (tag: string): string => tag.split('-')[0]!.toLowerCase();
 
 /** The locale for dates and numbers, which includes the user's region. */
@@ -77,8 +80,12 @@ const isolate = (value: string | number): string =>
 /** Splits a filled text, so that the inserted names are at the odd indexes. Names cannot contain these characters. */
 export const splitAtValues = (text: string): string[] => text.split(/[\u2068\u2069]/);
 
+const club = (): string => (clubName.value ? isolate(clubName.value) : t('club.unknown'));
+
 export const fill = (text: string, values: Values): string =>
-  text.replace(/\{(\w+)\}/g, (_, name: string) => isolate(values[name] ?? ''));
+  text.replace(/\{(\w+)\}/g, (_, name: string) =>
+    name === 'club' && !values[name] ? club() : isolate(values[name] ?? ''),
+  );
 
 /** Looks up a key in the user's language, or else in `fallback`, which is English. `count` selects a plural form. */
 export function translate(key: string, values: Values, fallback: Texts): string {
