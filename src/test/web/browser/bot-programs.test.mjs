@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import { directory, environment } from '../nodes.mjs';
 import { program } from '../runner/programs.mjs';
 import { addBot, firstAdmin, serve } from './gateway.mjs';
-import { newClosedGroup, press, row, sees, write } from './user.mjs';
+import { newGroup, press, row, sees, write } from './user.mjs';
 
 const apprise = program('apprise');
 const python = join(dirname(apprise), 'python3');
@@ -22,9 +22,7 @@ let ada, variables;
 test('the command of "Add a bot" brings a bot into a closed group', async () => {
   ada = await firstAdmin();
   await press(ada, 'New chat');
-  await newClosedGroup(ada);
-  await ada.getByLabel('Group name').fill('Alerts');
-  await press(ada, 'Create group');
+  await newGroup(ada, 'Alerts');
   await ada.locator('.chat-header').getByRole('heading', { name: 'Alerts' }).waitFor();
   variables = await addBot(ada);
 

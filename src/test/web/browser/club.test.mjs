@@ -5,7 +5,7 @@ import { Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { expect } from './expect.mjs';
 import { asInstalled, IPHONE, phoneWithPasskeys, withHostName } from './phones.mjs';
-import { chatRow, confirm, openPage, press, sees, write } from './user.mjs';
+import { chatRow, confirm, newGroup, openPage, press, sees, write } from './user.mjs';
 
 const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
 const home = await withHostName(node);
@@ -20,12 +20,9 @@ after(() => browser?.close());
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
 const opened = (page, name) => page.locator('.chat-header').getByRole('heading', { name }).waitFor();
 
-async function createGroup(title, ...switches) {
+async function createGroup(title, type) {
   await press(ada, 'New chat');
-  await press(ada, 'New group');
-  await ada.getByLabel('Group name').fill(title);
-  for (const name of switches) await ada.getByRole('switch', { name }).click();
-  await press(ada, 'Create group');
+  await newGroup(ada, title, { type });
   await opened(ada, title);
 }
 
@@ -37,9 +34,9 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await confirm(ada, 'Not now');
   await opened(ada, 'General');
   await write(ada, 'Welcome aboard');
-  await createGroup('News', 'Everybody joins automatically', 'Only admins post');
+  await createGroup('News', /^Announcements/);
   await write(ada, 'The regatta is on Sunday');
-  await createGroup('Juniors');
+  await createGroup('Juniors', /^Open to/);
   await write(ada, 'Training is at six');
 
   await press(ada, 'Invite people');
@@ -98,7 +95,15 @@ test('she taps Juniors, and is in', async () => {
     .waitFor();
 });
 
-test('another browser of hers has all three groups after two taps', async () => {
+test('the people who were chosen for an open group are in it at once', async () => {
+  await press(ada, 'New chat');
+  await newGroup(ada, 'Masters', { members: ['Mara'], type: /^Open to/ });
+  await write(ada, 'Bring your own oars');
+
+  await chatRow(mara, 'Bring your own oars').waitFor({ state: 'attached' });
+});
+
+test('another browser of hers has her groups after two taps', async () => {
   await iphone.openAnew(home);
   await press(mara, 'I’m already a member');
 

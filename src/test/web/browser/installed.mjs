@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { PHONE } from './browser.mjs';
-import { chatRow, moveToNewAddress, newClosedGroup, press, sees, write } from './user.mjs';
+import { chatRow, moveToNewAddress, newGroup, press, sees, write } from './user.mjs';
 
 const [profile, action, ...words] = process.argv.slice(2);
 const phone = await chromium.launchPersistentContext(profile, {
@@ -35,9 +35,7 @@ async function found(link) {
   await press(page, 'Back');
 
   await press(page, 'New chat');
-  await newClosedGroup(page);
-  await page.getByLabel('Group name').fill('Rowing club');
-  await press(page, 'Create group');
+  await newGroup(page, 'Rowing club');
   await page.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Link copied').waitFor();

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { expect } from './expect.mjs';
-import { chatRow, newClosedGroup, openPage, press, sees, start, write } from './user.mjs';
+import { chatRow, newGroup, openPage, press, sees, start, write } from './user.mjs';
 
 const [{ firstLink, url: node }] = await privateNetwork(new Node('first'));
 
@@ -31,9 +31,7 @@ test('the first admin opens the first link, and makes a group and its link', asy
   await heading(ada, /Welcome to .Riverside/);
 
   await press(ada, 'New chat');
-  await newClosedGroup(ada);
-  await ada.getByLabel('Group name').fill('Rowing club');
-  await press(ada, 'Create group');
+  await newGroup(ada, 'Rowing club');
   await heading(ada, 'Rowing club');
   await ada.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
   groupLink = await copyLink(ada);

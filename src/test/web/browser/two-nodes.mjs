@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { after, afterEach, before } from 'node:test';
 import { Node, startCommand } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { press } from './user.mjs';
+import { newGroup, press } from './user.mjs';
 
 const first = await new Node('first').start();
 const second = await new Node('second', { PARLEY_P2P_BOOTSTRAP: first.peerAddress }).start();
@@ -19,9 +19,6 @@ after(() => browser?.close());
 
 export async function createGroup(page, title, member) {
   await press(page, 'New chat');
-  await press(page, 'New group');
-  await page.getByLabel('Group name').fill(title);
-  await page.getByRole('checkbox', { name: member }).check();
-  await press(page, 'Create group');
+  await newGroup(page, title, { members: [member] });
   await page.getByRole('heading', { name: title }).waitFor();
 }

@@ -18,10 +18,14 @@ export async function start(page, name) {
   await page.getByLabel('Your name').waitFor({ state: 'detached' });
 }
 
-/** Opens the form for a group that only the people whom its admin adds are in. */
-export async function newClosedGroup(page) {
+/** Creates a group, starting from "New chat". It is private unless `type` names another choice. */
+export async function newGroup(page, title, { members = [], type } = {}) {
   await press(page, 'New group');
-  await page.getByRole('switch', { name: /^Open to everybody/ }).uncheck();
+  for (const name of members) await page.getByRole('checkbox', { name }).check();
+  await press(page, 'Continue');
+  await page.getByLabel('Group name').fill(title);
+  if (type) await page.getByRole('radio', { name: type }).check();
+  await press(page, 'Create group');
 }
 
 /** Resolves when the node has the user's name and sends events, and stays on the page where it was. */

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { chatRow, newClosedGroup, press, sees, write } from '../user.mjs';
+import { chatRow, newGroup, press, sees, write } from '../user.mjs';
 import { balancedNetwork, device, firstAdmin, inviteFriend, join } from './harness.mjs';
 
 let url, nodes, ada, ben, phone;
@@ -54,10 +54,7 @@ test('the first admin and a friend join by links, and talk', async () => {
 
 test('they share a photo and a file in a group', async () => {
   await press(ada.page, 'New chat');
-  await newClosedGroup(ada.page);
-  await ada.page.getByLabel('Group name').fill('Crew');
-  await ada.page.getByRole('checkbox', { name: 'Ben' }).check();
-  await press(ada.page, 'Create group');
+  await newGroup(ada.page, 'Crew', { members: ['Ben'] });
   await ada.page.getByRole('heading', { name: 'Crew' }).waitFor();
   await write(ada.page, 'Welcome aboard');
   await chatRow(ben.page, 'Welcome aboard').click();

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { eventually, until } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
-import { chatRow, confirm, newClosedGroup, press, remove, sees, write } from '../user.mjs';
+import { chatRow, confirm, newGroup, press, remove, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 /** Together they are larger than the quota. */
@@ -75,10 +75,7 @@ test('she names and pins the chat, writes a note and creates a group', async () 
   await press(page, 'Note to self');
   await write(page, 'Buy rope');
   await press(page, 'New chat');
-  await newClosedGroup(page);
-  await page.getByLabel('Group name').fill('Crew');
-  await page.getByRole('checkbox', { name: 'Benny' }).check();
-  await press(page, 'Create group');
+  await newGroup(page, 'Crew', { members: ['Benny'] });
   await write(page, 'Welcome aboard');
   await chatRow(ben.page, 'Welcome aboard').waitFor();
 });

@@ -1,7 +1,7 @@
 // A thief has a device that is logged in. Each test goes on where the one before has ended.
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { chatRow, newClosedGroup, press, sees, write } from '../user.mjs';
+import { chatRow, newGroup, press, sees, write } from '../user.mjs';
 import { copyOf, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
 let a, b, ada, dora, eve, thief;
@@ -10,10 +10,7 @@ const open = ({ page }, title) => chatRow(page, new RegExp(`^\\W*${title}`)).cli
 
 async function createGroup({ page }, title, member) {
   await press(page, 'New chat');
-  await newClosedGroup(page);
-  await page.getByLabel('Group name').fill(title);
-  await page.getByRole('checkbox', { name: member }).check();
-  await press(page, 'Create group');
+  await newGroup(page, title, { members: [member] });
   await page.getByRole('heading', { name: title }).waitFor();
 }
 

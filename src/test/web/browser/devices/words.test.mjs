@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { directory, parley, parleyWith } from '../../nodes.mjs';
 import { expect } from '../expect.mjs';
-import { chatRow, confirm, newClosedGroup, press, sees, write } from '../user.mjs';
+import { chatRow, confirm, newGroup, press, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 const DAYS = [0, 70, 140, 200];
@@ -70,10 +70,7 @@ test('the page reminds of the words until they are typed back', async () => {
   await page.getByRole('textbox', { name: 'Nickname' }).fill('Benny');
   await confirm(page, 'Save');
   await press(page, 'New chat');
-  await newClosedGroup(page);
-  await page.getByLabel('Group name').fill('Rowing');
-  await page.getByRole('checkbox', { name: 'Benny' }).check();
-  await press(page, 'Create group');
+  await newGroup(page, 'Rowing', { members: ['Benny'] });
   await train(0);
   await chatRow(page, 'Rowing').click({ button: 'right' });
   await page.locator('dialog[open] button', { hasText: 'Pin' }).click();

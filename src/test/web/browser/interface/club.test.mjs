@@ -3,6 +3,7 @@ import { expect } from '../expect.mjs';
 import { admin } from '../screens/admin.mjs';
 import { ask, comings, hasPoster, listed, losesAdmin } from '../screens/club.mjs';
 import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
+import { newGroup } from '../user.mjs';
 import { calls, visit } from './visit.mjs';
 
 const confirm = (page, name) => page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
@@ -22,6 +23,24 @@ test('a run of joins and leaves is one line, and the details of a listed group h
     await listed(page);
     await link.waitFor({ state: 'detached' });
   }));
+
+test('a new group is private, and announcements are for everybody only if an admin has chosen nobody', async () => {
+  for (const [role, member, type, expected] of [
+    ['admin', undefined, undefined, ['create']],
+    ['admin', undefined, 'Announcements', ['createListed', 'setForEveryone']],
+    ['admin', 'Ada Ferreira', 'Announcements', ['createListed', 'add']],
+    ['member', undefined, 'Announcements', ['createListed']],
+  ])
+    await visit('', {}, async page => {
+      await inNetwork({ role })(page);
+      await goTo({ at: 'begin' })(page);
+      await newGroup(page, 'Parents', { members: member && [member], type });
+      await page.locator('.log').waitFor();
+      await expect
+        .poll(async () => (await calls(page)).flatMap(call => /^(?:create|add|setFor)\w*/.exec(call) ?? []))
+        .toStrictEqual(expected);
+    });
+});
 
 test('an admin declines one person and approves all others', () =>
   visit('', { phone: true }, async page => {

@@ -262,7 +262,7 @@ test('10 000 colleagues are paged, and found in New chat, in the search and in t
     await rows.last().scrollIntoViewIfNeeded();
     await rows.nth(shown).waitFor();
     await press('New group')(page);
-    await page.getByRole('switch', { name: /^Open to everybody/ }).uncheck();
+    await heading(page, 'Add people');
     await page.getByLabel('Search people').fill('9001');
     await page.getByRole('checkbox', { name: 'Cem Novak 9001' }).check();
     await page.getByLabel('Search people').fill('Ada');

@@ -209,6 +209,11 @@ test('a new group needs a name, and takes fellow members and people whose link w
     await button(page, /Remove.*Ada/).click();
     await hasFocus(button(page, /Remove.*Unknown person/));
 
+    await button(page, 'Continue').click();
+    await expect(page.getByRole('radio')).toHaveCount(2);
+    await goBack(page);
+    await button(page, /Remove.*Élise/).waitFor();
+    await button(page, 'Continue').click();
     await button(page, 'Create group').click();
     await hasFocus(page.getByLabel('Group name'));
     await page.keyboard.type(' Regatta ');

@@ -88,8 +88,8 @@ export default [
   ['browse', '', steps(inNetwork(), press('Browse groups'), see('Juniors'))],
   ['search', '', steps(inNetwork(), page => page.getByRole('searchbox').fill('jun'), see('Groups to join'))],
   ['no chats', '', steps(inNetwork(), noChats, see('Juniors'))],
-  ['no groups', '', steps(noGroups, inNetwork({ people: 1, role: 'admin' }), noChats, see('Create a group'))],
-  ['new group', '', steps(asAdmin, goTo({ at: 'create' }), see('Everybody joins automatically'))],
+  ['no groups', '', steps(noGroups, inNetwork({ people: 1, role: 'admin' }), noChats, see('Then invite your people'))],
+  ['new group', '', steps(asAdmin, goTo({ at: 'create' }), press('Continue'), see('Everybody joins automatically'))],
   ['chat', '', steps(inNetwork(), chat('Rowing club'), listed, comings, see('left the group'))],
   [
     'details',

@@ -51,6 +51,7 @@ export const friendJoins = page =>
 
 export const emptyGroup = steps(
   goTo({ at: 'create' }),
+  press('Continue'),
   page => page.getByLabel('Group name').fill('Eight'),
   press('Create group'),
   see('only one here'),

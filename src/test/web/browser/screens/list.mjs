@@ -91,12 +91,7 @@ export default [
   [
     'new group for announcements',
     '',
-    steps(
-      goTo({ at: 'create' }),
-      page => page.getByLabel('Only admins post').check(),
-      press('Add by invite link'),
-      press('Create'),
-    ),
+    steps(goTo({ at: 'create' }), press('Continue'), page => page.getByLabel('Announcements').check()),
   ],
   ['keyboard', '', steps(page => page.keyboard.press('?'), dialog)],
 ];

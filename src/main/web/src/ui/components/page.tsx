@@ -12,15 +12,17 @@ interface Props {
   footer?: ComponentChildren;
   /** Overrides Back, for a page that is an overlay rather than a route. */
   onBack?: () => void;
+  /** Hides the page but keeps its state, while a later step is shown. */
+  hidden?: boolean;
   children: ComponentChildren;
 }
 
 /** A page of cards, below a bar with its title and a back button. */
-export function Page({ title, tools, footer, onBack = back, children }: Props): JSX.Element {
+export function Page({ title, tools, footer, onBack = back, hidden, children }: Props): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), [title]);
+  useEffect(() => heading.current?.focus(), [title, hidden]);
   return (
-    <section class="page" aria-label={title}>
+    <section class="page" aria-label={title} hidden={hidden}>
       <header class="bar">
         <IconButton icon="back" label={t('back')} onClick={onBack} />
         <h1 ref={heading} tabIndex={-1}>

@@ -13,15 +13,11 @@ import { t } from '../shared/texts';
 const textsOf = (isOn: boolean) =>
   ({ icon: 'history', label: t('history'), detail: t(isOn ? 'history.on' : 'history.off') }) as const;
 
-export function HistorySwitch({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boolean) => void }): JSX.Element {
-  return <SwitchRow {...textsOf(isOn)} checked={isOn} onChange={onChange} />;
-}
-
 /** All members see the setting of their group, and admins can change it. */
 export function HistoryRow({ conversation: { id, role, history } }: { conversation: Conversation }): JSX.Element {
   const { groups } = useParley();
   if (role !== 'admin') return <Row {...textsOf(history)}>{t(history ? 'history.isOn' : 'timer.off')}</Row>;
   const change = (isOn: boolean): void =>
     void groups.setHistory(id, isOn).catch(error => showToast(describeProblem(problemOf(error))));
-  return <HistorySwitch isOn={history} onChange={change} />;
+  return <SwitchRow {...textsOf(history)} checked={history} onChange={change} />;
 }

@@ -1,14 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Address, ChatId } from '../../model';
+import type { Address, ChatId, Parley } from '../../model';
 import { Button } from '../components/button';
 import { Field } from '../components/field';
+import { Form } from '../components/form';
+import { useLayer } from '../components/modal';
 import { Page } from '../components/page';
 import { Card } from '../components/row';
-import { SwitchRow } from '../components/switch';
+import { RadioRow } from '../components/switch';
 import { showToast } from '../components/toast';
-import { HistorySwitch } from '../details/history-switch';
-import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
@@ -16,86 +16,105 @@ import { PeoplePicker } from '../shared/people-picker';
 import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 
+interface Draft {
+  readonly people: readonly Address[];
+  readonly title: string;
+  readonly type: 'private' | 'open' | 'announcements';
+}
+
+/** Whether an announcement group would be joined by all members of the network automatically. */
+const announcesToAll = ({ network }: Parley, { people }: Draft): boolean =>
+  network.value?.role === 'admin' && people.length === 0;
+
+/** Creates a group. Unless it is private, newcomers see its history, and a private network lists it. */
+async function create(parley: Parley, draft: Draft): Promise<ChatId> {
+  const { people, type } = draft;
+  const title = draft.title.trim();
+  const kind = type === 'announcements' ? 'channel' : 'group';
+  if (type === 'private' || !parley.network.value) return parley.groups.create(kind, title, people, type !== 'private');
+  const chat = await parley.listed.create(kind, title, true);
+  try {
+    if (people.length > 0) await parley.groups.add(chat, people);
+    if (kind === 'channel' && announcesToAll(parley, draft)) await parley.listed.setForEveryone(chat, true);
+  } catch (error) {
+    // The group exists by now. An error in the form would make the user create a second one.
+    showToast(describeProblem(problemOf(error)));
+  }
+  return chat;
+}
+
+/** Asks for the members of a new group, and then for its name and type. */
 export function CreateGroup(): JSX.Element {
-  const parley = useParley();
-  const [title, setTitle] = useState('');
-  const [people, setPeople] = useState<readonly Address[]>([]);
-  const [wantsListed, setWantsListed] = useState(true);
-  const [adminsOnly, setAdminsOnly] = useState(false);
-  const [forEveryone, setForEveryone] = useState(false);
-  const [chosenHistory, setHistory] = useState<boolean>();
-  const [lacksTitle, setLacksTitle] = useState(false);
-  const { busy, problem, run } = useAction();
-  const network = parley.network.value;
-  const isListed = network !== undefined && wantsListed;
-  const history = chosenHistory ?? (isListed || adminsOnly);
-  const found = async (): Promise<ChatId> => {
-    const kind = adminsOnly ? 'channel' : 'group';
-    if (!isListed) return parley.groups.create(kind, title.trim(), people, history);
-    const chat = await parley.listed.create(kind, title.trim(), history);
-    // The group exists by now. An error on this page would make the user create a second one.
-    if (forEveryone)
-      await parley.listed.setForEveryone(chat, true).catch(error => showToast(describeProblem(problemOf(error))));
-    return chat;
-  };
-  const create = (): void => {
-    setLacksTitle(!title.trim());
-    if (!title.trim()) return document.getElementById('group-name')!.focus();
-    void run(async () => startOver({ at: 'chat', chat: await found() }));
-  };
-  const footer = (
+  const [draft, setDraft] = useState<Draft>({ people: [], title: '', type: 'private' });
+  const [isNaming, setNaming] = useState(false);
+  const next = (
+    <Button look="main" onClick={() => setNaming(true)}>
+      {t('welcome.continue')}
+    </Button>
+  );
+  // The picker stays mounted, since only it has the names of people who were found by a search or a link.
+  return (
     <>
-      <ErrorMessage of={problem} />
-      <Button look="main" disabled={busy} onClick={create}>
-        {t('create.group.submit')}
-      </Button>
+      <Page title={t('member.add')} footer={next} hidden={isNaming}>
+        <PeoplePicker chosen={draft.people} onChange={people => setDraft({ ...draft, people })} />
+      </Page>
+      {isNaming && <NameAndType draft={draft} onChange={setDraft} onBack={() => setNaming(false)} />}
     </>
   );
+}
+
+interface Props {
+  draft: Draft;
+  onChange: (draft: Draft) => void;
+  onBack: () => void;
+}
+
+function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
+  const parley = useParley();
+  const inNetwork = parley.network.value !== undefined;
+  useLayer(onBack);
+  const option = (type: Draft['type']) => ({
+    group: 'group-type',
+    checked: draft.type === type,
+    onChange: () => onChange({ ...draft, type }),
+  });
+  const audience = !inNetwork
+    ? 'create.private.text'
+    : announcesToAll(parley, draft)
+      ? 'listed.everyone'
+      : 'listed.open';
   return (
-    <Page title={t('create.group')} footer={footer}>
-      <div class="group-name">
+    <Page title={t('create.group')} onBack={onBack}>
+      <Form
+        action={t('create.group.submit')}
+        onSubmit={async () => startOver({ at: 'chat', chat: await create(parley, draft) })}
+      >
         <Field
-          id="group-name"
           label={t('create.group.name')}
           required
           maxLength={64}
-          value={title}
-          onInput={setTitle}
+          value={draft.title}
+          onInput={title => onChange({ ...draft, title: title.trimStart() })}
         />
-        <p class="error-message alarm" role="alert">
-          {lacksTitle && !title.trim() && t('create.noName')}
-        </p>
-        <small class="card-hint">{t(isListed ? 'create.listed.text' : 'create.group.text')}</small>
-      </div>
-      <Card>
-        {network && (
-          <SwitchRow
-            icon="globe"
-            label={t('listed.open')}
-            detail={t(isListed ? 'create.listed.on' : 'create.listed.off')}
-            checked={isListed}
-            onChange={setWantsListed}
+        <Card hint={t(inNetwork && draft.type !== 'private' ? 'create.listed.text' : 'create.group.text')}>
+          <RadioRow icon="lock" label={t('create.private')} detail={t('create.private.text')} {...option('private')} />
+          {inNetwork && (
+            <RadioRow icon="globe" label={t('listed.open')} detail={t('create.listed.on')} {...option('open')} />
+          )}
+          <RadioRow
+            icon="channel"
+            label={t('create.channel')}
+            detail={
+              <>
+                {t('create.announcements')}
+                <br />
+                {t(audience)}
+              </>
+            }
+            {...option('announcements')}
           />
-        )}
-        {isListed && network.role === 'admin' && (
-          <SwitchRow
-            icon="addPerson"
-            label={t('listed.everyone')}
-            detail={t('listed.everyone.text')}
-            checked={forEveryone}
-            onChange={setForEveryone}
-          />
-        )}
-        <SwitchRow
-          icon="channel"
-          label={t('create.announcements')}
-          detail={t('create.announcements.text')}
-          checked={adminsOnly}
-          onChange={setAdminsOnly}
-        />
-        <HistorySwitch isOn={history} onChange={setHistory} />
-      </Card>
-      {!isListed && <PeoplePicker chosen={people} onChange={setPeople} />}
+        </Card>
+      </Form>
     </Page>
   );
 }

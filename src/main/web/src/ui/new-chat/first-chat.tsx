@@ -53,7 +53,7 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
       {groups && !hasNone && <GroupCard groups={groups} />}
       {hasNone && isAdmin && (
         <Button look="main" icon="group" onClick={() => go({ at: 'create' })}>
-          {t('listed.create')}
+          {t('create.group')}
         </Button>
       )}
       {hasNone && !isAdmin && (
