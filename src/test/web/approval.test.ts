@@ -48,9 +48,9 @@ test('only an admin makes the poster’s link, one is enough, and every member c
   assert.equal(await ben.links.poster(), undefined);
   await assert.rejects(ben.links.forPoster(), /not_admin/);
 
-  url = await ada.links.forPoster();
+  url = (await ada.links.forPoster()).url!;
 
-  assert.deepEqual([await ada.links.forPoster(), await ben.links.poster()], [url, url]);
+  assert.deepEqual([(await ada.links.forPoster()).url!, await ben.links.poster()], [url, url]);
   const posters = (await ada.links.list()).filter(({ leadsTo }) => leadsTo === 'poster');
   assert.deepEqual(
     posters.map(link => [link.url, link.uses]),
@@ -134,7 +134,7 @@ test('the poster works again when its maker is back with a new account, but not 
   await admin.setRole(addressOf(ben), 'admin');
   await until(() => ben.network.value?.role === 'admin', 'that he is an admin');
   await ben.links.revoke((await ben.links.list()).find(({ leadsTo }) => leadsTo === 'poster')!);
-  const second = await ben.links.forPoster();
+  const second = (await ben.links.forPoster()).url!;
   assert.notEqual(second, url);
 
   await newcomer('Ben', await admin.replace(addressOf(ben)));

@@ -126,7 +126,7 @@ test('a hand-over does not revive a revoked poster', async () => {
 
 test('without the root key, the page of another admin renews the poster', async () => {
   rmSync(join(node.data, 'root.key'));
-  url = await ada.links.forPoster();
+  url = (await ada.links.forPoster()).url!;
   const cem = await newAdmin('Cem', ada);
   await connected(cem);
 

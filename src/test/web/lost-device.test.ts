@@ -210,7 +210,7 @@ test('a thief who is first is undone by an admin', async () => {
   await sees(await dialog(eva, ben), 'Hello Eva');
   const thief = await secondDevice(eva);
   await lockOut(thief);
-  const accomplice = await newcomer('Mallory', await thief.links.forPerson());
+  const accomplice = await newcomer('Mallory', await thief.links.forNetwork());
   // Ben believes the thief.
   const fooled = await ben.lostDevice.accept(await noticeIn(await reopen(ben, first.id), thief));
   await ben.lostDevice.replaceIn(group, await noticeIn(await openGroup(ben, group), thief));
@@ -412,7 +412,7 @@ test('a new key does not escape a removal', async () => {
 test('after a lock-out the owner sees whom the thief has let in', async () => {
   const nia = await newAdmin('Nia', ada);
   const group = await nia.groups.create('group', 'Hers', []);
-  const helper = await joinQuietly(await nia.links.forPerson());
+  const helper = await joinQuietly(await nia.links.forNetwork());
   await nia.groups.add(group, [helper]);
   await nia.groups.setRole(group, helper, 'admin');
 

@@ -104,29 +104,6 @@ test('an admin’s group link brings a newcomer into the network and the group, 
   assert.ok((await everybody()).includes(addressOf(mara)));
 });
 
-test('a personal link opens a dialog for both, also if its maker was away until the link was revoked', async () => {
-  const dora = await newAdmin('Dora', ada);
-  const [first, second] = await Promise.all([dora.links.forPerson(), dora.links.forPerson()]);
-  const peers = (one: Parley) => one.conversations.value.map(({ peer }) => peer?.name ?? '').sort();
-
-  const early = await browser(privateNode);
-  const { inviter, title } = await early.joining.look(codeOf(first));
-  assert.deepEqual([inviter!.name, title], ['Dora', 'Riverside']);
-  const id = (await early.joining.join(codeOf(first), 'Early'))!;
-  await dora.links.list();
-  await until(() => peers(dora).join() === 'Early', 'the chat with the friend');
-  await early.open(id);
-  await say(early.opened.value!, 'Hello');
-  assert.ok(early.opened.value!.messages.value[0]!.encrypted);
-  await until(() => previewIn(dora, id), 'the message');
-
-  await closeTabs(dora);
-  await newcomer('Late', second);
-  await ada.links.revoke(second);
-  const again = await browser(privateNode, databaseOf(dora));
-  await until(() => peers(again).join() === 'Early,Late', 'both chats');
-});
-
 test('a colleague’s first message and group are no requests, also after an absence, and blocking hides them', async () => {
   const [eli, gus, hana] = [await colleague('Eli'), await colleague('Gus'), await colleague('Hana')];
   const ivo = await colleague('Ivo');
@@ -314,8 +291,8 @@ test('with an admin go those whom she has let in and their new accounts, but not
   const promoted = await joinQuietly(await ada.links.forNetwork());
   const first = await newAdmin('First', ada);
   const second = await newAdmin('Second', first);
-  const third = await joinQuietly(await second.links.forPerson());
-  const link = await first.links.forPerson();
+  const third = await joinQuietly(await second.links.forNetwork());
+  const link = await first.links.forNetwork();
   const renewed = await newcomer('Renewed', link);
   await renewed.lostDevice.lockOut();
   await ada.links.revoke(link);
@@ -362,7 +339,7 @@ test('a member is told of a shorter time, and her link works for colleagues only
 
   await admin.configure({ messageDays: 90 });
 
-  await assert.rejects(ida.links.forPerson(), { problem: { code: 'not_admin' } });
+  await assert.rejects(ida.links.forNetwork(), { problem: { code: 'not_admin' } });
   await eventually(() => assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 }));
   ida.colleagues.dismissNotice();
   await until(() => !ida.network.value!.shortened, 'that the notice is gone');
@@ -445,7 +422,7 @@ test('a reported message is purged, and so is all of a member who is removed wit
   const api = await apiOf(max, privateNode);
   const isStored = async (message: string) =>
     (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages`)).messages.some(one => one.msg_id === message);
-  const friend = await joinQuietly(await eve.links.forPerson());
+  const friend = await joinQuietly(await eve.links.forNetwork());
   const junk = await eve.groups.create('group', 'Junk', [addressOf(max)]);
   await api.get(`/groups/${junk}/members`);
   const used = await eve.groups.create('group', 'Boats', [addressOf(max)]);

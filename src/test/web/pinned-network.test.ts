@@ -61,6 +61,6 @@ test('attack: neither an answer nor a link leads a page into another network', a
 
   const network = { chat_id: OTHER_ID, op_id: OTHER_ID, kind: 'network', title: 'Trap', members: 1 };
   answers.set('/invitation', { network, inviter: { address: addressOf(ada) } });
-  await assert.rejects(page.joining.join(codeOf(await ada.links.forPerson())), { problem });
+  await assert.rejects(page.joining.join(codeOf(await ada.links.forNetwork())), { problem });
   await closeTabs(page);
 });

@@ -50,7 +50,7 @@ test('the link is recognized, with its owner, although the node omits what it re
 test('a visitor without an account is told that the link replaces one', async () => {
   const visitor = await browser(node);
   const replacement = await visitor.joining.look(codeOf(await admin.replace(ben)));
-  const invitation = await visitor.joining.look(codeOf(await ada.links.forPerson()));
+  const invitation = await visitor.joining.look(codeOf(await ada.links.forNetwork()));
 
-  assert.deepEqual([replacement.leadsTo, invitation.leadsTo], ['replacement', 'person']);
+  assert.deepEqual([replacement.leadsTo, invitation.leadsTo], ['replacement', 'network']);
 });

@@ -37,15 +37,16 @@ test('she keeps her name and her chats, and her old account stays out', async ()
   await say(await dialog(dora, ada), 'See you next season');
   const laptop = await restored(dora, node);
   await remove(dora);
-  const code = codeOf(await ada.links.forPerson());
+  const code = codeOf(await ada.links.forNetwork());
   const preview = await dora.joining.look(code);
 
-  await dora.open((await dora.joining.join(code))!);
+  await dora.joining.join(code);
 
   assert.ok(preview.isReturn);
   await connected(dora);
   await isListed(dora, 'Dora');
   assert.deepEqual([dora.me.value!.lockOut, dora.me.value!.saved], ['returned', false]);
+  await dialog(dora, ada);
   await until(() => texts(dora.opened.value!).includes('See you next season'), 'her history');
   await say(dora.opened.value!, 'I am back');
   const atAda = await dialog(ada, dora);
@@ -59,10 +60,10 @@ test('she keeps her name and her chats, and her old account stays out', async ()
 
 test('the poster, an older link and a link for many refuse her, and leave her account alone', async () => {
   const eve = await member('Eve');
-  const [address, older] = [addressOf(eve), await ada.links.forPerson()];
+  const [address, older] = [addressOf(eve), await ada.links.forNetwork()];
   await remove(eve);
 
-  for (const link of [older, { url: await ada.links.forPoster() }, await ada.links.forNetwork({ uses: 2 })])
+  for (const link of [older, await ada.links.forPoster(), await ada.links.forNetwork({ uses: 2 })])
     await assert.rejects(eve.joining.join(codeOf(link)), ({ problem }: any) => problem.reason === 'removed');
 
   assert.equal(addressOf(eve), address);
@@ -73,7 +74,7 @@ test('a new phone with the old words returns under a typed name, although an ans
   await remove(finn);
   const phone = await browser(node);
   await phone.account.startWithWords((await finn.account.words()).first!, { anyway: true });
-  const code = codeOf(await ada.links.forPerson());
+  const code = codeOf(await ada.links.forNetwork());
   const realFetch = fetch;
   const losing = mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
     const response = await realFetch(...request);
@@ -88,13 +89,13 @@ test('a new phone with the old words returns under a typed name, although an ans
   await isListed(phone, 'Finn');
 });
 
-test('somebody who was declined at the poster gets in by a personal link', async () => {
+test('somebody who was declined at the poster gets in by a single-use link', async () => {
   const gus = await browser(node);
-  await gus.joining.join(codeOf({ url: await ada.links.forPoster() }), 'Gus');
+  await gus.joining.join(codeOf(await ada.links.forPoster()), 'Gus');
   await admin.decline([addressOf(gus)]);
   await until(() => gus.joining.request.value?.state === 'declined', 'the refusal');
 
-  await gus.joining.join(codeOf(await ada.links.forPerson()));
+  await gus.joining.join(codeOf(await ada.links.forNetwork()));
 
   await isListed(gus, 'Gus');
   assert.notEqual(gus.joining.request.value?.state, 'declined');
@@ -102,7 +103,7 @@ test('somebody who was declined at the poster gets in by a personal link', async
 
 test('a node that calls a member removed does not make her give up her account', async ({ mock }) => {
   const ida = await member('Ida');
-  const [address, code] = [addressOf(ida), codeOf(await ada.links.forPerson())];
+  const [address, code] = [addressOf(ida), codeOf(await ada.links.forNetwork())];
   const realFetch = fetch;
   let joins = 0;
   mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) =>
@@ -123,7 +124,7 @@ test('the key of an unfinished return, once removed, is used neither for a retur
   const realFetch = fetch;
   const failToReturn = async (): Promise<void> => {
     await remove(jo);
-    const code = codeOf(await ada.links.forPerson());
+    const code = codeOf(await ada.links.forNetwork());
     let stranded = '';
     const losing = mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
       const response = await realFetch(...request);
@@ -137,7 +138,7 @@ test('the key of an unfinished return, once removed, is used neither for a retur
   };
 
   await failToReturn();
-  await jo.joining.join(codeOf(await ada.links.forPerson()));
+  await jo.joining.join(codeOf(await ada.links.forNetwork()));
   await isListed(jo, 'Jo');
 
   await failToReturn();

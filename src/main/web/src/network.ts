@@ -103,10 +103,6 @@ export interface LinkOptions {
 
 export interface Links {
   /**
-   * Creates a personal invite link, which also opens a dialog with the user once it is used. For network admins only.
-   */
-  forPerson(): Promise<Link>;
-  /**
    * Creates a group's invite link, for its admins. Unless the user is a network admin too, only network members can use
    * it.
    */
@@ -118,8 +114,8 @@ export interface Links {
    * share it.
    */
   poster(): Promise<string | undefined>;
-  /** Returns the poster's URL, and creates the poster if necessary. For network admins only. */
-  forPoster(): Promise<string>;
+  /** Returns the poster, and creates it if necessary. For network admins only. */
+  forPoster(): Promise<Link>;
   forNode(): Promise<Link>;
   /** The links of a group, or else of the network, that the user may see. Newest first. */
   list(chat?: ChatId): Promise<readonly Link[]>;

@@ -40,8 +40,9 @@ test('the first admin lands in General, makes two more groups, and gets the post
   await write(ada, 'Training is at six');
 
   await press(ada, 'Invite people');
-  await press(ada, /^Poster/);
-  await ada.getByRole('dialog', { name: 'Poster' }).getByRole('button', { name: 'Copy link' }).click();
+  await ada.getByRole('switch', { name: 'Approve new members' }).click();
+  await ada.getByText('Never expires').waitFor();
+  await press(ada, 'Copy link');
   await ada.getByText('Link copied').last().waitFor();
   poster = await ada.evaluate(() => navigator.clipboard.readText());
   const link = await manage('invite', '--approval');

@@ -218,7 +218,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     roster.links = [made, ...roster.links];
     return made;
   };
-  const posterUrl = (): string | undefined => roster.links.find(({ leadsTo }) => leadsTo === 'poster')?.url;
+  const poster = (): Link | undefined => roster.links.find(({ leadsTo }) => leadsTo === 'poster');
   const invitedBy = (address: string): Person[] =>
     people.flatMap(({ person, invitedBy }) => (invitedBy?.address === address ? [person] : []));
 
@@ -310,13 +310,11 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       dismiss: () => void (pending.value = undefined),
     },
     links: {
-      forPerson: () => add('forPerson', link('people', {})),
       forGroup: (id, options) =>
         add('forGroup', link('group', { uses: 100, ...options }, { group: { id, title: '' } })),
       forNetwork: options => add('forNetwork', link('people', options ?? {})),
-      poster: async () => posterUrl(),
-      forPoster: async () =>
-        posterUrl() ?? (await add('forPoster', link('poster', { days: Infinity, uses: Infinity }))).url!,
+      poster: async () => poster()?.url,
+      forPoster: async () => poster() ?? add('forPoster', link('poster', { days: Infinity, uses: Infinity })),
       forNode: () => add('forNode', link('node', { days: 1 })),
       list: async chat => roster.links.filter(one => !chat || one.group?.id === chat),
       revoke: async ({ id, used }, options) => {

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { expect } from './expect.mjs';
-import { chatRow, newGroup, openPage, press, sees, start, write } from './user.mjs';
+import { chatRow, joinAndMessageInviter, newGroup, openPage, press, sees, start, write } from './user.mjs';
 
 const [{ firstLink, url: node }] = await privateNetwork(new Node('first'));
 
@@ -74,21 +74,18 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
   await stranger.context().close();
 });
 
-test('somebody who invites a friend sees that the friend has joined, and opens their chat', async () => {
+test('an admin who shares the club’s link sees who joins with it', async () => {
   await press(ada, 'New chat');
-  await press(ada, 'Invite a friend');
+  await press(ada, 'Invite people');
   await press(ada, 'Copy link');
   await ada.getByText('Link copied').waitFor();
   const finn = await openPage(browser, await ada.evaluate(() => navigator.clipboard.readText()));
-  await heading(finn, /Ada. invites you to .Riverside/);
-  await start(finn, 'Finn');
+  await joinAndMessageInviter(finn, 'Finn');
 
-  await heading(ada, /Finn. joined/);
-  await chatRow(ada, 'Finn').waitFor();
-  await press(ada, 'Open chat');
-  await ada.getByRole('region', { name: 'Finn' }).waitFor();
-  await write(ada, 'Welcome!');
-  await sees(finn, 'Welcome!');
+  await ada.getByText(/Joined: .*Finn/).waitFor();
+  await ada.keyboard.press('Escape');
+  await write(finn, 'Thanks!');
+  await chatRow(ada, 'Thanks!').click();
   await finn.context().close();
 });
 
@@ -124,4 +121,21 @@ test('the admin removes a member and purges her data, from the page', async () =
   await mara.getByText('not in this network').filter({ visible: true }).first().waitFor();
   await sees(mara, 'At seven.');
   await card(ada, 'People').getByText('Mara').waitFor({ state: 'detached' });
+});
+
+test('the admin lets the removed member back in', async () => {
+  await card(ada, 'Not in the network')
+    .getByRole('button', { name: /Former member/ })
+    .click();
+  await ada.getByRole('menuitem', { name: 'Add to network' }).click();
+  await press(ada, 'Add to network');
+  await ada.getByText('was added').waitFor();
+
+  await mara.reload();
+  await press(mara, 'Back');
+  await press(mara, 'New chat');
+  await press(mara, 'Ada');
+  await write(mara, 'I am back');
+  await press(ada, 'Back to chats');
+  await chatRow(ada, 'I am back').waitFor();
 });

@@ -18,6 +18,15 @@ export async function start(page, name) {
   await page.getByLabel('Your name').waitFor({ state: 'detached' });
 }
 
+/** Joins by the club's link, and opens a dialog with the admin who has made the link. */
+export async function joinAndMessageInviter(page, name) {
+  const inviter = await page.locator('.join-lead .name').textContent();
+  await start(page, name);
+  await press(page, 'Start a chat');
+  await page.getByRole('region', { name: 'New chat' }).getByRole('button', { name: inviter }).click();
+  await page.locator('.log').waitFor();
+}
+
 /** Creates a group, starting from "New chat". It is private unless `type` names another choice. */
 export async function newGroup(page, title, { members = [], type } = {}) {
   await press(page, 'New group');

@@ -65,7 +65,6 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       dismiss: () => void (link.code.value = undefined),
     },
     links: {
-      forPerson: async () => (await links()).forPerson(),
       forGroup: async (...args) => (await links()).forGroup(...args),
       forNetwork: async (...args) => (await links()).forNetwork(...args),
       poster: async () => (await links()).poster(),

@@ -16,7 +16,7 @@ import { promisify } from 'node:util';
 import { directory, environment, java, javaFlags, NodeProcess, privateNetwork } from '../../nodes.mjs';
 import { program } from '../../runner/programs.mjs';
 import { onDisk } from '../browser.mjs';
-import { openPage, press, start } from '../user.mjs';
+import { joinAndMessageInviter, openPage, press } from '../user.mjs';
 
 export const DAY = 86_400_000;
 const DOMAIN = 'parley.test';
@@ -235,14 +235,14 @@ export async function firstAdmin(node, name, options) {
 /** The device of somebody who has joined by a link; with `at`, at another node than the link's. */
 export async function join(link, name, { at, ...options } = {}) {
   const newcomer = await device(at ? at.url + new URL(link).hash : link, options);
-  await start(newcomer.page, name);
+  await joinAndMessageInviter(newcomer.page, name);
   return newcomer;
 }
 
-/** A link that leads to the network, and to a dialog with the page's user. */
+/** Copies the club's link, as an admin. */
 export async function inviteFriend(page) {
   await press(page, 'New chat');
-  await press(page, 'Invite a friend');
+  await page.getByRole('region', { name: 'New chat' }).getByRole('button', { name: 'Invite people' }).click();
   await press(page, 'Copy link');
   await page.getByText('Link copied').waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());

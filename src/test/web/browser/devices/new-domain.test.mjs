@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { converged, directory, NodeProcess, parley, privateNetwork } from '../../nodes.mjs';
 import { expect } from '../expect.mjs';
-import { chatRow, moveToNewAddress, press, sees, start, write } from '../user.mjs';
+import { chatRow, joinAndMessageInviter, moveToNewAddress, press, sees, start, write } from '../user.mjs';
 import { device, firstAdmin, hostName, httpsNode, inviteFriend, join, removeHostName, texts } from './harness.mjs';
 
 const KEY = ['--key', 'dan.json', '--passphrase-file', 'passphrase'];
@@ -54,7 +54,7 @@ test('a newcomer with an old link joins at the new address, and chats with the o
   await ben.page.goto(oldLink);
 
   await ben.page.waitForURL(oldLink.replace(oldUrl, server.url));
-  await start(ben.page, 'Ben');
+  await joinAndMessageInviter(ben.page, 'Ben');
   await write(ben.page, 'Hello');
   await chatRow(ada.page, 'Hello').click();
   await write(ada.page, 'Welcome');

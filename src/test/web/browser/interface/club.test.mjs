@@ -63,7 +63,7 @@ test('a member passes on the poster’s link, and prints a page with only the po
     await hasPoster(page);
     await page.evaluate(() => (window.print = () => window.parley.calls.push('print')));
     await goTo({ at: 'begin' })(page);
-    await press('Invite a friend')(page);
+    await press('Invite people')(page);
     await press('Print poster')(page);
     await called(page, 'print');
     await page.emulateMedia({ media: 'print' });

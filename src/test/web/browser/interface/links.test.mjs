@@ -5,9 +5,8 @@ import { expect } from '../expect.mjs';
 import { chooseMore } from '../screens/details.mjs';
 import {
   emptyGroup,
-  friendJoins,
   inviteAsMember,
-  inviteFriend,
+  clubLink,
   groupLink,
   groupLinks,
   notInvited,
@@ -56,7 +55,7 @@ test('the first admin names the network', () =>
     await page.getByRole('img', { name: 'QR code' }).waitFor();
     await expect
       .poll(() => calls(page))
-      .toStrictEqual(['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 25']);
+      .toStrictEqual(['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 100']);
   }));
 
 test('a private server asks for a link, and a link that does not work says why and whom to ask', () =>
@@ -143,7 +142,7 @@ test('a hostile link for a node cannot add to the command', () =>
 test('somebody who was removed reads on and cannot write, and is offered to paste a link', () =>
   visit('', {}, async page => {
     await removed(page);
-    await see('ask an admin for a new invite link')(page);
+    await see('ask an admin to add you again')(page);
     await expect(page.getByRole('button', { name: 'Paste an invite link' })).toHaveCount(1);
     await chat('Ada')(page);
     await see('not in this network')(page);
@@ -157,7 +156,7 @@ test('somebody who was removed reads on and cannot write, and is offered to past
 test('a group’s link is reused, and another expiry replaces only a link that was not shared', () =>
   visit('', {}, async page => {
     await groupLink(page);
-    await see('9 people have joined with it')(page);
+    await see('Joined:')(page);
     const choose = async (name, text) => {
       await page.getByRole('radio', { name }).click();
       await see(text)(page);
@@ -166,27 +165,37 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await choose(/^1 day/, 'in 24 hours');
     await choose(/^30 days/, 'in 30 days');
     await press('Copy link')(page);
-    await choose('1 week', /with it · Expires .in 6 days/);
+    await choose('1 week', /Expires .in 6 days. · Joined/);
     await expect.poll(() => calls(page)).toStrictEqual(['forGroup 1 100', 'forGroup 30 100', 'revoke']);
   }));
 
 test('a friend’s link names the network', () =>
   visit('?welcome#join=person', {}, page => heading(page, /Ada Ferreira. invites you to .Riverside Rowing/)));
 
-test('a link that was used is no longer offered, but a new one and the chat with the friend are', () =>
+test('turning approval on revokes a link that was not shared, and lists one that was', () =>
   visit('', {}, async page => {
-    await inviteFriend(page);
-    await page.getByRole('button', { name: 'Copy link' }).focus();
-    await friendJoins(page);
-    await sheet(page, /Ada Ferreira. joined/).waitFor();
-    await expect(page.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
-    await page.locator('dialog:focus').waitFor();
-    await press('New link for another person')(page);
-    await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
-    await friendJoins(page);
-    await press('Open chat')(page);
-    await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
-    await expect(page.getByRole('dialog')).toHaveCount(0);
+    const toggle = async checked => {
+      await page.getByRole('switch').click();
+      await page.getByRole('switch', { checked }).waitFor();
+      await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
+    };
+    await clubLink(page);
+    await toggle(true);
+    await see('Print poster')(page);
+    await toggle(false);
+    await press('Copy link')(page);
+    await toggle(true);
+    await page.getByRole('button', { name: /Expires .*Turn off/ }).waitFor();
+    await expect
+      .poll(() => calls(page))
+      .toStrictEqual(['forNetwork 7 100', 'forPoster Infinity Infinity', 'revoke', 'forNetwork 7 100']);
+  }));
+
+test('a single-use link is not offered as the club’s link', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => window.parley.links.forNetwork());
+    await clubLink(page);
+    await expect.poll(() => calls(page)).toStrictEqual(['forNetwork 7 1', 'forNetwork 7 100']);
   }));
 
 test('a group with nobody else in it offers a link and to add people, in the chat', () =>

@@ -20,7 +20,7 @@ export default [
   ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],
   ['node', steps(flood, admin(), press(/Raspberry/), dialog)],
   ['add a node', steps(admin(), press('Add a node'), see('parley node'))],
-  ['invite people', steps(admin(), press('Invite people'), see('Number of people'))],
+  ['invite people', steps(admin(), press('Invite people'), see('Approve new members'))],
   [
     'remove a person',
     steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('joined through them')),

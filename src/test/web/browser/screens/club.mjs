@@ -83,7 +83,13 @@ export default [
   [
     'poster',
     '',
-    steps(asAdmin, goTo({ at: 'begin' }), press('Invite a friend'), press(/^Poster/), see('Print poster')),
+    steps(
+      asAdmin,
+      goTo({ at: 'begin' }),
+      press('Invite people'),
+      page => page.getByRole('switch').click(),
+      see('Print poster'),
+    ),
   ],
   ['browse', '', steps(inNetwork(), press('Browse groups'), see('Juniors'))],
   ['search', '', steps(inNetwork(), page => page.getByRole('searchbox').fill('jun'), see('Groups to join'))],

@@ -26,28 +26,19 @@ export const groupLinks = changes => page =>
     }));
   }, changes);
 
-export const inviteFriend = steps(
+export const clubLink = steps(
   inNetwork({ role: 'admin' }),
   goTo({ at: 'begin' }),
-  press('Invite a friend'),
-  see('Works once'),
+  press('Invite people'),
+  see('Approve new members'),
 );
 
 export const inviteAsMember = steps(
   inNetwork(),
   goTo({ at: 'begin' }),
-  press('Invite a friend'),
+  press('Invite people'),
   see('Message an admin'),
 );
-
-/** Ada uses the newest link, and the user comes back to the page. */
-export const friendJoins = page =>
-  page.evaluate(() => {
-    const { roster } = window.parley;
-    const [link, ...older] = roster.links;
-    roster.links = [{ ...link, state: 'used_up', used: 1, joined: [window.people.ada] }, ...older];
-    document.dispatchEvent(new Event('visibilitychange'));
-  });
 
 export const emptyGroup = steps(
   goTo({ at: 'create' }),
@@ -74,7 +65,7 @@ export default [
   ['private server', '?welcome', steps(privateServer, see('private network'))],
   ['join with an account', '#join=group', see('14 members')],
   ['used link with an account', '#join=used', see('for a new link')],
-  ['removed', '', steps(removed, see('just for you'))],
+  ['removed', '', steps(removed, see('add you again'))],
   ['come back', '#join=back', see('new recovery words')],
   ['not invited', '', steps(notInvited, press('Paste an invite link'), dialog)],
 
@@ -85,8 +76,7 @@ export default [
     steps(groupLinks([{}, { state: 'used_up', used: 100 }]), groupLink, see('Other links')),
   ],
   ['turn off a link', '', steps(groupLink, press('Turn off this link'), see('Also remove everyone'))],
-  ['invite a friend', '', inviteFriend],
-  ['friend has joined', '', steps(inviteFriend, friendJoins, see('Open chat'))],
+  ['club link', '', clubLink],
   ['empty group', '', emptyGroup],
   ['only admins invite', '', inviteAsMember],
   ['group link of a member', '', steps(inNetwork(), groupLink, qr, see('Message an admin'))],

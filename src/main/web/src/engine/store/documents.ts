@@ -185,8 +185,6 @@ export interface StoredNetwork {
   readonly asked?: string | undefined;
   /** How many limited ops the user's ops have referenced since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
-  /** The addresses of the personal links that were made on this device, until they are used or have ended. */
-  readonly friendLinks?: readonly Address[] | undefined;
   /** The codes of the links by which the user has joined on this device, by the id of the group or the roster. */
   readonly joinedBy?: { readonly [id: ChatId]: string | undefined } | undefined;
 }

@@ -56,7 +56,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       </div>
       <div class="stack">
         {isAtRisk && survival}
-        <Invitations network={network} />
+        <Invitations />
         {overview && <Outsiders admin={admin} overview={overview} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
       </div>

@@ -1,67 +1,35 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Link, Network } from '../../network';
-import { PosterSheet } from '../approval/poster';
-import { Button } from '../components/button';
-import { Icon } from '../components/icon';
+import type { Link } from '../../network';
+import { IconButton } from '../components/button';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
-import { describeState, fromNow, isListed, isShareable } from '../links/describe';
+import { describeMaker, describeUse, isListed, isShareable } from '../links/describe';
 import { copyLink } from '../links/share-link';
 import { TurnOff } from '../links/turn-off';
 import { BoardCard } from '../operator/board';
 import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
-import { someNames } from '../shared/descriptions';
-import { nameOf } from '../shared/person';
-import { Cell } from './cell';
+import { clubName } from '../shared/texts';
 import { markChanged, usePolled } from './changes';
 
 const FIRST = 5;
 const STEP = 100;
 
-const COLUMNS = ['for', 'maker', 'used', 'expires'] as const;
-
-/** The links that bring people or nodes into the network. */
-export function Invitations({ network }: { network: Network }): JSX.Element {
+/** Lists the links that bring people into the network, or those that bring nodes. */
+export function Invitations({ forNodes = false }: { forNodes?: boolean }): JSX.Element | null {
   const parley = useParley();
   const { value, problem } = usePolled(() => parley.links.list());
   const [limit, setLimit] = useState(FIRST);
-  const links = value?.filter(isListed) ?? [];
+  const links = value?.filter(link => isListed(link) && (link.leadsTo === 'node') === forNodes) ?? [];
+  if (links.length === 0 && !problem) return null;
   const isComplete = limit >= links.length;
-  const showPoster = (): void =>
-    present(close => (
-      <PosterSheet
-        network={network}
-        onClose={() => {
-          close();
-          markChanged();
-        }}
-      />
-    ));
-  const poster = (
-    <Button look="soft" compact icon="print" onClick={showPoster}>
-      {chatText('poster')}
-    </Button>
-  );
   return (
-    <BoardCard title={t('links.title')} action={poster}>
-      {links.length > 0 && (
-        <div class="admin-table links-table">
-          <div class="table-head" aria-hidden="true">
-            {COLUMNS.map(column => (
-              <span>{t(`links.${column}`)}</span>
-            ))}
-          </div>
-          <ul>
-            {links.slice(0, limit).map(link => (
-              <LinkRow key={link.id} link={link} />
-            ))}
-          </ul>
-        </div>
-      )}
-      {value && links.length === 0 && <p class="board-text quiet">{t('links.none')}</p>}
+    <BoardCard title={t('links.title')}>
+      {links.slice(0, limit).map(link => (
+        <LinkRow key={link.id} link={link} />
+      ))}
       {problem && (
         <div class="board-text">
           <ErrorMessage of={problem} />
@@ -69,7 +37,7 @@ export function Invitations({ network }: { network: Network }): JSX.Element {
       )}
       {links.length > FIRST && (
         <Row
-          label={<span class="link">{isComplete ? t('nodes.fewer') : t('people.more', { count: links.length })}</span>}
+          label={<span class="link">{isComplete ? t('nodes.fewer') : chatText('member.more')}</span>}
           onClick={() => setLimit(isComplete ? FIRST : limit + STEP)}
         />
       )}
@@ -77,49 +45,21 @@ export function Invitations({ network }: { network: Network }): JSX.Element {
   );
 }
 
-function purposeOf({ leadsTo, group, uses, replaces }: Link): string {
+function purposeOf({ leadsTo, group, replaces }: Link): string | undefined {
   if (replaces?.name) return `${t('links.replacement')}: ${replaces.name}`;
-  if (leadsTo === 'people') return t(uses === 1 ? 'links.person' : 'links.people');
+  if (leadsTo === 'people') return clubName.value;
+  if (leadsTo === 'poster') return chatText('link.withApproval');
   return leadsTo === 'group' ? group?.title || t('links.group') : t(`links.${leadsTo}`);
 }
 
 function LinkRow({ link }: { link: Link }): JSX.Element {
-  const { maker, used, uses, expires, state, joined } = link;
   const turnOff = (): void => present(close => <TurnOff link={link} onDone={markChanged} onClose={close} />);
   return (
-    <li>
-      <span class="cell-main">
-        <span class="link-icon">
-          <Icon name="link" />
-        </span>
-        <b class="truncated" dir="auto">
-          {purposeOf(link)}
-        </b>
-      </span>
-      <Cell label={t('links.maker')}>{maker && <bdi>{nameOf(maker)}</bdi>}</Cell>
-      <Cell label={t('links.used')}>{uses === Infinity ? String(used) : t('links.usedOf', { used, uses })}</Cell>
-      {state === 'live' && expires !== Infinity ? (
-        <Cell label={t('links.expires')}>{fromNow(expires)}</Cell>
-      ) : (
-        <span class="cell">{describeState(link)}</span>
+    <Row label={<bdi>{purposeOf(link)}</bdi>} detail={`${describeMaker(link)} · ${describeUse(link)}`}>
+      {isShareable(link) && (
+        <IconButton icon="copy" label={chatText('invite.copyShort')} onClick={() => copyLink(link.url)} />
       )}
-      <span class="cell-actions">
-        {isShareable(link) && (
-          <Button look="link" onClick={() => copyLink(link.url)}>
-            {t('links.copy')}
-          </Button>
-        )}
-        <button type="button" class="link alarm" onClick={turnOff}>
-          {chatText('link.off.go')}
-        </button>
-      </span>
-      {joined.length > 0 && (
-        <small class="cell-note">
-          {link.leadsTo === 'node'
-            ? t('links.nodesJoined', { count: used })
-            : chatText('link.joinedNames', { names: someNames(joined, used) })}
-        </small>
-      )}
-    </li>
+      <IconButton icon="trash" label={chatText('link.off')} onClick={turnOff} />
+    </Row>
   );
 }

@@ -10,7 +10,7 @@ import { Icon } from '../components/icon';
 import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
-import { NetworkInviteSheet } from '../links/invite-sheets';
+import { InviteSheet } from '../links/invite-sheets';
 import { isNearlyFull } from '../network/storage';
 import { BoardCard } from '../operator/board';
 import { bytes } from '../operator/figures';
@@ -46,8 +46,7 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
   const scale = quota || Math.max(1, ...shown.map(({ stored }) => stored ?? 0));
   const invite = (): void =>
     present(close => (
-      <NetworkInviteSheet
-        network={network}
+      <InviteSheet
         onClose={() => {
           close();
           markChanged();
@@ -63,7 +62,7 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
         onInput={text => setQuery({ ...query, text })}
       />
       <Button look="main" compact icon="addPerson" onClick={invite}>
-        {t('people.invite')}
+        {chatText('network.invite')}
       </Button>
     </div>
   );

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Conversation } from '../../model';
-import type { Link, Network } from '../../network';
+import type { Link } from '../../network';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
@@ -40,7 +40,7 @@ function AddBotSheet({ conversation, onClose }: Props & { onClose: () => void })
     <Sheet title={t('bot.add')} text={t('bot.reads')} onClose={onClose}>
       <small>{t('bot.how')}</small>
       {network && network.role !== 'admin' ? (
-        <WithApproval conversation={conversation} network={network} onClose={onClose} />
+        <WithApproval conversation={conversation} onClose={onClose} />
       ) : (
         <WithOwnLink conversation={conversation} />
       )}
@@ -83,11 +83,7 @@ function WithOwnLink({ conversation }: Props): JSX.Element {
 /**
  * The variant for members who cannot create invite links to the network. It uses the poster's link, if there is one.
  */
-function WithApproval({
-  conversation,
-  network,
-  onClose,
-}: Props & { network: Network; onClose: () => void }): JSX.Element {
+function WithApproval({ conversation, onClose }: Props & { onClose: () => void }): JSX.Element {
   const { links } = useParley();
   const { value, problem } = useLoad(async () => ({ url: await links.poster() }), []);
   if (!value) return <ErrorMessage of={problem} />;

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
-import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
+import { showInviteSheet } from '../links/show-sheets';
 import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
@@ -16,11 +16,9 @@ export function EmptyGroup({ chat }: { chat: Chat }): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
   if (conversation.role !== 'admin' || chat.members.value.length !== 1 || isOutside(parley)) return null;
-  const network = parley.network.value;
   // A listed group has no invite links, so people are invited to the network instead.
   const invite = (): void => {
     if (!conversation.listed) present(close => <GroupInviteSheet conversation={conversation} onClose={close} />);
-    else if (network?.role === 'admin') showNetworkInviteSheet(network);
     else showInviteSheet();
   };
   const add = (): void => present(close => <AddPeople chat={chat} onClose={close} />);

@@ -1,40 +1,61 @@
-/** The sheets that invite people: to a group, to the user, and to a private network. */
+/** The sheets that invite people: to a group, to a private network, or to a dialog with the user. */
 import type { JSX } from 'preact';
 import type { Conversation } from '../../model';
-import type { Network } from '../../network';
-import { PosterSheet } from '../approval/poster';
-import { present } from '../components/modal';
-import { QrCode } from '../components/qr-code';
+import type { Link } from '../../network';
+import { PrintPosterRow } from '../approval/poster';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
+import { Choice, SwitchRow } from '../components/switch';
 import { HistoryRow } from '../details/history-switch';
 import { Admins } from '../network/admins';
+import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
-import { LinkSheet } from './link-sheet';
+import { useLoad } from '../shared/use-load';
+import { LinkCode, LinkSheet } from './link-sheet';
 import { PasteField } from './paste-field';
-import { opensElsewhere, ShareButtons } from './share-link';
+import { ShareButtons } from './share-link';
+import { daysOf, useLink } from './use-link';
 
 interface Props {
   onClose: () => void;
 }
 
 const DAYS = [1, 7, 30];
-const USES = [1, 25, 100];
+const NETWORK_USES = 100;
 
 export function GroupInviteSheet({ conversation, onClose }: Props & { conversation: Conversation }): JSX.Element {
   const parley = useParley();
   const { id, title } = conversation;
   const opened = parley.opened.value;
-  const network = parley.network.value;
-  const isForMembers = network?.role === 'member';
+  const isForMembers = parley.network.value?.role === 'member';
+  const state = useLink({
+    chat: id,
+    initial: 7,
+    optionOf: daysOf,
+    create: days => parley.links.forGroup(id, { days }),
+  });
+  const settings = state.link && (
+    <>
+      <Row label={t('link.days')}>
+        <Choice
+          label={t('link.days')}
+          options={DAYS.map(count => [count, count === 7 ? t('link.week') : t('link.dayCount', { count })])}
+          value={daysOf(state.link)}
+          onChange={state.change}
+        />
+      </Row>
+      <HistoryRow conversation={opened?.id === id ? opened.conversation.value : conversation} />
+      {/* Somebody who was removed from a group can come back only by a newer link. */}
+      {state.link.used > 0 && <Row icon="add" label={t('link.new')} onClick={state.create} />}
+    </>
+  );
   return (
     <LinkSheet
       title={t('link.title', { title })}
-      text={isForMembers ? t('link.membersOnly') : t('link.anyone')}
-      source={{ chat: id, create: options => parley.links.forGroup(id, options) }}
-      days={DAYS}
-      settings={<HistoryRow conversation={opened?.id === id ? opened.conversation.value : conversation} />}
+      text={t(isForMembers ? 'link.membersOnly' : 'link.anyone')}
+      state={state}
+      settings={settings}
       onClose={onClose}
     >
       {isForMembers && <Admins onOpened={onClose} />}
@@ -42,66 +63,79 @@ export function GroupInviteSheet({ conversation, onClose }: Props & { conversati
   );
 }
 
-export function NetworkInviteSheet({ network, onClose }: Props & { network: Network }): JSX.Element {
-  const { links } = useParley();
-  return (
-    <LinkSheet
-      title={t('link.title', { title: network.name })}
-      text={t('link.anyone')}
-      source={{
-        includes: link => link.leadsTo === 'people' && link.url !== undefined,
-        create: options => links.forNetwork({ uses: 25, ...options }),
-      }}
-      days={DAYS}
-      uses={USES}
-      onClose={onClose}
-    >
-      <PosterCard network={network} />
-    </LinkSheet>
-  );
-}
-
-function PosterCard({ network }: { network: Network }): JSX.Element {
-  const open = (): void => present(close => <PosterSheet network={network} onClose={close} />);
-  return (
-    <Card>
-      <Row icon="print" label={t('poster')} detail={t('poster.detail')} arrow onClick={open} />
-    </Card>
-  );
-}
-
-/**
- * Shows the user's own invite link. In a private network, admins create one per invitee, and members share the poster.
- */
+/** Shows the club's link in a private network, and elsewhere the user's own link. */
 export function InviteSheet({ onClose }: Props): JSX.Element {
   const parley = useParley();
   const network = parley.network.value;
-  const me = parley.me.value!;
-  if (!network) {
-    return (
-      <Sheet title={t('invite')} text={t('invite.text')} onClose={onClose}>
-        {opensElsewhere(me.invitation) ? (
-          <QrCode text={me.invitation} label={t('invite.qr')} />
-        ) : (
-          <small class="centered">{t('invite.local')}</small>
-        )}
-        <ShareButtons text={me.invitation} />
-      </Sheet>
-    );
+  if (network) {
+    const ClubLink = network.role === 'admin' ? AdminsLink : MembersLink;
+    return <ClubLink title={t('link.title', { title: network.name })} onClose={onClose} />;
   }
-  if (network.role !== 'admin') return <PosterSheet network={network} onClose={onClose} />;
+  const { invitation } = parley.me.value!;
+  return (
+    <Sheet title={t('invite')} text={t('invite.text')} onClose={onClose}>
+      <LinkCode url={invitation} />
+      <ShareButtons text={invitation} />
+    </Sheet>
+  );
+}
+
+const needsApproval = ({ leadsTo }: Link): boolean => leadsTo === 'poster';
+
+function AdminsLink({ title, onClose }: Props & { title: string }): JSX.Element {
+  const { links } = useParley();
+  const state = useLink<boolean>({
+    // A single-use link was made for one particular person or bot.
+    includes: link => needsApproval(link) || (link.leadsTo === 'people' && link.uses > 1),
+    initial: false,
+    optionOf: needsApproval,
+    create: approval => (approval ? links.forPoster() : links.forNetwork({ uses: NETWORK_USES })),
+  });
+  const { link } = state;
+  const approval = link !== undefined && needsApproval(link);
+  const settings = (
+    <>
+      <SwitchRow
+        icon="shield"
+        label={t('link.approval')}
+        detail={t('link.approval.text')}
+        checked={approval}
+        onChange={state.change}
+      />
+      {approval && <PrintPosterRow url={link.url} />}
+    </>
+  );
   return (
     <LinkSheet
-      title={t('invite.friend')}
-      text={t('invite.friend.text')}
-      source={{
-        includes: link => link.leadsTo === 'people' && link.uses === 1 && link.maker?.address === me.address,
-        create: () => parley.links.forPerson(),
-      }}
+      title={title}
+      text={t(approval ? 'poster.text' : 'link.anyone')}
+      state={state}
+      settings={settings}
       onClose={onClose}
-    >
-      <PosterCard network={network} />
-    </LinkSheet>
+    />
+  );
+}
+
+/** Shows the link with approval, or else the admins, who can create it. */
+function MembersLink({ title, onClose }: Props & { title: string }): JSX.Element {
+  const { links } = useParley();
+  const { value, problem } = useLoad(async () => ({ url: await links.poster() }), []);
+  const url = value?.url;
+  const hasNone = value && !url;
+  return (
+    <Sheet title={title} text={value && t(url ? 'poster.text' : 'invite.adminsOnly')} onClose={onClose}>
+      {!hasNone && !problem && <LinkCode url={url} />}
+      {url && (
+        <>
+          <ShareButtons text={url} />
+          <Card>
+            <PrintPosterRow url={url} />
+          </Card>
+        </>
+      )}
+      <ErrorMessage of={problem} />
+      {hasNone && <Admins onOpened={onClose} />}
+    </Sheet>
   );
 }
 

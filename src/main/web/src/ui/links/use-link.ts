@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { DAY } from '../../engine/base/time';
 import type { ChatId } from '../../model';
-import type { Link, LinkOptions } from '../../network';
+import type { Link } from '../../network';
 import { type Action, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { reportUnexpected } from '../shared/errors';
@@ -10,31 +10,32 @@ import { isListed, isShareable } from './describe';
 /** The interval for polling a link's state, since no event reports its use. */
 const POLL_MS = 3_000;
 
-/** A kind of link: those of one group, those to the user, or those to the network. */
-export interface LinkSource {
+/** A kind of link: those of one group, or those to the network. The user chooses one `Option` of a link. */
+interface LinkSource<Option> {
   readonly chat?: ChatId;
   /** Which of the group's or network's links belong to this kind. */
   readonly includes?: (link: Link) => boolean;
-  readonly create: (options: LinkOptions) => Promise<Link>;
+  readonly initial: Option;
+  readonly optionOf: (link: Link) => Option;
+  readonly create: (option: Option) => Promise<Link>;
 }
 
-interface State extends Omit<Action, 'run'> {
+export interface SharedLink extends Omit<Action, 'run'> {
   /** The link to share. */
   readonly link?: Link & { url: string };
-  /** The link that was shown, if it has been used up since. */
-  readonly spent?: Link;
   readonly others: readonly Link[];
-  readonly create: (options?: LinkOptions) => void;
-  /** Switches to a link with other limits, since an existing link is immutable. */
-  readonly change: (options: LinkOptions) => void;
+  readonly create: () => void;
   readonly markShared: () => void;
   readonly drop: (link: Link) => void;
 }
 
 export const daysOf = ({ created, expires }: Link): number => Math.round((expires - created) / DAY);
 
-/** The user's newest live link of a kind. If nobody has a link of that kind, it creates one. */
-export function useLink(source: LinkSource): State {
+/**
+ * Returns the user's newest live link of a kind, and creates one if there is none. Links are immutable, so `change`
+ * switches to another one.
+ */
+export function useLink<Option>(source: LinkSource<Option>): SharedLink & { change: (option: Option) => void } {
   const { links } = useParley();
   const { run, ...action } = useAction();
   const [all, setAll] = useState<readonly Link[]>([]);
@@ -42,12 +43,13 @@ export function useLink(source: LinkSource): State {
   /** A link that was created here, and has been neither copied nor shared. */
   const unshared = useRef<Link>(undefined);
   const link = all.filter(isShareable).find(({ id }) => id === shownId);
-  const spent = all.find(({ id, state }) => id === shownId && state === 'used_up');
   const list = async (): Promise<Link[]> =>
     (await links.list(source.chat)).filter(isListed).filter(source.includes ?? (() => true));
   const drop = (dropped: Link): void => setAll(known => known.filter(({ id }) => id !== dropped.id));
-  const create = async (options: LinkOptions): Promise<void> => {
-    const created = (unshared.current = await source.create(options));
+  const create = async (option: Option): Promise<void> => {
+    const created = await source.create(option);
+    // Every member can share a poster as soon as it exists.
+    unshared.current = created.leadsTo === 'poster' ? undefined : created;
     setAll(known => [created, ...known.filter(({ id }) => id !== created.id)]);
     setShownId(created.id);
   };
@@ -56,20 +58,18 @@ export function useLink(source: LinkSource): State {
     setAll(listed);
     setShownId(listed.find(isShareable)?.id);
     // Create no link automatically if one exists: the user may only want to revoke another admin's.
-    if (!listed.some(one => isShareable(one) || (one.state === 'live' && source.chat))) await create({});
+    if (!listed.some(one => isShareable(one) || (one.state === 'live' && source.chat))) await create(source.initial);
   };
-  const change = async (options: LinkOptions): Promise<void> => {
-    const wanted = { days: daysOf(link!), uses: link!.uses, ...options };
-    const replaced = unshared.current?.id === link!.id ? link : undefined;
-    const existing = all.find(one => isShareable(one) && daysOf(one) === wanted.days && one.uses === wanted.uses);
+  const change = async (wanted: Option): Promise<void> => {
+    const replaced = unshared.current?.id === link!.id && link!.used === 0 ? link : undefined;
+    const existing = all.find(one => isShareable(one) && source.optionOf(one) === wanted);
     if (existing) setShownId(existing.id);
     else await create(wanted);
     // If the revocation fails, the replaced link stays listed, and can be revoked manually.
     if (replaced) await links.revoke(replaced).then(() => drop(replaced), reportUnexpected);
   };
   useEffect(() => void run(load), []);
-  // Keep polling after the join, since a newcomer publishes a name only afterwards.
-  const mayChange = !action.busy && (link !== undefined || (spent?.uses === 1 && !spent.joined[0]?.name));
+  const mayChange = !action.busy && link !== undefined;
   useEffect(() => {
     if (!mayChange) return undefined;
     let wanted = true;
@@ -93,10 +93,9 @@ export function useLink(source: LinkSource): State {
   return {
     ...action,
     link,
-    spent,
-    others: all.filter(one => one !== link && one !== spent),
-    create: options => void run(() => create(options ?? {})),
-    change: options => void run(() => change(options)),
+    others: all.filter(one => one !== link),
+    create: () => void run(() => create(link ? source.optionOf(link) : source.initial)),
+    change: option => void run(() => change(option)),
     markShared: () => (unshared.current = undefined),
     drop,
   };

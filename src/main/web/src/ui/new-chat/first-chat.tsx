@@ -6,7 +6,7 @@ import { Button } from '../components/button';
 import { FlagRow } from '../components/flag';
 import { PasteField } from '../links/paste-field';
 import { copyLink, opensElsewhere, shareLink } from '../links/share-link';
-import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
+import { showInviteSheet } from '../links/show-sheets';
 import { GroupCard } from '../listed/group-card';
 import { useListedGroups } from '../listed/listed-groups';
 import { isOutside } from '../network/membership';
@@ -61,8 +61,8 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
           {t('network.start')}
         </Button>
       )}
-      <Button look="soft" icon="addPerson" onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}>
-        {t(isAdmin ? 'network.invite' : 'invite.friend')}
+      <Button look="soft" icon="addPerson" onClick={showInviteSheet}>
+        {t('network.invite')}
       </Button>
       {isAdmin && <Button onClick={() => go({ at: 'operator' })}>{t('network.manage')}</Button>}
     </Frame>

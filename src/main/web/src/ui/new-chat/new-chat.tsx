@@ -62,7 +62,7 @@ export function NewChat(): JSX.Element {
               arrow
               onClick={() => go({ at: 'create' })}
             />
-            <Row icon="link" label={t(network ? 'invite.friend' : 'invite')} arrow onClick={showInviteSheet} />
+            <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
           </Card>
           <PasteLink address={pasted} onChange={setPasted} />
         </>

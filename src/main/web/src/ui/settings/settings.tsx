@@ -117,7 +117,7 @@ function Profile({ me }: { me: Me }): JSX.Element {
           <FlagRow address={me.address} size={18} />
         </span>
       </button>
-      <IconButton icon="qr" label={t(parley.network.value ? 'invite.friend' : 'invite')} onClick={showInviteSheet} />
+      <IconButton icon="qr" label={t(parley.network.value ? 'network.invite' : 'invite')} onClick={showInviteSheet} />
     </div>
   );
 }

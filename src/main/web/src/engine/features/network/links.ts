@@ -10,8 +10,9 @@ import { isAddress } from '../../protocol/wire';
 import type { ListedRoster } from '../../store/documents';
 import { publicUrlOf } from '../../sync/node/failover';
 import type { Groups } from '../../sync/groups';
+import type { People } from '../../sync/people';
 import type { Roster } from '../../sync/roster';
-import { awaitFriend, checkLinks, type FriendParts } from './friends';
+import type { DirectoryParts } from './directory';
 import {
   changeAsAdmin,
   terminateLink,
@@ -49,7 +50,8 @@ interface Plan {
   readonly approval?: boolean;
 }
 
-export interface LinkParts extends FriendParts {
+export interface LinkParts extends DirectoryParts {
+  readonly people: People;
   readonly groups: Groups;
   readonly roster: Roster;
 }
@@ -100,16 +102,6 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return { link: this.derive(form, to, lastExpires), expires: lastExpires, uses };
   }
 
-  forPerson(): Promise<Link> {
-    return explained(this.session.env, async () => {
-      const roster = await this.requireRoster();
-      const plan = this.plan('person', this.session.self, DAYS, 1);
-      await this.add(roster, plan);
-      await awaitFriend(this.session, plan.link.address);
-      return this.made(plan);
-    });
-  }
-
   /** Creates an invite link that replaces a lost key. */
   async replacing(old: Address, admin: boolean): Promise<Link> {
     const roster = await this.requireRoster();
@@ -143,15 +135,13 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return link?.address === address ? link : undefined;
   }
 
-  forPoster(): Promise<string> {
+  forPoster(): Promise<Link> {
     return explained(this.session.env, async () => {
-      const { env } = this.session;
       await this.parts.roster.verify();
       await this.renewPoster();
-      return (
-        (await this.poster()) ??
-        (await this.addPoster(Math.round(env.now() + POSTER_DAYS * DAY))).url(publicUrlOf(this.session))
-      );
+      const url = await this.poster();
+      const existing = url && (await this.list()).find(link => link.url === url);
+      return existing || this.addPoster(Math.round(this.session.env.now() + POSTER_DAYS * DAY));
     });
   }
 
@@ -170,11 +160,11 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     });
   }
 
-  private async addPoster(expires: Time): Promise<JoinLink> {
+  private async addPoster(expires: Time): Promise<Link> {
     const roster = await this.requireRoster();
-    const link = JoinLink.poster(roster.id, expires);
-    await this.add(roster, { link, expires, uses: Infinity, approval: true });
-    return link;
+    const plan = { link: JoinLink.poster(roster.id, expires), expires, uses: Infinity, approval: true };
+    await this.add(roster, plan);
+    return this.made(plan);
   }
 
   forNode(): Promise<Link> {
@@ -225,9 +215,9 @@ export class LinkActions implements Omit<Links, 'revoke'> {
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
   }
 
-  private made({ link, expires, uses, group, forNodes = false, replaces }: Plan): Link {
+  private made({ link, expires, uses, group, forNodes = false, replaces, approval = false }: Plan): Link {
     const about = { address: link.address, maker: this.session.self, created: this.session.env.now(), expires, uses };
-    const purpose = { for_nodes: forNodes, group: group ?? null, replaces };
+    const purpose = { for_nodes: forNodes, group: group ?? null, replaces, approval };
     return this.show({ ...about, ...purpose, used: 0, state: 'live', joined: [] });
   }
 
@@ -236,7 +226,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
       if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
       const roster = this.parts.network.roster ?? (await this.freshRoster());
       if (!roster) return [];
-      const listed = await checkLinks(this.parts, roster.id);
+      const listed = await invitationsOf(this.session, roster.id);
       // An older or hostile node may omit `replaces`, so the verified ops take precedence.
       await this.parts.roster.refresh();
       const { changes } = await this.parts.roster.stored();

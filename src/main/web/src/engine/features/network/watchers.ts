@@ -36,28 +36,24 @@ export function watchQuota({ session, status, network }: Parts): () => void {
 }
 
 /**
- * Checks who has used the user's invite links, on each connection and when the member count changes. Renews the poster
+ * Promotes invitees who are to become admins, on each connection and when the member count changes. Renews the poster
  * if its creator is no longer an admin.
  */
 export function watchJoins(parts: Parts): () => void {
   const { session, status } = parts;
   const { network } = session.store.tables;
   const people = computed(() => status.value.state === 'live' && network.get('current')?.roster?.people);
-  const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
   const isAdmin = computed(() => network.get('current')?.roster?.role === 'admin');
   const promote = async (): Promise<void> => new (await import('./admin')).AdminActions(parts).promoteNewcomers();
   const renewPoster = async (): Promise<void> => new (await import('./links')).LinkActions(parts).renewPoster();
   const stopRenewing = effect(() => {
     if (people.value && isAdmin.value && parts.roster.admins.value) session.background(renewPoster());
   });
-  const stopLooking = effect(() => {
-    if (!people.value) return;
-    const { id } = parts.network.roster!;
-    if (isAdmin.value) session.background(promote());
-    if (awaitsFriends.value) session.background(import('./friends').then(({ checkLinks }) => checkLinks(parts, id)));
+  const stopPromoting = effect(() => {
+    if (people.value && isAdmin.value) session.background(promote());
   });
   return () => {
     stopRenewing();
-    stopLooking();
+    stopPromoting();
   };
 }
