@@ -47,6 +47,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
 
   await press(ada, 'Settings');
   await press(ada, 'Manage network');
+  await press(ada, /^Server/);
   await heading(/Data from strangers is coming from .Raspberry Pi/).waitFor();
   await expect(nodes.first()).toHaveText(/Raspberry Pi.*Likely source/);
   const cloudRow = nodes.filter({ hasText: 'Cloud' });
@@ -62,6 +63,8 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await expect(heading(/is coming from/)).toHaveCount(0);
   await heading('Parley is working').waitFor();
   await expect(cloudRow).not.toHaveText(/strangers/);
+  await press(ada, 'Back');
+  await heading('People').waitFor();
   await heading('Not in the network').waitFor({ state: 'detached' });
   await converged(first, cloud);
   await until(() => diskBytes(first) + diskBytes(cloud) < DIRECT_BYTES / 2, 'that the databases shrink');

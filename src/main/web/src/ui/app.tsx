@@ -74,6 +74,7 @@ function openLink(parley: Parley): void {
   const share = /^#share=([0-9a-f-]{36})$/.exec(location.hash)?.[1];
   if (share) fetchShare(share);
   if (location.hash === '#operator') replace({ at: 'operator' });
+  else if (location.hash === '#server') replace({ at: 'operator', page: 'server' });
   else if (purge) replace({ at: 'operator', purge });
   else if (location.hash.startsWith('#device=') && !parley.me.value) replace({ at: 'joining', link: location.href });
   else if (location.hash.startsWith('#move=')) replace({ at: 'arriving', link: location.href });

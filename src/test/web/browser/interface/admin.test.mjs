@@ -1,6 +1,6 @@
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { admin, choose, flood } from '../screens/admin.mjs';
+import { admin, choose, flood, server } from '../screens/admin.mjs';
 import { node } from '../screens/operator.mjs';
 import { inNetwork, press, see } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
@@ -14,10 +14,14 @@ const confirm = async (page, name) => {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 };
 
-test('an admin on a phone sees which node brings strangers’ data, and removes it and purges with two taps', () =>
+test('an admin on a phone sees which node brings strangers’ data, and removes it and purges its data', () =>
   visit('#operator', { phone: true }, async page => {
     await flood(page);
     await admin()(page);
+    await page
+      .locator('.board > :first-child')
+      .getByRole('button', { name: /Data from strangers/ })
+      .click();
     await page.getByRole('heading', { name: /Data from strangers is coming from .Ben’s Raspberry Pi/ }).waitFor();
     await expect(card(page, 'Nodes').locator('.row').first()).toHaveText(/Raspberry Pi.*4\.1 GB/);
     await press('Remove node')(page);
@@ -28,15 +32,15 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await page.locator('h1:focus').waitFor();
   }));
 
-test('admins and operators see whether the network would survive a bad day, and what to do', () =>
+test('admins and operators see the disaster recovery checks, and what to do', () =>
   visit('#operator', {}, async page => {
-    const facts = card(page, 'Would the network survive a bad day?');
-    await admin('unprepared')(page);
+    const facts = card(page, 'Disaster recovery');
+    await server('unprepared')(page);
     await facts.getByText('The last backup was made 3 hours ago.').waitFor();
     await expect(facts.locator('code')).toHaveText(['parley save-keys']);
     await inNetwork()(page);
     await node('unprepared')(page);
-    await page.getByRole('heading', { name: 'isn’t ready for a bad day' }).waitFor();
+    await page.getByRole('heading', { name: 'disaster recovery needs attention' }).waitFor();
     await node('alone')(page);
     await facts.getByText('There is no backup.').waitFor();
   }));
@@ -44,13 +48,18 @@ test('admins and operators see whether the network would survive a bad day, and 
 test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', () =>
   visit('#operator', {}, async page => {
     await admin()(page);
-    await card(page, 'Tools').waitFor();
+    for (const name of ['Tools', 'Nodes', 'Storage by user']) await expect(card(page, name)).toHaveCount(0);
+    await press(/^Server/)(page);
+    await expect(page).toHaveURL(/#server$/);
+    await card(page, 'Storage by user')
+      .getByText(/472 MB. of .500 MB/)
+      .waitFor();
     await expect(card(page, 'Nodes')).toHaveCount(1);
     await press('Cloud')(page);
     await press('Connection and sync')(page);
     await page.getByRole('button', { name: 'Block node' }).waitFor();
     await inNetwork()(page);
-    await page.getByRole('heading', { name: 'Server status' }).waitFor();
+    await page.getByRole('heading', { name: 'Server', exact: true }).waitFor();
     for (const name of ['People', 'Settings', 'Let other nodes join']) await expect(card(page, name)).toHaveCount(0);
     await node('stranger')(page);
     await page.getByRole('heading', { name: 'This page is for the network’s admins' }).waitFor();
@@ -61,11 +70,8 @@ test('10 000 people are sorted, searched and shown in steps', () =>
     await admin('well', { people: 10_000 })(page);
     const rows = card(page, 'People').getByRole('listitem');
     await rows.first().locator('.name', { hasText: 'Ada' }).waitFor();
-    await card(page, 'People').getByRole('button', { name: 'Storage used' }).click();
-    await rows
-      .first()
-      .getByText(/472 MB., nearly full/)
-      .waitFor();
+    await card(page, 'People').getByRole('button', { name: 'Joined' }).click();
+    await expect(rows.first().locator('.name')).not.toHaveText(/Ada/);
     await press('Show more')(page);
     await rows.nth(104).waitFor();
     await expect(rows).toHaveCount(105);
@@ -118,13 +124,13 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
 
 test('the link for a new node is made once, and can be turned off', () =>
   visit('#operator', {}, async page => {
-    await admin()(page);
+    await server()(page);
     for (let i = 0; i < 2; i++) {
       await press('Add a node')(page);
       await see("parley node --join 'https://parley.example/#join=")(page);
       await page.keyboard.press('Escape');
     }
-    const row = card(page, 'Invitations').getByRole('listitem').filter({ hasText: 'A node' });
+    const row = card(page, 'Invite links').locator('.row').filter({ hasText: 'A node' });
     await row.getByRole('button', { name: 'Turn off' }).click();
     await confirm(page, 'Turn off');
     await row.waitFor({ state: 'detached' });

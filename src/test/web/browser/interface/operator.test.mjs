@@ -29,7 +29,7 @@ test('the code from the terminal makes an operator', async () => {
     await page.getByLabel('One-time code').fill('k7qm 2xhd 94tb');
     await page.keyboard.press('Enter');
     await heading(page, 'Parley is working');
-    await hasFocus(page.getByRole('heading', { name: 'Server status' }));
+    await hasFocus(page.getByRole('heading', { name: 'Server', exact: true }));
   });
 });
 
@@ -176,7 +176,7 @@ test('the page polls the node every five seconds, and only while it is visible',
 
 test('nodes on one host have different names, which fit on a phone with large right-to-left text', async () => {
   await visit('crowded', { phone: true }, async page => {
-    await button(page, 'Show all 21').click();
+    await button(page, 'Show more').click();
     await button(page, 'Show fewer').waitFor();
     await eventually(async () => {
       const names = await page.getByRole('region', { name: 'Nodes', exact: true }).locator('.name').allTextContents();

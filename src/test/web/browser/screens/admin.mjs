@@ -3,7 +3,10 @@ import { dialog, inNetwork, press, see, steps } from './steps.mjs';
 
 /** The admin's page. `state` is that of the node; see `node`. */
 export const admin = (state = 'well', more = {}) =>
-  steps(node(state), inNetwork({ role: 'admin', ...more }), see('Boathouse'), see('Ada Ferreira'));
+  steps(node(state), inNetwork({ role: 'admin', ...more }), see('Ada Ferreira'));
+
+/** The admin's page for the servers. */
+export const server = (...args) => steps(admin(...args), press(/^Server/), see('Boathouse'));
 
 export const flood = page => page.evaluate(() => window.parley.roster.flood());
 
@@ -12,14 +15,16 @@ export const choose = name => page => page.locator('dialog[open] button', { hasT
 
 export default [
   ['admin', admin()],
-  ['a node is offline', admin('oneOffline')],
-  ['a frozen group', steps(admin('frozen'), see(/Ada Ferreira.*wrote most of them/))],
+  ['alarm', steps(flood, admin())],
+  ['server', server()],
+  ['a node is offline', server('oneOffline')],
+  ['a frozen group', steps(server('frozen'), see(/Ada Ferreira.*wrote most of them/))],
   ['not an admin', steps(node('stranger'), inNetwork(), see('Message an admin'))],
-  ['not ready for a bad day', admin('unprepared')],
-  ['hostile node', steps(flood, admin('well', { name: 'W'.repeat(64) }))],
-  ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],
-  ['node', steps(flood, admin(), press(/Raspberry/), dialog)],
-  ['add a node', steps(admin(), press('Add a node'), see('parley node'))],
+  ['not ready for recovery', server('unprepared')],
+  ['hostile node', steps(flood, server('well', { name: 'W'.repeat(64) }))],
+  ['remove a hostile node', steps(flood, server(), press('Remove node'), see('A node can read'))],
+  ['node', steps(flood, server(), press(/Raspberry/), dialog)],
+  ['add a node', steps(server(), press('Add a node'), see('parley node'))],
   ['invite people', steps(admin(), press('Invite people'), see('Approve new members'))],
   [
     'remove a person',

@@ -16,7 +16,6 @@ export const node =
   };
 
 const sheet = (...buttons) => steps(node('troubled'), ...buttons.map(press), dialog);
-const qr = page => page.locator('.qr').waitFor();
 
 export default [
   ['one node is offline', node('oneOffline')],
@@ -30,7 +29,6 @@ export default [
   ['block a node', sheet(/Behind/, 'Block node')],
   ['block a user', sheet(/^Block: 0xd6fa/)],
   ['add a node', sheet('Add a node')],
-  ['QR code', steps(sheet('QR code'), qr)],
   ['all addresses', sheet('All addresses')],
   ['bootstrap nodes', sheet('Bootstrap nodes')],
   ['blocked nodes', sheet('Blocked nodes')],

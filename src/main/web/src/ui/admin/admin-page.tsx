@@ -2,9 +2,6 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../network';
 import type { Operator, Peer } from '../../operator';
-import { Mesh } from '../operator/mesh';
-import { Problems, Survival } from '../operator/problems';
-import { Tools } from '../operator/tools';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { useLoad } from '../shared/use-load';
@@ -12,26 +9,27 @@ import { changes, usePolled } from './changes';
 import { Groups } from './groups';
 import { Invitations } from './invitations';
 import { Namesakes } from './namesakes';
-import { NetworkNodes } from './nodes';
 import { Outsiders } from './outsiders';
 import { People } from './people';
 import { Requests } from './requests';
+import { ServerPage } from './server-page';
 import { NetworkSettingsCard } from './settings';
-import { isAlarming, NetworkSummary } from './summary';
+import { isAlarming, ServerLink } from './summary';
 
 interface Props {
   network: Network;
   controls: Operator;
+  isServerPage: boolean;
 }
 
-/** The page of a private network's admin. People and groups come first. The operator's cards follow, once this node has reported its state. */
+/** The two pages of a private network's admin: one for people and groups, and one for the servers. */
 export function AdminPage(props: Props): JSX.Element {
   const parley = useParley();
   const { value: admin, problem } = useLoad(() => parley.admin(), []);
   return admin ? <Board {...props} admin={admin} /> : <ErrorMessage of={problem} />;
 }
 
-function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Element {
+function Board({ network, controls, isServerPage, admin }: Props & { admin: Admin }): JSX.Element {
   const { value: overview, problem } = usePolled(() => admin.overview());
   const view = controls.view.value;
   // The node remembers a lost peer for hours, also if an admin has removed it.
@@ -43,11 +41,10 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       document.querySelector<HTMLElement>('.operator h1')?.focus({ preventScroll: true });
   }, [changes.value, overview, network]);
   const summary = { admin, network, overview, problem, view: { ...view, state } };
-  const survival = state && <Survival facts={state.survival} />;
-  const isAtRisk = state?.survival.some(({ risk }) => risk === 'warning');
+  if (isServerPage) return <ServerPage {...summary} controls={controls} />;
   return (
     <div class="board">
-      {isAlarming(summary) && <NetworkSummary {...summary} />}
+      {isAlarming(summary) && <ServerLink {...summary} />}
       <div class="stack">
         <Requests />
         <People admin={admin} network={network} />
@@ -55,20 +52,10 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
         <Groups />
       </div>
       <div class="stack">
-        {isAtRisk && survival}
         <Invitations />
         {overview && <Outsiders admin={admin} overview={overview} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
-      </div>
-      {!isAlarming(summary) && <NetworkSummary {...summary} />}
-      <div class="stack">
-        {state && <Problems problems={state.problems} />}
-        {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
-        {!isAtRisk && survival}
-      </div>
-      <div class="stack">
-        {state && <Mesh state={state} />}
-        {state && <Tools controls={controls} state={state} />}
+        {!isAlarming(summary) && <ServerLink {...summary} />}
       </div>
     </div>
   );

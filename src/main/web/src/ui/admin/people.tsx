@@ -11,9 +11,7 @@ import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
 import { InviteSheet } from '../links/invite-sheets';
-import { isNearlyFull } from '../network/storage';
 import { BoardCard } from '../operator/board';
-import { bytes } from '../operator/figures';
 import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -31,7 +29,7 @@ import { askToReplace } from './replace-account';
 const FIRST = 5;
 const STEP = 100;
 
-const ORDERS = ['name', 'joined', 'stored'] as const;
+const ORDERS = ['name', 'joined'] as const;
 
 export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
   const { colleagues } = useParley();
@@ -42,8 +40,6 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
   );
   const shown = value?.colleagues ?? [];
   const total = value?.total ?? 0;
-  const { quota } = network.settings;
-  const scale = quota || Math.max(1, ...shown.map(({ stored }) => stored ?? 0));
   const invite = (): void =>
     present(close => (
       <InviteSheet
@@ -67,13 +63,9 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
     </div>
   );
   const isComplete = shown.length >= total;
-  const more = isComplete
-    ? t('nodes.fewer')
-    : total - shown.length <= STEP
-      ? t('nodes.all', { count: total })
-      : t('people.more', { count: total });
+  const more = isComplete ? t('nodes.fewer') : chatText('member.more');
   return (
-    <BoardCard title={t('people.title')} action={tools}>
+    <BoardCard title={chatText('search.people')} action={tools}>
       <div class="admin-table people-table">
         <div class="table-head" role="group" aria-label={t('people.order')}>
           {ORDERS.map(order => (
@@ -92,12 +84,14 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
         </div>
         <ul>
           {shown.map(colleague => (
-            <PersonRow key={colleague.person.address} admin={admin} colleague={colleague} quota={quota} scale={scale} />
+            <PersonRow key={colleague.person.address} admin={admin} colleague={colleague} />
           ))}
         </ul>
       </div>
       <p class={value && total === 0 ? 'board-text quiet' : 'visually-hidden'} role="status">
-        {value && query.text && (total === 0 ? t('people.none') : t('people.found', { count: total }))}
+        {value &&
+          query.text &&
+          (total === 0 ? chatText('member.notFound') : chatText('member.count', { count: total }))}
       </p>
       {problem && (
         <div class="board-text">
@@ -117,18 +111,13 @@ export function People({ admin, network }: { admin: Admin; network: Network }): 
 interface RowProps {
   admin: Admin;
   colleague: Colleague;
-  quota: number;
-  /** The bytes that fill the storage bar completely. */
-  scale: number;
 }
 
-function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
+function PersonRow({ admin, colleague }: RowProps): JSX.Element {
   const parley = useParley();
-  const { person, role, since, invitedBy, stored = 0 } = colleague;
+  const { person, role, since, invitedBy } = colleague;
   const { address } = person;
   const name = nameOf(person);
-  const isWarned = isNearlyFull(stored, quota);
-  const size = bytes(stored);
   const makeAdmin = (): void =>
     present(close => (
       <Confirm
@@ -166,12 +155,7 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
       </span>
       <Cell label={t('people.invitedBy')}>{invitedBy && <bdi>{nameOf(invitedBy)}</bdi>}</Cell>
       <Cell label={t('people.joined')}>{brief(since)}</Cell>
-      <span class={isWarned ? 'cell-storage warn' : 'cell-storage'}>
-        <span class="storage-bar">
-          <span style={{ inlineSize: `${Math.min(100, (100 * stored) / scale)}%` }} />
-        </span>
-        {isWarned ? t(stored < quota ? 'people.nearlyFull' : 'people.full', { size }) : size}
-      </span>
+
       <span class="cell-menu">
         {address !== parley.me.value?.address && (
           <IconButton icon="dots" label={t('people.menu', { name })} onClick={event => showMenu(event.currentTarget)} />

@@ -57,7 +57,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
     ));
   };
   return (
-    <BoardCard title={chatText('settings')} action={<small>{t('settings.all')}</small>}>
+    <BoardCard title={chatText('settings')}>
       <SelectRow
         setting="keep"
         value={shown.messageDays}

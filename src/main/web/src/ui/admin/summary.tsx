@@ -3,16 +3,17 @@ import type { Problem } from '../../model';
 import type { Admin, Network, Overview } from '../../network';
 import type { View } from '../../operator';
 import { Button } from '../components/button';
+import { Row } from '../components/row';
 import { bytes } from '../operator/figures';
-import { Figure, headline, NodeFigures, syncSummary, Verdict } from '../operator/summary';
-import { t } from '../operator/texts';
+import { headline, NodeFigures, syncSummary, Verdict } from '../operator/summary';
+import { chatText, t } from '../operator/texts';
 import type { Tone } from '../operator/tone';
 import { describeProblem } from '../shared/descriptions';
-import { locale } from '../shared/texts';
+import { go } from '../shared/route';
 import { bringsStrangers, isSuspect, nameOfNode } from './node-facts';
 import { askToRemoveNode } from './remove';
 
-interface Props {
+export interface SummaryProps {
   admin: Admin;
   network: Network;
   overview: Overview | undefined;
@@ -21,8 +22,8 @@ interface Props {
 }
 
 /** The state of the network in one sentence, and its figures. */
-export function NetworkSummary(props: Props): JSX.Element {
-  const { admin, network, overview, view } = props;
+export function NetworkSummary(props: SummaryProps): JSX.Element {
+  const { admin, overview, view } = props;
   const [tone, title, text] = verdictOf(props);
   const suspect = overview?.nodes.find(isSuspect);
   return (
@@ -42,7 +43,6 @@ export function NetworkSummary(props: Props): JSX.Element {
       </Verdict>
       {view.state && (
         <dl class="node-figures">
-          <Figure name={t('people.title')} value={network.people.toLocaleString(locale.value)} />
           <NodeFigures state={view.state} />
         </dl>
       )}
@@ -50,10 +50,30 @@ export function NetworkSummary(props: Props): JSX.Element {
   );
 }
 
-/** Whether the admin has to see the summary before all else. */
-export const isAlarming = (props: Props): boolean => verdictOf(props)[0] === 'alarm';
+/** The row that opens the server page, with the state of the network in one sentence. */
+export function ServerLink(props: SummaryProps): JSX.Element {
+  const [tone, title] = verdictOf(props);
+  return (
+    <div class="card server-link">
+      <Row
+        icon={tone === 'alarm' ? 'alert' : 'disk'}
+        label={chatText('advanced.server')}
+        detail={<span class={tone}>{title}</span>}
+        arrow
+        onClick={() => go({ at: 'operator', page: 'server' })}
+      />
+    </div>
+  );
+}
 
-function verdictOf({ overview, problem, view: { state, silentSince } }: Props): [Tone, title: string, text: string] {
+/** Whether the admin has to see the summary before all else. */
+export const isAlarming = (props: SummaryProps): boolean => verdictOf(props)[0] === 'alarm';
+
+function verdictOf({
+  overview,
+  problem,
+  view: { state, silentSince },
+}: SummaryProps): [Tone, title: string, text: string] {
   if (problem) return ['alarm', t('summary.unknown'), `${describeProblem(problem)} ${t('summary.retry')}`];
   if (!overview) return ['quiet', t('summary.loading'), ''];
   const suspect = overview.nodes.find(isSuspect);
@@ -67,15 +87,10 @@ function verdictOf({ overview, problem, view: { state, silentSince } }: Props): 
     return ['warn', t('flood.left.title'), t('flood.left.text', { size: bytes(overview.storedByStrangers) })];
   }
   if (!state)
-    return silentSince
-      ? ['alarm', t('summary.silent'), t('summary.silent.retry')]
-      : ['quiet', t('summary.loading'), ''];
+    return silentSince ? ['alarm', t('summary.silent'), t('summary.retry')] : ['quiet', t('summary.loading'), ''];
   const [tone, title] = headline(state);
   if (state.problems.some(({ level }) => level !== 'note')) return [tone, title, syncSummary(state)];
-  const offline = overview.nodes.filter(node => !node.isThis && !node.connected);
-  const count = offline.length;
-  if (count > 0) {
-    return ['warn', t('summary.offline', { count }), t('summary.catchUp', { count, name: nameOfNode(offline[0]!) })];
-  }
+  const count = overview.nodes.filter(node => !node.isThis && !node.connected).length;
+  if (count > 0) return ['warn', t('summary.offline', { count }), syncSummary(state)];
   return [tone, title, syncSummary(state)];
 }

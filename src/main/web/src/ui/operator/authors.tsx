@@ -55,7 +55,7 @@ export function LargestAuthors({ controls, state }: NodeProps): JSX.Element | nu
       </BoardCard>
       {blocking && (
         <Confirm
-          title={t('block.title', { name: short(blocking) })}
+          title={chatText('details.block.title', { name: short(blocking) })}
           text={t('authors.block.text')}
           action={chatText('details.block.action')}
           danger
@@ -79,7 +79,7 @@ interface AuthorProps {
 function Author({ address, size, blocked, onPress }: AuthorProps): JSX.Element {
   const isMe = useParley().me.value?.address === address;
   const name = usePerson(size === undefined ? undefined : address)?.name;
-  const action = blocked ? t('blocked.unblock') : chatText('details.block.action');
+  const action = blocked ? chatText('details.unblock') : chatText('details.block.action');
   const details = [size !== undefined && bytes(size), blocked && t('status.blocked')];
   return (
     <Row

@@ -1,28 +1,24 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { Badge } from '../components/badge';
 import { Button, IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
-import { Logo, PersonFlag } from '../components/flag';
+import { Logo } from '../components/flag';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { useParley } from '../shared/context';
-import { nameOf } from '../shared/person';
-import { startOver } from '../shared/route';
+import { back, startOver } from '../shared/route';
 import { columns } from '../shared/viewport';
 import { chatText, t } from './texts';
 
 const showChats = (): void => startOver({ at: 'list' });
 
-/** The top bar of the operator's dashboard: its title, navigation and the signed-in account. */
-export function OperatorBar(): JSX.Element {
+/** The top bar of the operator's dashboard: its title and navigation. */
+export function OperatorBar({ isServerPage }: { isServerPage: boolean }): JSX.Element {
   const parley = useParley();
-  const me = parley.me.value!;
-  const network = parley.network.value?.role === 'admin' ? parley.network.value : undefined;
+  const network = !isServerPage && parley.network.value?.role === 'admin' ? parley.network.value : undefined;
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+  useEffect(() => heading.current?.focus(), [isServerPage]);
   const isNarrow = columns.value === 1;
-  const account = t('bar.account', { name: nameOf(me) });
   const rename = (): void =>
     present(close => (
       <Rename
@@ -35,12 +31,17 @@ export function OperatorBar(): JSX.Element {
     ));
   return (
     <header class="bar">
-      {isNarrow ? <IconButton icon="back" label={chatText('list.back')} onClick={showChats} /> : <Logo />}
+      {isServerPage ? (
+        <IconButton icon="back" label={chatText('back')} onClick={back} />
+      ) : isNarrow ? (
+        <IconButton icon="back" label={chatText('list.back')} onClick={showChats} />
+      ) : (
+        <Logo />
+      )}
       <div class="board-title">
         <h1 ref={heading} tabIndex={-1} class={network && 'truncated'}>
-          {network ? <bdi class="name">{network.name}</bdi> : chatText('advanced.status')}
+          {network ? <bdi class="name">{network.name}</bdi> : chatText('advanced.server')}
         </h1>
-        {network && <Badge look="tag">{t('bar.private')}</Badge>}
       </div>
       {network && <IconButton icon="edit" label={t('bar.rename')} onClick={rename} />}
       {!isNarrow && (
@@ -51,11 +52,6 @@ export function OperatorBar(): JSX.Element {
       <a class="icon-button" href="docs" target="_blank" aria-label={t('bar.docs')} title={t('bar.docs')}>
         <Icon name="help" />
       </a>
-      {!(network && isNarrow) && (
-        <span role="img" aria-label={account} title={account}>
-          <PersonFlag person={me} size={32} />
-        </span>
-      )}
     </header>
   );
 }

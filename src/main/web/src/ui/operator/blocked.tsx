@@ -7,7 +7,7 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { type NodeSheetProps, useFocusInSheet } from './board';
 import { NodeFlag, nodeNames } from './node-name';
 import { describeRefusal } from './refusal';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 export function BlockedNodes({ controls, state, onClose }: NodeSheetProps): JSX.Element {
   const { problem, run } = useAction();
@@ -31,7 +31,7 @@ export function BlockedNodes({ controls, state, onClose }: NodeSheetProps): JSX.
             >
               {by === 'operator' && (
                 <Button compact onClick={() => void run(() => unblock(id))}>
-                  {t('blocked.unblock')}
+                  {chatText('details.unblock')}
                 </Button>
               )}
             </Row>

@@ -60,7 +60,7 @@ export function BootstrapNodes({ controls, state, onClose }: NodeSheetProps): JS
 
 function BootstrapRow({ node, name, onRemove }: { node: Bootstrap; name: string; onRemove: () => void }): JSX.Element {
   const { peer_id: id, connected, error, by } = node;
-  const connection = connected ? t('bootstrap.connected') : error ? t(`dial.${error}.text`) : t('bootstrap.offline');
+  const connection = connected ? chatText('advanced.live') : error ? t(`dial.${error}.text`) : t('status.offline');
   const detail = (
     <>
       <span class={connected ? 'calm' : 'warn'}>{connection}</span>
@@ -97,7 +97,7 @@ export function AddNode({ controls, onClose }: { controls: Operator; onClose: ()
         </small>
         <ErrorMessage of={problem} describe={describeRefusal} />
         <Button type="submit" look="main">
-          {t('add.action')}
+          {chatText('details.add')}
         </Button>
       </form>
     </Sheet>

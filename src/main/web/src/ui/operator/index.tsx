@@ -1,10 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Operator as Controls, View } from '../../operator';
+import type { Operator as Controls } from '../../operator';
 import { AdminPage } from '../admin/admin-page';
 import { PurgeLink } from '../admin/purge-link';
 import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
+import { route } from '../shared/route';
 import { OperatorBar } from './bar';
 import { HelpLink } from './board';
 import { duration } from './figures';
@@ -52,19 +53,20 @@ export function Operator(): JSX.Element {
       stop();
     };
   }, []);
+  const isServerPage = route.value.at === 'operator' && route.value.page === 'server';
   return (
     <div class="operator">
-      <OperatorBar />
-      <main>{controls && <Content controls={controls} view={controls.view.value} />}</main>
+      <OperatorBar isServerPage={isServerPage} />
+      <main>{controls && <Content controls={controls} isServerPage={isServerPage} />}</main>
       <PurgeLink />
     </div>
   );
 }
 
-function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
-  const { access, state, silentSince, clockAheadMs } = view;
+function Content({ controls, isServerPage }: { controls: Controls; isServerPage: boolean }): JSX.Element {
+  const { access, state, silentSince, clockAheadMs } = controls.view.value;
   const network = useParley().network.value;
-  if (network?.role === 'admin') return <AdminPage network={network} controls={controls} />;
+  if (network?.role === 'admin') return <AdminPage network={network} controls={controls} isServerPage={isServerPage} />;
   if (state) return <NodePage controls={controls} state={state} silentSince={silentSince} />;
   if (access === 'stranger' || access === 'claimable') {
     return (
@@ -80,7 +82,7 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
         <WrongClock aheadMs={clockAheadMs} />
       ) : (
         <Verdict tone="alarm" title={t('summary.silent')}>
-          {t('summary.silent.retry')}
+          {t('summary.retry')}
         </Verdict>
       )}
     </div>

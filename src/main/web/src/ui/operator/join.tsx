@@ -5,19 +5,15 @@ import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { copyText } from '../shared/clipboard';
-import { lazy } from '../shared/lazy';
 import { BoardCard, CopyRow, HelpLink } from './board';
 import { hostOf } from './node-name';
-import { chatText, t } from './texts';
-
-const QrCode = lazy(async () => (await import('../components/qr-code')).QrCode);
+import { t } from './texts';
 
 const LOOPBACK = /^\/ip4\/127\.|^\/ip6\/::1\//;
 
 /** The address with which other nodes join the network. */
 export function Join({ addresses }: { addresses: readonly string[] }): JSX.Element {
-  const [sheet, setSheet] = useState<'qr' | 'all' | null>(null);
-  const close = (): void => setSheet(null);
+  const [showsAll, setShowsAll] = useState(false);
   const [best] = addresses;
   if (!best) {
     return (
@@ -36,14 +32,12 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
           </code>
           {LOOPBACK.test(best) && <Strip icon="info">{t('join.local')}</Strip>}
           <div class="button-pair">
-            <Button look="soft" compact icon="copy" onClick={() => void copyText(best, t('join.copied'))}>
+            <Button look="soft" compact icon="copy" onClick={() => void copyText(best)}>
               {t('join.copy')}
             </Button>
-            <Button compact icon="qr" onClick={() => setSheet('qr')}>
-              {chatText('invite.showQr')}
-            </Button>
+
             {addresses.length > 1 && (
-              <Button compact onClick={() => setSheet('all')}>
+              <Button compact onClick={() => setShowsAll(true)}>
                 {t('join.all')}
               </Button>
             )}
@@ -54,13 +48,8 @@ export function Join({ addresses }: { addresses: readonly string[] }): JSX.Eleme
           </small>
         </div>
       </BoardCard>
-      {sheet === 'qr' && (
-        <Sheet title={t('join.qr.title')} onClose={close}>
-          <QrCode text={best} label={chatText('invite.showQr')} />
-        </Sheet>
-      )}
-      {sheet === 'all' && (
-        <Sheet title={t('join.all')} onClose={close}>
+      {showsAll && (
+        <Sheet title={t('join.all')} onClose={() => setShowsAll(false)}>
           <Card>
             {addresses.map(address => (
               <CopyRow key={address} label={hostOf(address) ?? t('fact.address')} text={address} />

@@ -10,7 +10,7 @@ import { moment } from './figures';
 import { NodeFlag, nodeNames } from './node-name';
 import { OwnDetails, PeerDetails, StatusLabel } from './peer-details';
 import { clockError, detailOf, peersOf, statusOf } from './peer-state';
-import { t } from './texts';
+import { chatText, t } from './texts';
 
 /** The number of peers shown at first. */
 const FIRST = 12;
@@ -63,12 +63,11 @@ export function Nodes({ controls, state }: NodeProps): JSX.Element {
           ))}
           {peers.length > FIRST && (
             <Row
-              label={<span class="link">{all ? t('nodes.fewer') : t('nodes.all', { count: peers.length + 1 })}</span>}
+              label={<span class="link">{all ? t('nodes.fewer') : chatText('member.more')}</span>}
               onClick={() => setAll(!all)}
             />
           )}
         </div>
-        {peers.length === 0 && <p class="board-text quiet">{t('nodes.none')}</p>}
       </BoardCard>
       {adding && <AddNode controls={controls} onClose={() => setAdding(false)} />}
       {chosen === self && <OwnDetails state={state} onClose={close} />}

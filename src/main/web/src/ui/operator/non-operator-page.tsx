@@ -28,7 +28,7 @@ export function NonOperatorPage({ controls, claimable, children }: Props): JSX.E
     return (
       <div class="operator-access stack">
         {children}
-        <Heading icon="lock" title={t('access.admins')} text={t('access.admins.text')} />
+        <Heading icon="lock" title={t('access.admins')} />
         {network.value && <Admins />}
       </div>
     );
@@ -44,14 +44,14 @@ export function NonOperatorPage({ controls, claimable, children }: Props): JSX.E
   );
 }
 
-function Heading({ icon, title, text }: { icon: IconName; title: string; text: string }): JSX.Element {
+function Heading({ icon, title, text }: { icon: IconName; title: string; text?: string }): JSX.Element {
   return (
     <div class="stack centered">
       <span class="tone-icon">
         <Icon name={icon} />
       </span>
       <h2>{title}</h2>
-      <p class="quiet">{text}</p>
+      {text && <p class="quiet">{text}</p>}
     </div>
   );
 }
@@ -90,7 +90,7 @@ function AskOperator(): JSX.Element {
         {setting}
       </code>
       <Button look="soft" icon="copy" onClick={() => void copyText(setting)}>
-        {t('access.copy')}
+        {t('copy')}
       </Button>
     </div>
   );

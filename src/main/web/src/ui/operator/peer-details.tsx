@@ -54,7 +54,7 @@ export function PeerDetails({ controls, state, peer, onClose }: NodeSheetProps &
       </Sheet>
       {blocking && (
         <Confirm
-          title={t('block.title', { name })}
+          title={chatText('details.block.title', { name })}
           text={t('block.text')}
           action={chatText('details.block.action')}
           danger
@@ -92,7 +92,7 @@ export function OwnDetails({ state: { node }, onClose }: { state: NodeState; onC
     <Sheet title={t('nodes.self')} picture={<NodeFlag peer={node.peer_id} size={56} />} onClose={onClose}>
       <Card>
         <CopyRow label={t('fact.peer_id')} text={node.peer_id} />
-        <Fact name={t('fact.version')} value={node.version} />
+        <Fact name={t('survival.version')} value={node.version} />
         <Fact name={t('fact.started')} value={exact(node.started)} />
       </Card>
     </Sheet>

@@ -121,11 +121,7 @@ export function explain(peer: Peer, state: NodeState): string[] {
     case 'offline': {
       const error = dialError(peer, state);
       const end = t(stoppedResponding(peer) ? 'explain.timed_out' : 'explain.left', { time: moment(peer.lost!) });
-      return [
-        peer.lost === NEVER ? t('explain.never') : end,
-        ...(error ? [t(`dial.${error}.text`)] : []),
-        t('explain.retry'),
-      ];
+      return [peer.lost === NEVER ? t('explain.never') : end, ...(error ? [t(`dial.${error}.text`)] : [])];
     }
   }
 }

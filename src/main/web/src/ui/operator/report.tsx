@@ -27,7 +27,7 @@ export function Report({ controls, onClose }: NodeSheetProps): JSX.Element {
       </Button>
       {text && (
         <Button icon="copy" onClick={() => void copyText(text)}>
-          {t('report.copy')}
+          {t('copy')}
         </Button>
       )}
     </Sheet>

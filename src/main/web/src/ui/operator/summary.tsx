@@ -4,7 +4,7 @@ import type { NodeState } from '../../operator';
 import { locale } from '../shared/texts';
 import { bytes, duration, milliseconds, moment } from './figures';
 import { peersOf, type Status, statusOf } from './peer-state';
-import { t } from './texts';
+import { chatText, t } from './texts';
 import { type Tone, ToneIcon } from './tone';
 
 /** The state of the node in one sentence, and its figures. */
@@ -64,8 +64,7 @@ export function headline(state: NodeState): [Tone, string] {
 export function syncSummary({ peers, peer_count: count }: NodeState): string {
   if (count === 0) return t('sync.alone');
   const same = peers.filter(peer => peer.state === 'same').length;
-  if (same === 0) return t('sync.none', { count });
-  return same === count ? t('sync.all', { count }) : t('sync.some', { count, same });
+  return t('sync.some', { count, same });
 }
 
 export function NodeFigures({
@@ -76,7 +75,7 @@ export function NodeFigures({
   const fullIn = disk.full_in_ms;
   return (
     <>
-      <Figure name={t('figure.messages')} value={messages.total?.toLocaleString(locale.value)}>
+      <Figure name={chatText('search.messages')} value={messages.total?.toLocaleString(locale.value)}>
         {[
           messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute }),
           received > 0 && t('figure.messages.received', { received }),
@@ -84,7 +83,7 @@ export function NodeFigures({
           .filter(Boolean)
           .join(' · ')}
       </Figure>
-      <Figure name={t('figure.storage')} value={disk.used === null ? null : bytes(disk.used)}>
+      <Figure name={chatText('storage')} value={disk.used === null ? null : bytes(disk.used)}>
         {disk.free !== null && t('figure.storage.free', { size: bytes(disk.free) })}
         {disk.files_missing > 0 && ` · ${t('figure.storage.missing', { size: bytes(disk.files_missing) })}`}
       </Figure>

@@ -65,7 +65,7 @@ function Server(): JSX.Element {
           {nodes}
         </Row>
       )}
-      <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator' })} />
+      <Row icon="info" label={t('advanced.status')} arrow onClick={() => go({ at: 'operator', page: 'server' })} />
     </Card>
   );
 }

@@ -15,8 +15,11 @@ export type Route =
   | { readonly at: 'groups' }
   | { readonly at: 'invited'; readonly by: Address }
   | { readonly at: 'settings'; readonly page?: SettingsPage }
-  /** The page of admins and operators. `purge` is a reported message, which the page offers to remove. */
-  | { readonly at: 'operator'; readonly purge?: MessageId }
+  /**
+   * The pages of admins and operators. Only admins have another page than `server`. `purge` is a reported message,
+   * which the page offers to remove.
+   */
+  | { readonly at: 'operator'; readonly page?: 'server'; readonly purge?: MessageId }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string }
   /** The destination of an account move, opened by the user's client at another server. */
@@ -61,7 +64,8 @@ const same = (a: Route, b: Route): boolean => JSON.stringify(a) === JSON.stringi
 /** The fragment of an invite link that has not been used yet. */
 let linkFragment = '';
 
-const addressOf = ({ at }: Route): string => location.pathname + (at === 'operator' ? '#operator' : linkFragment);
+const addressOf = (to: Route): string =>
+  location.pathname + (to.at === 'operator' ? `#${to.page ?? to.at}` : linkFragment);
 
 function store(place: HistoryEntry, how: 'pushState' | 'replaceState'): void {
   history[how]((here = place), '', addressOf(place.route));

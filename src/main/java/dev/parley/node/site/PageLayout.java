@@ -100,7 +100,7 @@ final class PageLayout {
             file(article, ICON),
             isOnNode ? "<a href=\"" + home + "\">Chats</a>" : "",
             docs,
-            isOnNode ? "<a href=\"" + home + "#operator\">Server status</a>" : "");
+            isOnNode ? "<a href=\"" + home + "#server\">Server status</a>" : "");
   }
 
   /**
