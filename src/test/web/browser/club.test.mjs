@@ -72,10 +72,7 @@ test('the admin approves, and the newcomer is in General and News with what was 
 
   await confirm(mara, 'Turn on notifications');
   await opened(mara, 'General');
-  await mara
-    .locator('.chat-header')
-    .getByText(/Open to everybody in .Riverside Rowing/)
-    .waitFor();
+  await mara.locator('.chat-header').getByText('2 members').waitFor();
   await sees(mara, 'Welcome aboard');
   await write(mara, 'Hello everybody');
   await chatRow(ada, 'Hello everybody').waitFor();

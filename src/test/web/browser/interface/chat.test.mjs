@@ -44,15 +44,14 @@ test('ticks say how far a message has come, and its info says more', async () =>
     await sent.press('i');
     await deliver({ state: 'sent' });
     const info = page.getByRole('dialog', { name: 'Message info' });
-    await info.getByText('Stored on 1 server').waitFor();
+    await info.getByText('Sent', { exact: true }).waitFor();
     await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('checkCopies ')));
-    await deliver({ state: 'on_nodes', nodes: 3 });
-    await info.getByText('Stored on 3 servers').waitFor();
+
     await expect(info).not.toHaveText(/[0-9a-f]{8}/);
 
     await page.evaluate(() => (window.parley.opened.value.checkCopies = async () => 'missing'));
     await deliver({ state: 'waiting', offline: false });
-    await info.getByText('Stored on').waitFor({ state: 'detached' });
+    await info.getByText('Sending…').waitFor();
     await settle(page);
     await deliver({ state: 'on_nodes', nodes: 2 });
     await info.getByText('No longer on the server').waitFor();

@@ -264,7 +264,8 @@ test('10 000 colleagues are paged, and found in New chat, in the search and in t
     await page.getByRole('searchbox', { name: 'Search', exact: true }).fill('9001');
     await page.getByRole('button', { name: 'Cem Novak 9001' }).waitFor();
     await goTo({ at: 'begin' })(page);
-    await see('People in')(page);
+    await page.locator('.page .with-picture').nth(20).waitFor();
+    await expect(page.getByLabel('Paste an invite link')).toHaveCount(0);
     const rows = page.locator('.page .with-picture');
     const shown = await rows.count();
     assert.ok(shown < 100, `${shown} rows`);

@@ -200,9 +200,9 @@ test('a new group needs a name, and takes fellow members and people whose link w
   visit('', {}, async page => {
     await goTo({ at: 'create' })(page);
     const stranger = await page.evaluate(() => window.people.unnamed.address);
-    await page.getByLabel('Search contacts').fill('elise');
+    await page.getByLabel('Search people').fill('elise');
     await page.getByRole('checkbox', { name: 'Élise Martin' }).check();
-    await page.getByLabel('Search contacts').fill('');
+    await page.getByLabel('Search people').fill('');
     await page.getByRole('checkbox', { name: 'Ada' }).check();
     await button(page, 'Add by invite link').click();
     await page.getByLabel('Paste an invite link').fill(`https://parley.example/#${stranger}`);
@@ -234,7 +234,7 @@ test('long lists of chats and contacts are rendered as the user scrolls', () =>
       await rows.nth(count).waitFor({ state: 'attached' });
     }
 
-    await page.getByLabel('Search contacts').fill('person 987');
+    await page.getByLabel('Search people').fill('person 987');
     await page.keyboard.press('Enter');
     await heading(page, 'Person 987').waitFor();
   }));

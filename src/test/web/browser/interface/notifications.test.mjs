@@ -114,7 +114,7 @@ test('the switch for notifications follows the browser’s answer', () =>
 
     await withPermission('granted')(page);
     await toggle(false).click();
-    await page.getByRole('switch', { name: 'Also when Parley is closed', checked: true }).waitFor();
+    await expect.poll(() => calls(page)).toStrictEqual(['setPush true']);
     await toggle(true).click();
     await toggle(false).waitFor();
     await expect.poll(() => calls(page)).toStrictEqual(['setPush true', 'setPush false']);

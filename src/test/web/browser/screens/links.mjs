@@ -85,7 +85,7 @@ export default [
     '',
     steps(inNetwork(), goTo({ at: 'begin' }), page => page.getByLabel('Search people').fill('ha'), see('Hana')),
   ],
-  ['settings', '', steps(inNetwork({ role: 'admin' }), goTo({ at: 'settings' }), see('Your storage'))],
+  ['settings', '', steps(inNetwork({ role: 'admin' }), goTo({ at: 'settings' }), see('Manage network'))],
   ['strips', '', steps(inNetwork({ stored: 472e6, shortened: { from: 365, to: 30 } }), see('almost full'))],
   ['chat with somebody who was removed', '', steps(adaLeft, chat('Ada'), see('is no longer in this network'))],
   ['group with somebody who was removed', '', steps(adaLeft, chat('Harbour crew'), see('Remove from group'))],

@@ -90,21 +90,16 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
 }
 
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
-  const { encryption, peer, timer, listed } = conversation;
-  const network = useParley().network.value;
+  const { encryption, peer, timer } = conversation;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
   const isBrief = columns.value === 1 || !peer;
   const counts = !isUpdating && members > 0;
-  const openTo = listed && network && !isUpdating && leftOut === 0 && network.name;
-  // On a phone, the member count and the "open to" label do not fit on one line.
-  const showsSize = counts && leftOut === 0 && !(openTo && columns.value === 1);
   return (
     <p class="second-line quiet">
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
-      {showsSize && <span>{t('member.count', { count: members })}</span>}
-      {openTo && <span class="truncated">{t('listed.open')}</span>}
+      {counts && leftOut === 0 && <span>{t('member.count', { count: members })}</span>}
       {timer > 0 && !isUpdating && (
         <span>
           <Icon name="timer" inline label={isBrief ? t('timer') : undefined} />{' '}

@@ -26,7 +26,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
     chat.messages.value.find(({ id }) => id === message.id) ?? message;
   const expiry = useEarlyExpiry(message);
   const inGroup = chat.conversation.value.kind !== 'dialog';
-  const isSent = delivery !== undefined && serversWith(delivery) > 0;
+  const isSent = delivery !== undefined && isStored(delivery);
   const [copies, setCopies] = useState<Copies>('unknown');
   useEffect(() => void (isSent && chat.checkCopies(message.id).then(setCopies)), [chat, message.id, isSent]);
   useEffect(() => void (isSent && chat.askReaders()), [chat, isSent]);
@@ -36,7 +36,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
         <PersonRow person={author} detail={exact(time)} />
       </Card>
       <Card>
-        {delivery && <DeliveryRows delivery={delivery} isMissing={copies === 'missing'} />}
+        {delivery && <DeliveryRows delivery={delivery} isMissing={isSent && copies === 'missing'} />}
         {edited && <Row icon="edit" label={t('info.edited')} detail={exact(edited)} />}
         {disappears && <Row icon="timer" label={t('info.disappears')} detail={exact(disappears)} />}
         {expiry && <Row icon="clock" label={t('info.filesExpire')} detail={date(expiry)} />}
@@ -59,15 +59,13 @@ function PersonRow({ person, detail }: { person: Person; detail?: string }): JSX
   );
 }
 
-/** How many servers are known to have a message. */
-const serversWith = (delivery: Delivery): number =>
-  'nodes' in delivery ? (delivery.nodes ?? 0) : delivery.state === 'sent' ? 1 : 0;
+/** Whether a server has acknowledged a message. */
+const isStored = (delivery: Delivery): boolean => ('nodes' in delivery ? !!delivery.nodes : delivery.state === 'sent');
 
 function DeliveryRows({ delivery, isMissing }: { delivery: Delivery; isMissing: boolean }): JSX.Element {
   const parley = useParley();
   const problem = delivery.state === 'failed' ? delivery.problem : undefined;
   const readAt = delivery.state === 'read' ? delivery.time : undefined;
-  const servers = serversWith(delivery);
   return (
     <>
       <Row
@@ -75,7 +73,7 @@ function DeliveryRows({ delivery, isMissing }: { delivery: Delivery; isMissing: 
         label={describeDelivery(delivery)}
         detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
       />
-      {servers > 0 && <Row icon="disk" label={isMissing ? t('info.missing') : t('info.stored', { count: servers })} />}
+      {isMissing && <Row icon="disk" label={t('info.missing')} />}
       {problem?.code === 'unexpected' && (
         <Row icon="copy" label={t('diagnostics')} onClick={() => copyDiagnostics(parley)} />
       )}

@@ -76,16 +76,20 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
         <Profile conversation={conversation} />
         <Tiles chat={chat} />
         <DescriptionCard chat={chat} />
+        <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />
+        {!peer && role === 'admin' && !listed && (
+          <Card>
+            <GroupLinkRow conversation={conversation} />
+          </Card>
+        )}
+        {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
         {!peer && (
           <Card>
-            {role === 'admin' && !listed && <GroupLinkRow conversation={conversation} />}
             <TimerRow chat={chat} />
             <HistoryRow conversation={conversation} />
             <AddBotRow conversation={conversation} />
           </Card>
         )}
-        <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />
-        {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
         <ActionRows chat={chat} />
       </div>
     </section>

@@ -52,7 +52,7 @@ export function Album({ chat, items, sent }: Props): JSX.Element {
       })}
       {sent !== undefined && (
         <span class="photo-sending">
-          <Meter value={sent} label={t('file.sending')} />
+          <Meter value={sent} label={t('delivery.sending')} />
           <IconButton
             icon="close"
             label={t('file.cancel')}

@@ -93,8 +93,8 @@ export function Upload({ chat, message, sent, name }: UploadProps): JSX.Element 
     <div class="document busy">
       <IconButton icon="close" label={t('file.cancel')} onClick={() => void cancelUpload(chat, message)} />
       <div class="document-text">
-        <bdi class="document-name">{name || t('file.sending')}</bdi>
-        <Meter value={sent} label={t('file.sending')} />
+        <bdi class="document-name">{name || t('delivery.sending')}</bdi>
+        <Meter value={sent} label={t('delivery.sending')} />
         <small>{sent ? describeProgress(sent, size) : bytes(size)}</small>
       </div>
     </div>

@@ -19,12 +19,10 @@ export function QuotaRow({ network }: { network: Network }): JSX.Element {
 export function NetworkCard(): JSX.Element | null {
   const network = useParley().network.value;
   if (!network) return null;
-  const { name, people, role, settings } = network;
-  const days = settings.messageDays;
+  const { name, people, role } = network;
   return (
-    <Card hint={days > 0 && t('network.keeps', { count: days })}>
-      <Row icon="globe" label={<bdi class="name">{name}</bdi>} detail={t('network.people', { count: people })} />
-      <QuotaRow network={network} />
+    <Card>
+      <Row icon="globe" label={<bdi class="name">{name}</bdi>} detail={t('member.count', { count: people })} />
       {role === 'admin' && (
         <Row icon="shield" label={t('network.manage')} arrow onClick={() => go({ at: 'operator' })} />
       )}

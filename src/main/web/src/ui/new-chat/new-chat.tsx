@@ -26,7 +26,7 @@ export function NewChat(): JSX.Element {
   const [pasted, setPasted] = useState<Address>();
   const [shown, end] = usePaging(useMemo(() => filterPeople(contacts, text), [contacts, text]));
   const colleagues = useColleagues(text);
-  const all = [...shown, ...colleagues.people];
+  const all = end ? shown : [...shown, ...colleagues.people];
   const me = parley.me.value!;
   const showsNotes = findsNotes(text, me);
   const { problem, start } = useStartChat();
@@ -45,12 +45,7 @@ export function NewChat(): JSX.Element {
   return (
     <Page title={t('newChat')}>
       {(network || contacts.length > 0) && (
-        <SearchField
-          label={t(network ? 'network.search' : 'contacts.search')}
-          value={text}
-          onInput={setText}
-          onKeyDown={press}
-        />
+        <SearchField label={t('network.search')} value={text} onInput={setText} onKeyDown={press} />
       )}
       {!text && (
         <>
@@ -64,7 +59,7 @@ export function NewChat(): JSX.Element {
             />
             <Row icon="link" label={t(network ? 'network.invite' : 'invite')} arrow onClick={showInviteSheet} />
           </Card>
-          <PasteLink address={pasted} onChange={setPasted} />
+          {!network && <PasteLink address={pasted} onChange={setPasted} />}
         </>
       )}
       <ErrorMessage of={problem} />
@@ -77,17 +72,11 @@ export function NewChat(): JSX.Element {
           />
         </Card>
       )}
-      {shown.length > 0 && (
-        <Card label={t('contacts')}>
-          {shown.map(row)}
-          {end}
+      {(all.length > 0 || colleagues.end) && (
+        <Card label={t('search.people')}>
+          {all.map(row)}
+          {end ?? colleagues.end}
         </Card>
-      )}
-      {network && !end && (
-        <div>
-          {colleagues.people.length > 0 && <Card label={t('network.others')}>{colleagues.people.map(row)}</Card>}
-          {colleagues.end}
-        </div>
       )}
       <p class="no-match quiet centered" role="status">
         {text && all.length === 0 && !showsNotes && !colleagues.searching && t('search.nothing', { text })}

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { tolerate } from '../../engine/base/errors';
 import { appName } from '../app-name';
 import { Button } from '../components/button';
 import { Logo } from '../components/flag';
@@ -6,19 +7,21 @@ import { Sheet } from '../components/sheet';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
-import { problemOf } from '../shared/errors';
+import { pageEnvironment, problemOf } from '../shared/errors';
 import { t } from '../shared/texts';
 
-import { canPush, turnOnNotifications } from './permission';
+import { allowNotifications, canPush } from './permission';
 
 export function OfferSheet({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const accept = (): void => {
     onClose();
-    turnOnNotifications(parley).then(
-      whileClosed => showToast(t(whileClosed ? 'notifications.on' : 'notifications.onWhileOpen')),
-      error => showToast(describeProblem(problemOf(error))),
-    );
+    allowNotifications(parley)
+      .then(() => canPush() && parley.setPush(true).then(() => true, tolerate(pageEnvironment, false)))
+      .then(
+        whileClosed => showToast(t(whileClosed ? 'notifications.on' : 'notifications.onWhileOpen')),
+        error => showToast(describeProblem(problemOf(error))),
+      );
   };
   const example = (
     <div class="notification-example" aria-hidden="true">
@@ -37,7 +40,6 @@ export function OfferSheet({ onClose }: { onClose: () => void }): JSX.Element {
       text={t(canPush() ? 'notifications.offerClosed' : 'notifications.offerOpen')}
       onClose={onClose}
     >
-      {canPush() && <small class="centered">{t('notifications.privacy')}</small>}
       <Button look="main" onClick={accept}>
         {t('notifications.turnOn')}
       </Button>

@@ -8,7 +8,7 @@ import { describeProblem } from '../shared/descriptions';
 import { t } from '../shared/texts';
 import { HomeScreenSheet } from './home-screen-sheet';
 import { needsHomeScreen } from './install';
-import { canNotify, canPush, turnOnNotifications } from './permission';
+import { allowNotifications, canNotify, canPush } from './permission';
 
 export function NotificationRows(): JSX.Element {
   const label = t('notifications');
@@ -25,36 +25,30 @@ function Switches(): JSX.Element {
   const pushes = parley.me.value?.push !== undefined;
   // The user may have withdrawn the permission in the browser's settings.
   const isOn = (notify || pushes) && Notification.permission === 'granted';
-  const all = useAction();
-  const push = useAction();
+  const { busy, problem, run } = useAction();
+  const turnOn = async (): Promise<void> => {
+    await allowNotifications(parley);
+    if (canPush()) await parley.setPush(true);
+  };
   const turnOff = async (): Promise<void> => {
     parley.change({ notify: false });
     if (pushes) await parley.setPush(false);
   };
-  const failure = ({ problem }: typeof all) =>
-    problem && (
-      <span class="alarm" role="alert">
-        {describeProblem(problem)}
-      </span>
-    );
+  const failure = problem && (
+    <span class="alarm" role="alert">
+      {describeProblem(problem)}
+    </span>
+  );
   return (
     <>
       <SwitchRow
         icon="bell"
         label={t('notifications')}
-        detail={failure(all)}
+        detail={failure ?? (isOn && !pushes && !busy && t('notifications.onWhileOpen'))}
         checked={isOn}
-        onChange={on => void all.run(on ? () => turnOnNotifications(parley) : turnOff)}
+        onChange={on => void run(on ? turnOn : turnOff)}
       />
-      {isOn && canPush() && (
-        <SwitchRow
-          icon="mobile"
-          label={t('notifications.closed')}
-          detail={failure(push) ?? t('notifications.privacy')}
-          checked={pushes !== push.busy}
-          onChange={on => void push.run(() => parley.setPush(on))}
-        />
-      )}
+
       {isOn && (
         <SwitchRow
           icon="eye"

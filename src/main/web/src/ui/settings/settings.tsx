@@ -57,11 +57,12 @@ function Overview({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('settings')}>
       <Profile me={me} />
-      <NetworkCard />
       <Card>
         <NotificationRows />
         <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
       </Card>
+      <Appearance />
+      <NetworkCard />
       <Card>
         <PageRow page="devices" icon="laptop" label={t('devices')}>
           {devices > 1 && devices}
@@ -71,7 +72,6 @@ function Overview({ me }: { me: Me }): JSX.Element {
           {blocked > 0 && blocked}
         </PageRow>
       </Card>
-      <Appearance />
       {hasMouse && <Keyboard />}
       <Card>
         <StorageRow />

@@ -86,6 +86,9 @@ export function Storage(): JSX.Element {
           {days !== undefined && (
             <Row icon="clock" label={days < Infinity ? t('storage.days', { count: days }) : t('storage.forever')} />
           )}
+          {!!network?.settings.messageDays && (
+            <Row icon="chat" label={t('network.keeps', { count: network.settings.messageDays })} />
+          )}
           {network && <QuotaRow network={network} />}
           {network && <PageRow page="files" icon="trash" label={t('storage.free')} />}
         </Card>

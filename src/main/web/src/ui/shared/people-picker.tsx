@@ -68,7 +68,7 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
     <div ref={picker} class="people-picker stack" role="group" aria-label={t('picker')} tabIndex={-1}>
       {(inNetwork || byAddress.size > 0) && (
         <SearchField
-          label={t(inNetwork ? 'network.search' : 'contacts.search')}
+          label={t('network.search')}
           value={text}
           onInput={setText}
           // Enter would submit a form around the picker.
