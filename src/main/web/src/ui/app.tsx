@@ -14,6 +14,7 @@ import { lazy } from './shared/lazy';
 import { replace, route } from './shared/route';
 import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
+import { followTextSize } from './text-size';
 import { followTheme } from './theme';
 import { Failed } from './welcome/failed';
 import { WelcomeFrame } from './welcome/frame';
@@ -97,6 +98,7 @@ function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Eleme
 /** Renders the error screen for a failed startup. */
 export function showFailure(root: HTMLElement, isOutdated: boolean): void {
   void setLanguage(preferred(navigator.languages));
+  followTextSize();
   render(
     <>
       <Failed isOutdated={isOutdated} />
@@ -113,6 +115,7 @@ export function show(parley: Parley, root: HTMLElement): void {
     const { language } = parley.settings.value;
     void setLanguage(preferred([language, ...navigator.languages]));
   });
+  followTextSize();
   followTheme(parley);
   followKeyboard();
   followLink(parley);

@@ -55,6 +55,7 @@ const renew = code => async page => {
 };
 
 export default [
+  ['text size', '', steps(goTo({ at: 'settings' }), press('Text size'), dialog)],
   ['overview', '', open()],
   ['rename', '', steps(open(), press('Change name'), dialog)],
   ['language', '', steps(open(), press('Language'), dialog)],

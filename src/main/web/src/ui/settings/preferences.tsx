@@ -6,8 +6,9 @@ import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Choice, RadioRow, SwitchRow } from '../components/switch';
 import { useParley } from '../shared/context';
-import { language, languages, t } from '../shared/texts';
+import { language, languages, locale, t } from '../shared/texts';
 import { ShortcutHelp } from '../shortcut-help';
+import { setTextSize, TEXT_SIZES, textSize } from '../text-size';
 
 interface SwitchProps {
   setting: 'tellReads' | 'enterSends' | 'singleKeys';
@@ -31,6 +32,14 @@ export function Appearance(): JSX.Element {
   const parley = useParley();
   return (
     <Card>
+      <Row
+        icon="zoomIn"
+        label={t('settings.textSize')}
+        arrow
+        onClick={() => present(close => <TextSizeSheet onClose={close} />)}
+      >
+        {describeSize(textSize.value)}
+      </Row>
       <Row icon="moon" label={t('settings.appearance')}>
         <Choice<Settings['theme']>
           label={t('settings.appearance')}
@@ -52,6 +61,26 @@ export function Appearance(): JSX.Element {
         {languages.find(({ tag }) => tag === language.value)!.name}
       </Row>
     </Card>
+  );
+}
+
+const describeSize = (size: number): string =>
+  size === 1 ? t('settings.auto') : size.toLocaleString(locale.value, { style: 'percent' });
+
+function TextSizeSheet({ onClose }: { onClose: () => void }): JSX.Element {
+  return (
+    <Sheet title={t('settings.textSize')} onClose={onClose}>
+      <Card>
+        {TEXT_SIZES.map(size => (
+          <RadioRow
+            group="text-size"
+            label={describeSize(size)}
+            checked={textSize.value === size}
+            onChange={() => setTextSize(size)}
+          />
+        ))}
+      </Card>
+    </Sheet>
   );
 }
 
