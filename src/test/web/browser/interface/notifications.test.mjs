@@ -64,6 +64,16 @@ test('the offer waits until the user is let in, outlasts a change of the route, 
     await expect.poll(() => calls(page)).toStrictEqual([]);
   }));
 
+test('the offer closes without waiting for the answer to be stored', () =>
+  visit('', {}, async page => {
+    await withPermission('granted')(page);
+    await notOfferedYet(page);
+    await page.evaluate(() => void (window.parley.change = () => {}));
+    await offer(page).getByRole('button', { name: 'Not now' }).click();
+
+    await offer(page).waitFor({ state: 'detached' });
+  }));
+
 test('the offer does not cover the operator page, and appears after leaving it', () =>
   visit('', {}, async page => {
     await withPermission('granted')(page);

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { isCreatingAccount, openedLink } from '../links/opened-link';
 import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
@@ -11,12 +12,19 @@ import { canNotify } from './permission';
 export function NotificationOffer(): JSX.Element | null {
   const parley = useParley();
   const { notify, notificationsOffered } = parley.settings.value;
-  if (notify || notificationsOffered) return null;
+  // The setting changes only once it is stored, and until then the sheet would block the page.
+  const [isAnswered, setAnswered] = useState(false);
+  if (isAnswered || notify || notificationsOffered) return null;
   if (parley.connection.value.state !== 'live' || isOutside(parley)) return null;
   if (openedLink(parley) || isCreatingAccount.value) return null;
   if (needsHomeScreen() || !canNotify() || Notification.permission === 'denied') return null;
   const at = route.value;
   // A route change closes every sheet. That does not count as declining, so the offer opens again.
-  const close = (): void => queueMicrotask(() => route.peek() === at && parley.change({ notificationsOffered: true }));
+  const close = (): void =>
+    queueMicrotask(() => {
+      if (route.peek() !== at) return;
+      setAnswered(true);
+      parley.change({ notificationsOffered: true });
+    });
   return <OfferSheet key={at} onClose={close} />;
 }
