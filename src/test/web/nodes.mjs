@@ -58,7 +58,11 @@ export async function terminalUser(node) {
   const run = (...words) =>
     quickCommand([...words, '--key', join(folder, 'key.json')], { PARLEY_PASSPHRASE: 'secret' });
   const [address] = (await run('key', 'new', '--light')).split('\n');
-  return { address, chat: (...words) => run('chat', ...words, '--node', node.plainUrl) };
+  const command =
+    name =>
+    (...words) =>
+      run(name, ...words, '--node', node.plainUrl);
+  return { address, chat: command('chat'), network: command('network') };
 }
 
 /** A node in the JVM that all test files share. `SteeredNode.java` is the other side. */

@@ -2,14 +2,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Parley } from 'model';
-import { Node, privateNetwork } from './nodes.mjs';
+import { Node, privateNetwork, terminalUser } from './nodes.mjs';
 import { addressOf, browser, closeAll, connected, dialog, openGroup, restored, rowOf, say, texts } from './people';
 import { codeOf, isOutside, newcomer } from './private-network';
 import { until } from './wait.mjs';
 
 after(closeAll);
 
-const [{ firstLink, url: node }] = await privateNetwork(new Node('club', { PARLEY_FIRST_GROUP: 'General' }));
+const [first] = await privateNetwork(new Node('club', { PARLEY_FIRST_GROUP: 'General' }));
+const { firstLink, url: node } = first;
 const ada = await newcomer('Ada', { url: firstLink });
 await until(() => ada.network.value?.role === 'admin', 'that she is an admin');
 const admin = await ada.admin();
@@ -147,4 +148,17 @@ test('the key of an unfinished return, once removed, is used neither for a retur
   await jo.lostDevice.lockOut();
   await until(() => jo.me.value && addressOf(jo) !== old, 'the new key');
   await isListed(jo, 'Jo');
+});
+
+test('a personal link from the terminal lets her back in, and opens a dialog with its creator', async () => {
+  const kai = await terminalUser(first);
+  await kai.chat('join', (await ada.links.forNetwork()).url!, '--name', 'Kai');
+  await admin.setRole(kai.address!, 'admin');
+  const lou = await member('Lou');
+  await remove(lou);
+  const [url] = /http\S+/.exec(await kai.network('invite'))!;
+
+  const chat = await lou.joining.join(codeOf({ url }));
+
+  await until(() => rowOf(lou, chat!)?.peer?.name === 'Kai', 'the dialog');
 });

@@ -1,4 +1,4 @@
-/** The texts for people who chat. The admin's page may use technical words. */
+/** The vocabulary of the texts. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,12 +10,10 @@ declare const SOURCES: string;
 type Texts = Record<string, string | { one: string; other: string }>;
 
 const read = (path: string): string => readFileSync(join(SOURCES, path), 'utf8');
+const allTextsOf = (tag: string): Texts => JSON.parse(read(`texts/${tag}.json`));
+/** The texts for people who chat, without those of the admin's pages. */
 const textsOf = (tag: string): Texts =>
-  Object.fromEntries(
-    Object.entries(JSON.parse(read(`texts/${tag}.json`)) as Texts).filter(
-      ([key]) => !/^(operator|language)\./.test(key),
-    ),
-  );
+  Object.fromEntries(Object.entries(allTextsOf(tag)).filter(([key]) => !/^(operator|language)\./.test(key)));
 const TEXTS = { en: textsOf('en'), de: textsOf('de') };
 
 const PLACEHOLDER = /\{\w+\}/g;
@@ -25,7 +23,6 @@ const SOFT_HYPHEN = '\u00ad';
 const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, instead: string])[]> = {
   en: [
     [/\bkeys?\b/i, 'account, device or recovery words'],
-    [/\bnodes?\b/i, 'Parley or the server'],
     [/0x/, 'a name'],
     [/\bconversations?\b/i, 'chat'],
     [/\bpictures?\b/i, 'photo'],
@@ -35,7 +32,6 @@ const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, inst
   de: [
     // "verschlüsselt" and "Verschlüsselung" are fine.
     [/(?<!ver|ent)schlüssel/i, 'Konto, Gerät or Wiederherstellungswörter'],
-    [/knoten/i, 'Parley or der Server'],
     [/0x/, 'a name'],
     [/unterhaltung|konversation|gespräch/i, 'Chat'],
     [/\bbild(e?s|ern?)?\b/i, 'Foto'],
@@ -47,7 +43,30 @@ const AVOIDED: Record<keyof typeof TEXTS, readonly (readonly [word: RegExp, inst
 /** These speak of a server's address on the web, which everybody knows, and not of an account's. */
 const WEB_ADDRESS = /^(newAddress\b|move\.hint$)/;
 
-const formsOf = (text: Texts[string]): string[] => (typeof text === 'string' ? [text] : [text.one, text.other]);
+const formsOf = (text: Texts[string]): string[] => (typeof text === 'string' ? [text] : Object.values(text));
+
+/** Matches "node" and "network". All texts say "server" and the club's name instead. */
+const NODE_OR_NETWORK = {
+  en: /\bnodes?\b|network/i,
+  de: /knoten|netz/i,
+  es: /\bnodos?\b|\bred(es)?\b/i,
+  fr: /n(œ|oe)ud|réseau/i,
+  'pt-BR': /(?<!\p{L})(nós?|redes?)(?!\p{L})/iu,
+  ar: /عقد|شبك/,
+};
+
+/** Matches a command such as `parley node`, and a setting such as `network.name`. */
+const LITERAL = /\bparley [a-z]+|\b[a-z]\w*(\.[a-z]\w*)+/g;
+
+for (const [language, avoided] of Object.entries(NODE_OR_NETWORK)) {
+  test(`${language}.json never says "node" or "network"`, () => {
+    const found = Object.entries(allTextsOf(language)).filter(([, text]) => {
+      const words = formsOf(text).join(' ').replace(LITERAL, '').replace(/\p{M}/gu, '').replaceAll(SOFT_HYPHEN, '');
+      return avoided.test(words) || NODE_OR_NETWORK.en.test(words);
+    });
+    assert.deepEqual(found, []);
+  });
+}
 
 for (const language of ['en', 'de'] as const) {
   test(`${language}.json uses technical words only in the advanced settings`, () => {

@@ -100,11 +100,11 @@ test('a join that fails makes one passkey, which opens no account before the joi
   await expect.poll(() => phone.passkeys()).toHaveLength(1);
 
   await phone.openAnew(home);
-  await heading(page, 'This is a private network');
+  await heading(page, 'This is a private server');
   await press(page, 'I’m already a member');
   await page.getByText('This passkey opens no account here.').waitFor();
   await page.reload();
-  await heading(page, 'This is a private network');
+  await heading(page, 'This is a private server');
 });
 
 test('without a PRF the newcomer gets words, and the chosen photo is published', async () => {
@@ -168,7 +168,7 @@ test('an iPhone’s app opens its link once, and ignores it at later starts, als
   await heading(page, 'You’re logged out');
   await until(() => page.evaluate(async () => (await indexedDB.databases()).length === 0), 'the deletion');
   await restart();
-  await heading(page, 'This is a private network');
+  await heading(page, 'This is a private server');
 });
 
 test('an iPhone’s app that has lost the link takes it from the clipboard', async () => {

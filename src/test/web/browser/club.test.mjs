@@ -30,7 +30,7 @@ test('the first admin lands in General, makes two more groups, and gets the post
   ada = await openPage(browser, atHome(node.firstLink), { permissions: ['notifications'] });
   await ada.getByLabel('Your name').fill('Ada');
   await ada.getByLabel('Name of your team or club').fill('Riverside Rowing');
-  await press(ada, 'Create network');
+  await press(ada, 'Create club');
   await confirm(ada, 'Not now');
   await opened(ada, 'General');
   await write(ada, 'Welcome aboard');

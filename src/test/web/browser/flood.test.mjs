@@ -35,10 +35,10 @@ after(() => browser?.close());
 test('an admin sees which node floods the network, removes it and purges, and no other node is blamed', async () => {
   const ada = await openPage(browser, first.firstLink);
   const heading = name => ada.getByRole('heading', { name });
-  const nodes = ada.getByRole('region', { name: 'Nodes', exact: true }).locator('.row');
+  const nodes = ada.getByRole('region', { name: 'Servers', exact: true }).locator('.row');
   await ada.getByLabel('Your name').fill('Ada');
   await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create network');
+  await press(ada, 'Create club');
 
   // One of the made-up keys writes to her. It is no colleague.
   const [, address] = await until(async () => (await first.manage('members')).match(/(0x\w{40}).*Ada/), 'her name');
@@ -46,7 +46,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await ada.getByRole('button', { name: /^Message requests/ }).waitFor();
 
   await press(ada, 'Settings');
-  await press(ada, 'Manage network');
+  await press(ada, 'Manage club');
   await press(ada, /^Server/);
   await heading(/Data from strangers is coming from .Raspberry Pi/).waitFor();
   await expect(nodes.first()).toHaveText(/Raspberry Pi.*Likely source/);
@@ -56,7 +56,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
   const alarms = await cloudRow.locator('.alarm').count();
   assert.equal(alarms, 0);
 
-  await press(ada, /^Remove node/);
+  await press(ada, /^Remove server/);
   await press(ada, 'Remove and delete data');
 
   await nodes.filter({ hasText: 'Raspberry Pi' }).waitFor({ state: 'detached' });
@@ -65,7 +65,7 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await expect(cloudRow).not.toHaveText(/strangers/);
   await press(ada, 'Back');
   await heading('People').waitFor();
-  await heading('Not in the network').waitFor({ state: 'detached' });
+  await heading('Not in the club').waitFor({ state: 'detached' });
   await converged(first, cloud);
   await until(() => diskBytes(first) + diskBytes(cloud) < DIRECT_BYTES / 2, 'that the databases shrink');
 });

@@ -17,7 +17,7 @@ export async function firstAdmin() {
   const page = await openPage(browser, node.url + /#join=[\w-]+/.exec(node.firstLink)[0]);
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Name of your team or club').fill('Riverside Rowing');
-  await press(page, 'Create network');
+  await press(page, 'Create club');
   await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
   return page;
 }

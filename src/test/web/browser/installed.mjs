@@ -30,7 +30,7 @@ async function found(link) {
   assert.equal(protocol, 'h2');
   await page.getByLabel('Your name').fill('Ada');
   await page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(page, 'Create network');
+  await press(page, 'Create club');
   await page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
   await press(page, 'Back');
 

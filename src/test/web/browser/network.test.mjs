@@ -27,7 +27,7 @@ test('the first admin opens the first link, and makes a group and its link', asy
   ada = await openPage(browser, firstLink);
   await ada.getByLabel('Your name').fill('Ada');
   await ada.getByLabel('Name of your team or club').fill('Riverside');
-  await press(ada, 'Create network');
+  await press(ada, 'Create club');
   await heading(ada, /Welcome to .Riverside/);
 
   await press(ada, 'New chat');
@@ -61,7 +61,7 @@ test('a newcomer on a phone opens the link, types a name, and writes while the a
 
 test('a stranger is asked for a link, and a link that is used up says whom to ask', async () => {
   const stranger = await openPage(browser, node);
-  await heading(stranger, 'This is a private network');
+  await heading(stranger, 'This is a private server');
 
   // The page is open already, so only the fragment of its address changes.
   await stranger.goto(firstLink);
@@ -69,7 +69,7 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
   await heading(stranger, /This link (has been used up|was turned off)/);
   await stranger.getByText('Ask the sender for a new link').waitFor();
   await press(stranger, 'Continue without this link');
-  await heading(stranger, 'This is a private network');
+  await heading(stranger, 'This is a private server');
   await expect(stranger).toHaveURL(node);
   await stranger.context().close();
 });
@@ -111,24 +111,24 @@ test('a member links another device', async () => {
 
 test('the admin removes a member and purges her data, from the page', async () => {
   await press(ada, 'Settings');
-  await press(ada, 'Manage network');
+  await press(ada, 'Manage club');
   await press(ada, /Options for .Mara/);
-  await ada.locator('dialog[open] button', { hasText: 'Remove from network' }).click();
-  await ada.getByLabel('Delete their data from the nodes').check();
+  await ada.locator('dialog[open] button', { hasText: 'Remove from club' }).click();
+  await ada.getByLabel('Delete their data from the servers').check();
   await press(ada, 'Remove and delete data');
   await ada.getByText(/Mara. was removed/).waitFor();
 
-  await mara.getByText('not in this network').filter({ visible: true }).first().waitFor();
+  await mara.getByText('you’re not in').filter({ visible: true }).first().waitFor();
   await sees(mara, 'At seven.');
   await card(ada, 'People').getByText('Mara').waitFor({ state: 'detached' });
 });
 
 test('the admin lets the removed member back in', async () => {
-  await card(ada, 'Not in the network')
+  await card(ada, 'Not in the club')
     .getByRole('button', { name: /Former member/ })
     .click();
-  await ada.getByRole('menuitem', { name: 'Add to network' }).click();
-  await press(ada, 'Add to network');
+  await ada.getByRole('menuitem', { name: 'Add to club' }).click();
+  await press(ada, 'Add to club');
   await ada.getByText('was added').waitFor();
 
   await mara.reload();

@@ -227,7 +227,7 @@ export async function firstAdmin(node, name, options) {
   const admin = await device(node.firstLink, options);
   await admin.page.getByLabel('Your name').fill(name);
   await admin.page.getByLabel('Name of your team or club').fill('Riverside');
-  await press(admin.page, 'Create network');
+  await press(admin.page, 'Create club');
   await admin.page.getByRole('heading', { name: /Welcome to .Riverside/ }).waitFor();
   return admin;
 }

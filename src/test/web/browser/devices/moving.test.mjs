@@ -55,7 +55,7 @@ test('a page whose node is removed moves at once, with its draft', async () => {
   await parley('network', 'remove', b.peer, '--data', a.data, '--node', c.plainUrl);
   // A page reads the roster once a minute.
   await moveClocks(60_000);
-  await ben.page.getByText('is no longer part of your network').waitFor();
+  await ben.page.getByText('is no longer part of').waitFor();
 
   const tab = await beginMove(ben);
   await press(tab, 'Continue');

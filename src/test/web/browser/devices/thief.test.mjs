@@ -98,7 +98,7 @@ test('an admin undoes a thief who was first', async () => {
   await eve.page.getByText('This account was replaced by a new one').waitFor();
 
   await press(ada.page, 'Settings');
-  await press(ada.page, 'Manage network');
+  await press(ada.page, 'Manage club');
   await press(ada.page, /Options for .Eve/);
   await ada.page.locator('dialog[open] button', { hasText: 'Replace a lost account' }).click();
   await ada.page.getByRole('radio', { name: /Until/ }).check();

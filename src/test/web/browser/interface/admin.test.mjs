@@ -23,8 +23,8 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
       .getByRole('button', { name: /Data from strangers/ })
       .click();
     await page.getByRole('heading', { name: /Data from strangers is coming from .Ben’s Raspberry Pi/ }).waitFor();
-    await expect(card(page, 'Nodes').locator('.row').first()).toHaveText(/Raspberry Pi.*4\.1 GB/);
-    await press('Remove node')(page);
+    await expect(card(page, 'Servers').locator('.row').first()).toHaveText(/Raspberry Pi.*4\.1 GB/);
+    await press('Remove server')(page);
     await see(/joined with its link are removed too: .Shed/)(page);
     await confirm(page, 'Remove and delete data');
     await page.getByRole('heading', { name: 'Parley is working' }).waitFor();
@@ -48,21 +48,21 @@ test('admins and operators see the disaster recovery checks, and what to do', ()
 test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', () =>
   visit('#operator', {}, async page => {
     await admin()(page);
-    for (const name of ['Tools', 'Nodes', 'Storage by user']) await expect(card(page, name)).toHaveCount(0);
+    for (const name of ['Tools', 'Servers', 'Storage by user']) await expect(card(page, name)).toHaveCount(0);
     await press(/^Server/)(page);
     await expect(page).toHaveURL(/#server$/);
     await card(page, 'Storage by user')
       .getByText(/472 MB. of .500 MB/)
       .waitFor();
-    await expect(card(page, 'Nodes')).toHaveCount(1);
+    await expect(card(page, 'Servers')).toHaveCount(1);
     await press('Cloud')(page);
     await press('Connection and sync')(page);
-    await page.getByRole('button', { name: 'Block node' }).waitFor();
+    await page.getByRole('button', { name: 'Block server' }).waitFor();
     await inNetwork()(page);
     await page.getByRole('heading', { name: 'Server', exact: true }).waitFor();
-    for (const name of ['People', 'Settings', 'Let other nodes join']) await expect(card(page, name)).toHaveCount(0);
+    for (const name of ['People', 'Settings', 'Let other servers join']) await expect(card(page, name)).toHaveCount(0);
     await node('stranger')(page);
-    await page.getByRole('heading', { name: 'This page is for the network’s admins' }).waitFor();
+    await page.getByRole('heading', { name: 'This page is for the admins of' }).waitFor();
   }));
 
 test('10 000 people are sorted, searched and shown in steps', () =>
@@ -86,7 +86,7 @@ test('an admin changes a role, and removes a person with what was selected', () 
     await choose('Remove as admin')(page);
     await see('no longer an admin')(page);
     await press(/Options for .Ada/)(page);
-    await choose('Remove from network')(page);
+    await choose('Remove from club')(page);
     await page.getByLabel('people who joined through them').check();
     await page.getByLabel('Turn off 1 other invite link').check();
     await confirm(page, 'Remove');
@@ -126,11 +126,11 @@ test('the link for a new node is made once, and can be turned off', () =>
   visit('#operator', {}, async page => {
     await server()(page);
     for (let i = 0; i < 2; i++) {
-      await press('Add a node')(page);
+      await press('Add a server')(page);
       await see("parley node --join 'https://parley.example/#join=")(page);
       await page.keyboard.press('Escape');
     }
-    const row = card(page, 'Invite links').locator('.row').filter({ hasText: 'A node' });
+    const row = card(page, 'Invite links').locator('.row').filter({ hasText: 'A server' });
     await row.getByRole('button', { name: 'Turn off' }).click();
     await confirm(page, 'Turn off');
     await row.waitFor({ state: 'detached' });
@@ -140,7 +140,7 @@ test('the link for a new node is made once, and can be turned off', () =>
 test('the link of a report purges only for an admin who confirms it', () => {
   const id = 'ab'.repeat(32);
   return visit(`#purge=${id}`, {}, async page => {
-    await see('Only an admin of this network')(page);
+    await see('Only an admin of this club')(page);
     await inNetwork({ role: 'admin' })(page);
     await see('check that you trust the report')(page);
     await expect.poll(() => changes(page)).toStrictEqual([]);

@@ -39,12 +39,7 @@ test('the details of a group end in one red row, and "More" has the other action
 
 test('an admin is asked to remove a member who is no longer in the network', () =>
   visit('', { phone: true }, async page => {
-    await steps(
-      adaLeft,
-      chat('Harbour crew'),
-      see(/Ada.* is no longer in this network/),
-      press('Remove from group'),
-    )(page);
+    await steps(adaLeft, chat('Harbour crew'), see(/Ada.* is no longer in/), press('Remove from group'))(page);
     await page.locator('.request-bar').waitFor({ state: 'detached' });
     await expect.poll(() => callsOf(page, 'remove')).toHaveLength(1);
   }));

@@ -48,7 +48,7 @@ test('the first admin names the network', () =>
   visit('?welcome#join=first', {}, async page => {
     await page.getByLabel('Your name').fill('Ada');
     await page.getByLabel('Name of your team or club').fill('Riverside');
-    await press('Create network')(page);
+    await press('Create club')(page);
     await page.waitForFunction(() => window.parley.network.value?.name === 'Riverside');
     await page.evaluate(() => (window.parley.conversations.value = []));
     await press('Invite people')(page);
@@ -61,7 +61,7 @@ test('the first admin names the network', () =>
 test('a private server asks for a link, and a link that does not work says why and whom to ask', () =>
   visit('?welcome', {}, async page => {
     await privateServer(page);
-    await heading(page, 'This is a private network');
+    await heading(page, 'This is a private server');
     await expect(page.getByRole('button', { name: 'Continue' })).toHaveCount(0);
     for (const [code, title, text] of [
       ['expired', 'This link has expired', /Ask .Ada Ferreira. for a new link/],
@@ -145,7 +145,7 @@ test('somebody who was removed reads on and cannot write, and is offered to past
     await see('ask an admin to add you again')(page);
     await expect(page.getByRole('button', { name: 'Paste an invite link' })).toHaveCount(1);
     await chat('Ada')(page);
-    await see('not in this network')(page);
+    await see('you’re not in')(page);
     await notInvited(page);
     await press('Paste an invite link')(page);
     await paste(page, linkTo(page, 'network'));

@@ -44,7 +44,7 @@ test('a user who is no operator is told how to become one', async () => {
 
 test('the summary counts offline nodes but not blocked ones, and does not present an old state as current', async () => {
   await visit('oneOffline', {}, async page => {
-    await heading(page, 'Parley is working, but one node is offline');
+    await heading(page, 'Parley is working, but one server is offline');
     await page.evaluate(() => {
       const { view } = window.parley.node;
       const { state } = view.value;
@@ -53,7 +53,7 @@ test('the summary counts offline nodes but not blocked ones, and does not presen
     await heading(page, 'Parley is working');
     await button(page, /^192\.0\.2\.24.*Blocked/).waitFor();
     await node('well', { silentSince: Date.now() })(page);
-    await heading(page, 'This node isn’t responding');
+    await heading(page, 'This server isn’t responding');
   });
 });
 
@@ -73,13 +73,13 @@ test('an operator can inspect and block a lagging peer with the keyboard alone',
     await button(page, /Missing 120 records.*Clock is .4 minutes. slow.*Behind/).press('Enter');
     const details = sheet(page, /^192\.0\.2\.9$/);
     await details.getByText('Ask its operator to set the clock.').waitFor();
-    await button(details, 'Block node').press('Enter');
+    await button(details, 'Block server').press('Enter');
     await sheet(page, /^Block/)
       .getByRole('button', { name: 'Block', disabled: false })
       .press('Enter');
-    await page.getByText('Node blocked').waitFor();
+    await page.getByText('Server blocked').waitFor();
     await expect.poll(() => calls(page)).toStrictEqual(['block ID']);
-    await hasFocus(button(page, /^This node/));
+    await hasFocus(button(page, /^This server/));
     await page.keyboard.press('Escape');
     await page.locator('.layout').waitFor();
   });
@@ -88,7 +88,7 @@ test('an operator can inspect and block a lagging peer with the keyboard alone',
 test('Back closes the question, then the details of a node, and stays on the page', async () => {
   await visit('troubled', { phone: true }, async page => {
     await button(page, /Behind/).click();
-    await button(page, 'Block node').click();
+    await button(page, 'Block server').click();
     await sheet(page, /^Block/).waitFor();
     await page.goBack();
     await sheet(page, /^Block/).waitFor({ state: 'detached' });
@@ -101,24 +101,24 @@ test('Back closes the question, then the details of a node, and stays on the pag
 
 test('the operator’s tools call the node, and show its errors', async () => {
   await visit('troubled', {}, async page => {
-    await button(page, 'Add a node').click();
-    const address = page.getByLabel('Address of the other node');
+    await button(page, 'Add a server').click();
+    const address = page.getByLabel('Address of the other server');
     await address.fill('/ip4/192.0.2.1/tcp/4001');
     await address.press('Enter');
     await page.getByText('the address must end with /p2p/ and the peer id').waitFor();
     await address.fill('/ip4/192.0.2.1/tcp/4001/p2p/16Uiu2HAm');
     await address.press('Enter');
-    await page.getByText('Node added').waitFor();
+    await page.getByText('Server added').waitFor();
 
-    await button(page, 'Bootstrap nodes').click();
+    await button(page, 'Bootstrap servers').click();
     await button(page, 'Remove').click();
     await button(sheet(page, /^Remove/), 'Remove').click();
-    await hasFocus(sheet(page, 'Bootstrap nodes'));
+    await hasFocus(sheet(page, 'Bootstrap servers'));
     await page.keyboard.press('Escape');
 
-    await button(page, 'Blocked nodes').click();
-    await button(sheet(page, 'Blocked nodes'), 'Unblock').click();
-    await hasFocus(sheet(page, 'Blocked nodes'));
+    await button(page, 'Blocked servers').click();
+    await button(sheet(page, 'Blocked servers'), 'Unblock').click();
+    await hasFocus(sheet(page, 'Blocked servers'));
     await page.keyboard.press('Escape');
 
     await button(page, 'Check the database').click();
@@ -179,7 +179,7 @@ test('nodes on one host have different names, which fit on a phone with large ri
     await button(page, 'Show more').click();
     await button(page, 'Show fewer').waitFor();
     await eventually(async () => {
-      const names = await page.getByRole('region', { name: 'Nodes', exact: true }).locator('.name').allTextContents();
+      const names = await page.getByRole('region', { name: 'Servers', exact: true }).locator('.name').allTextContents();
       assert.equal(new Set(names).size, 21);
     });
     await page.evaluate(() => {

@@ -74,7 +74,7 @@ export default [
   [
     'installed without a link',
     '?welcome',
-    steps(page => page.addInitScript(asInstalled), reloadAs(IPHONE), privateServer, see('private network')),
+    steps(page => page.addInitScript(asInstalled), reloadAs(IPHONE), privateServer, see('private server')),
   ],
   ['locked', '?locked', see('Parley is locked')],
   ['logged out', '', steps(page => page.evaluate(() => window.parley.account.remove()), see('logged out'))],

@@ -15,7 +15,7 @@ import { t } from '../shared/texts';
 import { LockRows } from './lock';
 import { BackupRow, WordsRow } from './page-rows';
 
-/** The advanced settings: the only member-facing page that mentions nodes and keys, or shows an address. */
+/** The advanced settings: the only member-facing page that mentions keys, or shows an address. */
 export function Advanced({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
   return (
