@@ -17,6 +17,7 @@ export default [
   ['admin', admin()],
   ['alarm', steps(flood, admin())],
   ['server', server()],
+  ['invite links', steps(admin(), page => page.getByText('Otto Brandt').scrollIntoViewIfNeeded())],
   ['a node is offline', server('oneOffline')],
   ['a frozen group', steps(server('frozen'), see(/Ada Ferreira.*wrote most of them/))],
   ['not an admin', steps(node('stranger'), inNetwork(), see('Message an admin'))],

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Address, ChatId, Parley } from '../../model';
 import { Button } from '../components/button';
 import { Field } from '../components/field';
@@ -55,7 +55,8 @@ export function CreateGroup(): JSX.Element {
   // The picker stays mounted, since only it has the names of people who were found by a search or a link.
   return (
     <>
-      <Page title={t('member.add')} footer={next} hidden={isNaming}>
+      <Page title={t('create.group')} footer={next} hidden={isNaming}>
+        <p class="page-intro quiet">{t('create.people')}</p>
         <PeoplePicker chosen={draft.people} onChange={people => setDraft({ ...draft, people })} />
       </Page>
       {isNaming && <NameAndType draft={draft} onChange={setDraft} onBack={() => setNaming(false)} />}
@@ -73,6 +74,7 @@ function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
   const parley = useParley();
   const inNetwork = parley.network.value !== undefined;
   useLayer(onBack);
+  useEffect(() => document.getElementById('group-name')!.focus(), []);
   const option = (type: Draft['type']) => ({
     group: 'group-type',
     checked: draft.type === type,
@@ -90,6 +92,7 @@ function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
         onSubmit={async () => startOver({ at: 'chat', chat: await create(parley, draft) })}
       >
         <Field
+          id="group-name"
           label={t('create.group.name')}
           required
           maxLength={64}
