@@ -1,6 +1,7 @@
 /** A node denies the private network that a page has joined. */
 import assert from 'node:assert/strict';
 import { after, before, test, type TestContext } from 'node:test';
+import { JoinLink } from 'engine/features/network/link';
 import type { Parley } from 'model';
 import { recordsOf } from './dialogs';
 import { Node, privateNetwork } from './nodes.mjs';
@@ -61,6 +62,7 @@ test('attack: neither an answer nor a link leads a page into another network', a
 
   const network = { chat_id: OTHER_ID, op_id: OTHER_ID, kind: 'network', title: 'Trap', members: 1 };
   answers.set('/invitation', { network, inviter: { address: addressOf(ada) } });
-  await assert.rejects(page.joining.join(codeOf(await ada.links.forNetwork())), { problem });
+  const trap = JoinLink.poster(OTHER_ID, 0).url(node);
+  await assert.rejects(page.joining.join(codeOf({ url: trap })), { problem });
   await closeTabs(page);
 });

@@ -1,4 +1,4 @@
-/** A former member comes back by an admin's new personal link, with a new key. */
+/** A former member comes back by an admin's new single-use link, with a new key. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Parley } from 'model';
@@ -56,7 +56,7 @@ test('she keeps her name and her chats, and her old account stays out', async ()
   assert.equal(rowOf(dora, board)?.role, undefined);
   assert.equal(addressOf(await restored(dora, node)), addressOf(dora));
   await assert.rejects(laptop.joining.join(code), ({ problem }: any) => problem.reason === 'used_up');
-  assert.ok(isOutside(laptop).value);
+  await until(() => isOutside(laptop).value, 'that the old account is out');
 });
 
 test('the poster, an older link and a link for many refuse her, and leave her account alone', async () => {
