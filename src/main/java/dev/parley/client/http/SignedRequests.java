@@ -1,5 +1,7 @@
 package dev.parley.client.http;
 
+import java.util.concurrent.atomic.AtomicReference;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
@@ -64,7 +66,7 @@ public final class SignedRequests {
   private final AtomicLong lastSignalMs = new AtomicLong();
 
   /** The offset that is added to this machine's clock after a node has refused its time. */
-  private volatile Duration correction = Duration.ZERO;
+  private final AtomicReference<Duration> correction;
 
   public SignedRequests(Function<NodeList, HttpTransport.Http> http, ClientOptions options) {
     this.options = options;
@@ -72,7 +74,7 @@ public final class SignedRequests {
 
     this.nodes = new NodeList(options.nodes());
     this.transport = new HttpTransport(http.apply(nodes), options);
-    this.descriptions = new ConcurrentHashMap<>();
+    this.descriptions = new ConcurrentHashMap<>(); this.correction = new AtomicReference<>(Duration.ZERO);
   }
 
   private SignedRequests(SignedRequests shared, SigningKey key) {
@@ -85,8 +87,7 @@ public final class SignedRequests {
   }
 
   /**
-   * Returns an instance on the same connections that signs with another key, such as an invite
-   * link's.
+   * Returns an instance on the same connections that signs with another key, such as an invite link's. Both instances share the clock correction.
    */
   public SignedRequests signedBy(SigningKey other) {
     return new SignedRequests(this, other);
@@ -426,7 +427,7 @@ public final class SignedRequests {
     if (skew == null || skew.abs().compareTo(options.maxClockCorrection()) > 0) {
       return false;
     }
-    correction = skew;
+    correction.set(skew);
     return true;
   }
 
@@ -461,7 +462,7 @@ public final class SignedRequests {
   }
 
   public long nowMs() {
-    return options.clock().instant().plus(correction).toEpochMilli();
+    return options.clock().instant().plus(correction.get()).toEpochMilli();
   }
 
   /** Returns the time by which messages are erased. See {@link ConfirmedClock}. */

@@ -133,9 +133,7 @@ final class Joining {
 
   private MemberOp add(Destination to, Role role) {
     Change add = Change.add(newcomer.key().address(), role);
-    // Creates a new signer for each op, to pick up the latest clock correction.
-    SignedRequests signer = newcomer.signedBy(linkKey);
-    return await(signer.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
+    return await(asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed)));
   }
 
   private long post(@Nullable Destination network, @Nullable Destination group, Role role) {
