@@ -10,6 +10,7 @@ import type { Chat, Content, Parley, Replacement } from 'model';
 import type { Admin } from 'network';
 import { recordsOf } from './dialogs';
 import { env, random } from './environment';
+import { fileWith, heldBy, loaded, newFile, pattern, refuse, SLICE } from './files';
 import { Node, privateNetwork } from './nodes.mjs';
 import {
   addressOf,
@@ -502,4 +503,23 @@ test('a backup from before the lock-out brings back its messages, and none of it
 
   await sees(await dialog(phone, ben), 'Long ago');
   assert.deepEqual([addressOf(phone), phone.blocked.value], [addressOf(ines), []]);
+});
+
+test('files that are unsent at a lock-out arrive from the new account', async context => {
+  let [isBlocked, attempts] = [true, 0];
+  const proxy = await startProxy(node, (request, response) => {
+    if (!isBlocked || !request.url!.startsWith('/files/')) return false;
+    attempts++;
+    return refuse(response, 503, 'overloaded');
+  });
+  context.after(() => proxy.close());
+  const [uma, bytes] = [await colleague('Uma', proxy.url), pattern(SLICE + 10)];
+  await (await dialog(uma, ben)).send({ text: 'the plan', files: [newFile(bytes)] });
+  await until(() => attempts > 0, 'the first upload');
+
+  await uma.lostDevice.lockOut();
+  isBlocked = false;
+
+  assert.deepEqual(await loaded(await fileWith(await dialog(ben, uma), 'the plan')), bytes);
+  assert.equal((await heldBy(uma)).files.length, 1);
 });

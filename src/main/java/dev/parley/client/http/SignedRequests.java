@@ -1,7 +1,5 @@
 package dev.parley.client.http;
 
-import java.util.concurrent.atomic.AtomicReference;
-
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.client.ApiException;
@@ -74,7 +72,8 @@ public final class SignedRequests {
 
     this.nodes = new NodeList(options.nodes());
     this.transport = new HttpTransport(http.apply(nodes), options);
-    this.descriptions = new ConcurrentHashMap<>(); this.correction = new AtomicReference<>(Duration.ZERO);
+    this.descriptions = new ConcurrentHashMap<>();
+    this.correction = new AtomicReference<>(Duration.ZERO);
   }
 
   private SignedRequests(SignedRequests shared, SigningKey key) {
@@ -87,7 +86,8 @@ public final class SignedRequests {
   }
 
   /**
-   * Returns an instance on the same connections that signs with another key, such as an invite link's. Both instances share the clock correction.
+   * Returns an instance on the same connections that signs with another key, such as an invite
+   * link's. Both instances share the clock correction.
    */
   public SignedRequests signedBy(SigningKey other) {
     return new SignedRequests(this, other);

@@ -15,6 +15,7 @@ import { identityOf, newPerson } from '../../sync/people';
 import { secretOf, signingKey } from '../keys/words';
 import { continueDialogs } from './dialogs';
 import { Successors } from './successors';
+import { reencryptUnsentFiles } from './unsent-files';
 
 /** Stores the new key once the node has admitted it. The device then restarts the session. */
 export async function useNewKey(
@@ -53,6 +54,7 @@ export function carryOver(store: Store, env: Environment): Promise<void> {
       await follow(store, account.address, account.carryOver);
       // Continue the dialogs now, or the user could open one of the old key, to which the new key cannot write.
       await continueDialogs({ store, env }, new Successors({ store, self: account.address }));
+      await reencryptUnsentFiles(store, account.carryOver.from, account.address);
     }
     await tables.account.change('me', old => old && (old.carryOver ? { ...old, carryOver: undefined } : old));
   });
@@ -84,6 +86,7 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
           signed: undefined,
           first: undefined,
           attempts: undefined,
+          announced: undefined,
           uploaded: undefined,
         }
       : undefined,
