@@ -9,6 +9,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
+import dev.parley.client.content.Homoglyphs;
 import dev.parley.client.http.Retries;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;

@@ -1,5 +1,7 @@
 package dev.parley.client.chat;
 
+import dev.parley.client.content.Homoglyphs;
+
 /** Labels for users and chats. */
 public final class Names {
 

@@ -1,4 +1,4 @@
-package dev.parley.client.chat;
+package dev.parley.client.content;
 
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Detects names that look alike (homoglyphs). */
-final class Homoglyphs {
+public final class Homoglyphs {
 
   /** Each entry is a Latin letter followed by the characters that look like it. */
   private static final List<String> TWINS =
@@ -61,7 +61,7 @@ final class Homoglyphs {
   private Homoglyphs() {}
 
   /** Normalizes a name, so that names that look alike give the same string. */
-  static String of(String name) {
+  public static String of(String name) {
     return Normalizer.normalize(name, Form.NFKD)
         .replaceAll(INVISIBLE, "")
         // Strips trailing punctuation, which is easy to overlook.
@@ -77,7 +77,7 @@ final class Homoglyphs {
         .replace("vv", "w");
   }
 
-  static boolean imitatesBotMark(String name) {
+  public static boolean imitatesBotMark(String name) {
     return BOT.matcher(of(name)).find();
   }
 }
