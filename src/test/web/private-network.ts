@@ -1,11 +1,14 @@
 /** What people do in a private network. */
 import { computed } from '@preact/signals';
 import { codeIn } from 'engine/features/network/pending-link';
+import { encodeIdentity, withName } from 'engine/protocol/identity';
+import { identityOf } from 'engine/sync/people';
 import { Api } from 'engine/sync/node/api';
 import { keySigner } from 'engine/protocol/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { joinedApi } from './crowd';
+import { publishBlob } from './dialogs';
 import { env } from './environment';
 import { browser, connected, signingKeyOf } from './people';
 import { until } from './wait.mjs';
@@ -37,3 +40,10 @@ export async function apiOf(one: Parley, node: string): Promise<Api> {
 
 export const joinQuietly = async (...args: Parameters<typeof joinedApi>): Promise<Address> =>
   (await joinedApi(...args)).signer.address;
+
+/** Renames a user as a modified client would: without checking the name, and without updating its digest. */
+export async function claimName(one: Parley, node: string, name: string): Promise<void> {
+  const api = await apiOf(one, node);
+  const identity = identityOf(await api.get(`/identity/${api.signer.address}`))!;
+  await publishBlob(api, encodeIdentity(withName(identity, name)));
+}

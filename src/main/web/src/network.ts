@@ -63,6 +63,11 @@ export interface Joining {
    */
   look(code: string): Promise<LinkPreview>;
   /**
+   * Whether a member of the link's network has this name or a lookalike; false if the node does not say. Ask before
+   * making a passkey. `join` itself accepts any name.
+   */
+  isNameTaken(code: string, name: string): Promise<boolean>;
+  /**
    * Joins, and resolves to the chat to open, if there is one. In the phase `welcome` it first creates an account with
    * `name`; if joining then fails, the phase stays `welcome`. A network's first admin gives `networkName`, which is
    * set as soon as the node has made the user an admin, even after a reload.

@@ -107,6 +107,16 @@ test('a join that fails makes one passkey, which opens no account before the joi
   await heading(page, 'This is a private server');
 });
 
+test('a taken name is refused before a passkey is made, and leads to the login', async () => {
+  const { page, passkeys } = await phoneWithPasskeys(browser);
+  await page.goto(link);
+  await page.getByLabel('Your name').fill('ada');
+  await press(page, /^Join/);
+  await press(page, 'Is that you? Log in');
+  await heading(page, 'Welcome back');
+  await expect.poll(passkeys).toHaveLength(0);
+});
+
 test('without a PRF the newcomer gets words, and the chosen photo is published', async () => {
   const { page } = await phoneWithPasskeys(browser, { hasPrf: false });
   await page.goto(link);

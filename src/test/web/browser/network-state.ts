@@ -296,6 +296,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       request: roster.request,
       readCode,
       look,
+      isNameTaken: async (_, name) => name === ada.name,
       join: async (code, name, networkName) => {
         const { chat, leadsTo } = await look(code);
         if (code === 'full') throw new Refusal({ code: 'link_ended', reason: 'group_full', ask: ada });

@@ -57,6 +57,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       }),
       readCode: codeIn,
       look: async code => (await joiner()).look(code),
+      isNameTaken: async (...args) => (await joiner()).isNameTaken(...args),
       async join(code, name, networkName) {
         const chat = await (await joiner()).join(code, name, networkName);
         if (link.code.peek() === code) link.code.value = undefined;

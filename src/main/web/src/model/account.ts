@@ -58,6 +58,7 @@ export interface Account {
   start(name: string): Promise<void>;
   /** Signs in. Rejects with `passkey_no_account` if the node does not know its user. */
   startWithPasskey(passkey: UnlockedPasskey): Promise<void>;
+  /** Rejects with `name_taken` if another member of the private network has that name or a lookalike. */
   rename(name: string): Promise<void>;
   /** Sets or removes the picture. It must pass `profilePictureIn`. */
   setPicture(picture: Uint8Array | undefined): Promise<void>;

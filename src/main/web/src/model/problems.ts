@@ -93,6 +93,8 @@ export type Problem =
   | { readonly code: 'other_user'; readonly address: Address }
   /** This browser has the account that wants to move here, but with another encryption secret. */
   | { readonly code: 'other_secret' }
+  /** Another member has this name, or one that looks the same. */
+  | { readonly code: 'name_taken' }
   /** The link is damaged, the node does not know it, or the node's answer does not match it. */
   | { readonly code: 'link_invalid' }
   /** The invite link is no longer valid. `ask` is its creator. */

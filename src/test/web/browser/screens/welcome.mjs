@@ -48,6 +48,7 @@ export default [
   ],
   ['operator', '?welcome#operator', see('manage this server')],
   ['sign in', '?welcome', steps(press('I’m already a member'), see('Welcome back'))],
+  ['name taken', '?welcome#join=group', steps(type('Your name', 'Ada Ferreira'), press(/^Join/), see('Is that you?'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],
   ['scanned code', '?welcome#device=K7DM', see('Link this device')],
   ['recovery words', '?welcome', steps(signIn('Enter recovery words'), type('Recovery words', 'ozone drill gra'))],

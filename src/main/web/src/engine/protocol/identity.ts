@@ -1,7 +1,8 @@
 /** The content of a user's identity blob: a public key, a name, a picture and the mark of a bot. */
 import { concat, equal, fromUtf8, Malformed, Reader, uint, utf8 } from '../base/bytes';
 import { isUsable } from './e2ee/keys';
-import { isName } from './names';
+import { isName, skeleton } from './names';
+import { hash } from './records';
 
 const PREFIX = Uint8Array.of(0xe2, 0xe1);
 const FORM = 3;
@@ -10,6 +11,7 @@ const LENGTH_BYTES = 2;
 const NAME = 1;
 const PICTURE = 2;
 const BOT = 3;
+const NAME_DIGEST = 4;
 const PUBLIC_KEY = 128;
 export const MAX_NAME_BYTES = 64;
 
@@ -49,7 +51,11 @@ function itemsIn(bytes: Uint8Array): Item[] {
 }
 
 export function encodeIdentity({ key, items }: Identity): Uint8Array {
-  const all = key ? [...items, { type: PUBLIC_KEY, value: key }] : items;
+  const all = [
+    ...items.filter(({ type }) => type !== NAME_DIGEST),
+    ...(key ? [{ type: PUBLIC_KEY, value: key }] : []),
+    ...items.filter(({ type }) => type === NAME_DIGEST),
+  ];
   return concat(
     PREFIX,
     uint(FORM, 1),
@@ -78,6 +84,19 @@ export function withName(identity: Identity, name: string): Identity {
   if (value.length > MAX_NAME_BYTES || (name && !isName(name))) throw new Malformed('not a name');
   return withItem(identity, NAME, value);
 }
+
+/** Hashes the skeleton of a name, so that names that look alike have the same digest. */
+export const nameDigest = (name: string): Uint8Array => hash('parley/name/1', utf8(skeleton(name)));
+
+/** Returns a copy of an identity whose blob ends with the digest of its name, by which newcomers find taken names. */
+export function withNameDigest(identity: Identity): Identity {
+  const name = nameOf(identity);
+  return withItem(identity, NAME_DIGEST, name ? nameDigest(name) : new Uint8Array());
+}
+
+/** Whether a blob has a name, but does not end with a digest. Its value may vary with the version of Unicode. */
+export const lacksNameDigest = (blob: Uint8Array): boolean =>
+  nameOf(parseIdentity(blob)) !== '' && itemsIn(blob.subarray(3)).at(-1)?.type !== NAME_DIGEST;
 
 /** The bytes of the user's picture, which are not checked yet. */
 export const pictureOf = (identity: Identity | undefined): Uint8Array | undefined =>

@@ -1,7 +1,17 @@
 /** The user's own identity (name, picture and encryption key), maintained by all of the user's devices. */
 import type { Problem } from '../../model';
 import { base64, unbase64 } from '../base/bytes';
-import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from '../protocol/identity';
+import { tolerate } from '../base/errors';
+import {
+  encodeIdentity,
+  type Identity,
+  keyOf,
+  lacksNameDigest,
+  NO_IDENTITY,
+  withName,
+  withNameDigest,
+  withPicture,
+} from '../protocol/identity';
 import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
 import { Unreachable } from './node/api';
 import { isWaiting } from './node/problems';
@@ -74,13 +84,18 @@ export class OwnIdentity {
     if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
     if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
-    this.isPostponed = (!served || isServedOlder) && (await this.session.api.node(true)).network.catching_up;
+    const isIncomplete = lacksNameDigest(unbase64(known.blob));
+    this.isPostponed =
+      (!served || isServedOlder || isIncomplete) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
     // The node may hide a newer key, so the user decides whether this one is published again. But in a private network,
     // identities are deleted by purges.
     if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
     if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined)
       await this.publish(identity!);
+    // The user has not asked for this, so a failure just waits for the next check.
+    else if (isIncomplete && this.known?.ts === known.ts)
+      await this.publish(identity!).catch(tolerate(this.session.env));
     return undefined;
   }
 
@@ -118,7 +133,7 @@ export class OwnIdentity {
   private async put({ items }: Identity, secret = this.account.secret): Promise<void> {
     const { name, picture } = this.account;
     const next = { items, key: publicKeyOfSecret(secret!) };
-    const named = name === undefined ? next : withName(next, name);
+    const named = withNameDigest(name === undefined ? next : withName(next, name));
     const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
     const write = await this.session.api.prepare(
       'PUT',

@@ -1,6 +1,7 @@
-import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { createContext, type JSX } from 'preact';
+import { useContext, useState } from 'preact/hooks';
 import type { LinkPreview } from '../../network';
+import { Button } from '../components/button';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { Strip } from '../components/strip';
@@ -10,11 +11,15 @@ import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { useNewcomer } from '../welcome/newcomer';
 import { closeLink, isCreatingAccount, type OpenedLink } from './opened-link';
+import { useNameCheck } from './use-name-check';
 
 export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
 
 /** The name of a network whose operator has not chosen one. */
 const UNNAMED = 'Parley';
+
+/** Opens the sign-in, for a visitor without an account. */
+export const SignInAction = createContext<(() => void) | undefined>(undefined);
 
 /** The button that joins, below the fields that a newcomer or a network's first admin fills in. */
 export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPreview }): JSX.Element {
@@ -26,12 +31,16 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
   const [typedName, setTypedName] = useState('');
+  const name = isNewcomer ? newcomer.name : typedName.trim();
+  const nameCheck = useNameCheck(link.code, name);
+  const signIn = useContext(SignInAction);
   const join = async (): Promise<void> => {
+    await nameCheck.requireFree();
     isCreatingAccount.value = isNewcomer;
     try {
-      const name = isNewcomer ? await newcomer.prepare() : typedName.trim() || undefined;
+      if (isNewcomer) await newcomer.prepare();
       const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
-      const chat = await parley.joining.join(link.code, name, renamed);
+      const chat = await parley.joining.join(link.code, name || undefined, renamed);
       closeLink(parley);
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
       if (!chat && !isFirst && !isNewcomer && !preview.joined && !preview.needsApproval)
@@ -40,8 +49,13 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
       isCreatingAccount.value = false;
     }
   };
+  const remedy = nameCheck.isRefused && signIn && (
+    <Button look="soft" onClick={signIn}>
+      {t('join.isYou')}
+    </Button>
+  );
   return (
-    <Form action={actionOf(preview)} onSubmit={join}>
+    <Form action={actionOf(preview)} input={name} remedy={remedy} onSubmit={join}>
       {isNewcomer && newcomer.fields}
       {needsName && (
         <Field

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { invitedTo } from '../app-name';
 import { Button } from '../components/button';
+import { SignInAction } from '../links/join-form';
 import { closeLink, type OpenedLink } from '../links/opened-link';
 import { useLinkView } from '../links/preview';
 import { useParley } from '../shared/context';
@@ -29,7 +30,7 @@ export function Join({ link, onSignIn }: { link: OpenedLink; onSignIn: () => voi
   );
   return (
     <Step key={kind} {...heading} footer={footer}>
-      {body}
+      <SignInAction.Provider value={onSignIn}>{body}</SignInAction.Provider>
       {canJoin && <p class="welcome-note quiet centered">{t('welcome.text')}</p>}
     </Step>
   );

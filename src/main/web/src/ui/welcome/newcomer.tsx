@@ -20,9 +20,10 @@ export function usePreload(isBusy = true): void {
 }
 
 interface Newcomer {
+  readonly name: string;
   readonly fields: JSX.Element;
-  /** Chooses the account's keys, and returns its name. It may make a passkey, so call it first in a tap's handler. */
-  prepare(): Promise<string>;
+  /** Chooses the account's keys. It may make a passkey, so call it first in a tap's handler. */
+  prepare(): Promise<void>;
 }
 
 export function useNewcomer(): Newcomer {
@@ -38,6 +39,7 @@ export function useNewcomer(): Newcomer {
     }, reportUnexpected);
   }, []);
   return {
+    name: name.trim(),
     fields: (
       <div class="newcomer">
         <PhotoField photo={photo} onChange={setPhoto} />
@@ -47,7 +49,6 @@ export function useNewcomer(): Newcomer {
     async prepare() {
       const made = await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
       await parley.account.prepare(made, photo && new Uint8Array(await photo.arrayBuffer()));
-      return name.trim();
     },
   };
 }

@@ -107,7 +107,8 @@ function NewAccount(): JSX.Element {
   const parley = useParley();
   const newcomer = useNewcomer();
   const start = async (): Promise<void> => {
-    await parley.account.start(await newcomer.prepare());
+    await newcomer.prepare();
+    await parley.account.start(newcomer.name);
     const at = route.peek();
     if (at.at === 'invited') startOver({ at: 'chat', chat: await parley.people.dialog(at.by) });
     else if (at.at !== 'operator') replace({ at: 'list' });

@@ -93,6 +93,9 @@ final class JoinCommand extends Command implements Runnable {
         print(preview, "This link leads to ", LinkFormat.json(preview));
         return;
       }
+      if (name.get() != null && TakenNames.isTaken(node, name.get(), link)) {
+        throw new Failure(TakenNames.MESSAGE);
+      }
       LinkPreview joined = join(node, link);
       boolean isWaiting = joined.needsApproval() && node.await(node.chat().network().isWaiting());
       print(
@@ -100,7 +103,7 @@ final class JoinCommand extends Command implements Runnable {
           isWaiting ? "You asked to join " : "You joined ",
           LinkFormat.json(joined).put("waiting", isWaiting));
       boolean isRemembered = remember(node);
-      publishIdentity(node, joined, isWaiting);
+      publishIdentity(node, link, joined, isWaiting);
       if (isWaiting) {
         err().println("An admin must approve that. `parley chat inbox` shows whether you are in.");
         return;
@@ -180,13 +183,14 @@ final class JoinCommand extends Command implements Runnable {
    * Publishes the user's identity, without which nobody can encrypt for the user. The network may
    * have purged an earlier one.
    */
-  private void publishIdentity(BlockingClient node, LinkPreview joined, boolean isWaiting) {
+  private void publishIdentity(
+      BlockingClient node, JoinLink link, LinkPreview joined, boolean isWaiting) {
     OwnKeys keys = node.encrypted().keys();
     KeyStatus status = node.await(joined.network() == null ? keys.check() : keys.restore());
     if (name.get() != null) {
       node.await(node.encrypted().setName(name.get()));
     } else if (terminal().isAttended() && !chat.json() && (isWaiting || !hasName(node))) {
-      askForName(node);
+      askForName(node, link);
     }
     if (!(status instanceof KeyStatus.Ready)) {
       err().println(Notices.of(status));
@@ -198,7 +202,7 @@ final class JoinCommand extends Command implements Runnable {
   }
 
   /** Asks until the name is valid. An empty answer sets none. */
-  private void askForName(BlockingClient node) {
+  private void askForName(BlockingClient node, JoinLink link) {
     while (true) {
       err().print("Your name, as others see it: ");
       err().flush();
@@ -210,6 +214,10 @@ final class JoinCommand extends Command implements Runnable {
         IdentityBlob.EMPTY.withName(answer.strip());
       } catch (Malformed e) {
         err().println(e.getMessage());
+        continue;
+      }
+      if (TakenNames.isTaken(node, answer.strip(), link)) {
+        err().println(TakenNames.MESSAGE);
         continue;
       }
       node.await(node.encrypted().setName(answer.strip()));

@@ -22,7 +22,7 @@ final class NameCommand extends Command implements Runnable {
   NameCommand(ChatCommand chat) {
     super(
         "Give yourself a name that everybody can see, or show the one you have.",
-        "A name proves nothing: anybody can take the same.");
+        "In a private network, a taken name is refused. Even so, a name proves nothing.");
     this.chat = chat;
   }
 
@@ -30,6 +30,9 @@ final class NameCommand extends Command implements Runnable {
   public void run() {
     try (BlockingClient link = chat.open()) {
       if (name.get() != null) {
+        if (TakenNames.isTaken(link, name.get())) {
+          throw new Failure(TakenNames.MESSAGE);
+        }
         link.await(link.encrypted().setName(name.get()));
         return;
       }

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.media.ProfilePicture;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
 import java.nio.ByteBuffer;
@@ -26,6 +27,7 @@ public record IdentityBlob(List<Item> items) {
   static final int NAME = 1;
   private static final int PICTURE = 2;
   private static final int BOT = 3;
+  private static final int NAME_DIGEST = 4;
   private static final int KEY = 128;
 
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
@@ -193,6 +195,16 @@ public record IdentityBlob(List<Item> items) {
   /** Returns a copy with another name; an empty string removes the name. */
   public IdentityBlob withName(String name) {
     return withItem(NAME, name.isBlank() ? Bytes.EMPTY : nameItem(name));
+  }
+
+  /** Returns a copy that ends with the digest of its name, by which newcomers find taken names. */
+  public IdentityBlob withNameDigest() {
+    return withItem(NAME_DIGEST, name().map(IdentityBlob::nameDigest).orElse(Bytes.EMPTY));
+  }
+
+  /** Hashes the skeleton of a name, so that names that look alike have the same digest. */
+  public static Bytes nameDigest(String name) {
+    return Bytes.of(Blake3.hash(Utf8.encode("parley/name/1\0" + Homoglyphs.of(name), "name")));
   }
 
   private static Bytes nameItem(String name) {

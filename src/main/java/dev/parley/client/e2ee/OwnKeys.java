@@ -219,7 +219,7 @@ public final class OwnKeys {
    */
   private KeyStatus replaceIdentity(Function<Contact, IdentityBlob> change) {
     Contact own = device.state().own();
-    Bytes blob = change.apply(own).encode();
+    Bytes blob = change.apply(own).withNameDigest().encode();
     Receipt receipt = await(client.putIdentity(blob, own.ts()));
     // Fetches the identity after the status "known", since the node may have a newer one from
     // another device.

@@ -6,6 +6,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.content.IdentityBlob;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
@@ -57,6 +58,11 @@ final class Joining {
     } catch (ApiException e) {
       throw explained(e);
     }
+  }
+
+  boolean isNameTaken(String name) {
+    String path = "/invitation?identity_suffix=" + IdentityBlob.nameDigest(name).toHex();
+    return await(asLink.get(path, json -> json.getBoolean("suffix_found", false)));
   }
 
   /**

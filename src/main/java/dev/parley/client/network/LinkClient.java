@@ -70,6 +70,13 @@ public final class LinkClient {
   }
 
   /**
+   * Whether, according to the node, a member of the link's network has this name or a lookalike.
+   */
+  public Future<Boolean> isNameTaken(JoinLink link, String name) {
+    return procedures.call(() -> new Joining(client, link).isNameTaken(name));
+  }
+
+  /**
    * Joins the network and the group that a link leads to, and accepts that group. Fails with {@link
    * LinkRefusedException} if the link does not admit the user.
    */

@@ -33,6 +33,7 @@ public sealed interface Query
         Query.MissingWrites,
         Query.KindOf,
         Query.IdentityOf,
+        Query.HasIdentitySuffix,
         Query.FileOf,
         Query.LiveFiles,
         Query.Arrivals,
@@ -192,6 +193,15 @@ public sealed interface Query
 
   /** A user's identity. The reply is {@link OptionalReply.Profile}. */
   record IdentityOf(Address user) implements Query {}
+
+  /**
+   * Whether the identity of a member of the private network ends with these bytes. The reply is a
+   * {@link Boolean}.
+   *
+   * @param except a member to ignore
+   * @param maxKeys how many keys of the roster are examined at most
+   */
+  record HasIdentitySuffix(Bytes suffix, @Nullable Address except, int maxKeys) implements Query {}
 
   /**
    * A live file. The reply is {@link OptionalReply.File}.

@@ -153,6 +153,10 @@ public final class ReaderClient {
     return this.<OptionalReply.Profile>ask(query).map(OptionalReply.Profile::identity);
   }
 
+  public Future<Boolean> hasIdentitySuffix(Query.HasIdentitySuffix query) {
+    return ask(query);
+  }
+
   public Future<@Nullable LiveFile> fileOf(Query.FileOf query) {
     return this.<OptionalReply.File>ask(query).map(OptionalReply.File::file);
   }

@@ -1,12 +1,13 @@
-import type { Account } from '../../../model';
+import { type Account, Refusal } from '../../../model';
 import { activeUser } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import type { Host } from '../host';
+import type { DirectoryParts } from '../network/directory';
 import type { KeyParts } from './keys';
 
 /** Creates and locks the user's keys. */
 export class AccountActions implements Account {
-  constructor(private readonly device: Host<KeyParts> & Pick<Account, 'lock' | 'unlock' | 'remove'>) {}
+  constructor(private readonly device: Host<KeyParts & DirectoryParts> & Pick<Account, 'lock' | 'unlock' | 'remove'>) {}
 
   readonly startWithPasskey: Account['startWithPasskey'] = async (...args) =>
     (await this.keys()).startWithPasskey(...args);
@@ -40,7 +41,10 @@ export class AccountActions implements Account {
   }
 
   async rename(name: string): Promise<void> {
-    await activeUser(this.device.user.peek()).identity.rename(clean(name));
+    const user = activeUser(this.device.user.peek());
+    const directory = user.network.roster && (await import('../network/directory')).Directory.of(user);
+    if (await directory?.isNameTaken(clean(name))) throw new Refusal({ code: 'name_taken' });
+    await user.identity.rename(clean(name));
   }
 
   setPicture(picture: Uint8Array | undefined): Promise<void> {

@@ -64,6 +64,13 @@ export class Directory {
     return (this.listing = listing);
   }
 
+  /** Whether another member has this name or a lookalike. The user's current name is never taken. */
+  async isNameTaken(name: string): Promise<boolean> {
+    const [{ members, names }, wanted] = [await this.list(() => 0), skeleton(name)];
+    const holders = members.map(({ address }) => address).filter(one => names.get(one)?.skeleton === wanted);
+    return wanted !== '' && holders.length > 0 && !holders.includes(this.parts.session.self);
+  }
+
   /** Invalidates the cached listing. */
   forget(): void {
     this.listing = this.listed = undefined;

@@ -4,7 +4,7 @@ import { type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '..
 import type { LinkPreview } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
 import { activeUser, reportIfUnexpected, tolerate } from '../../base/errors';
-import { nameOf } from '../../protocol/identity';
+import { nameDigest, nameOf } from '../../protocol/identity';
 import { clean, isMisleading } from '../../protocol/names';
 import type { Inviter, Offer } from '../../protocol/offer';
 import { dialogId } from '../../protocol/records';
@@ -110,6 +110,13 @@ export class Joiner {
       if (known && hasEnded(e)) return known;
       throw await this.refusal(e, link);
     }
+  }
+
+  async isNameTaken(code: string, name: string): Promise<boolean> {
+    const answer = await this.apiOf(JoinLink.parse(code))
+      .get<{ suffix_found?: unknown }>(`/invitation?identity_suffix=${hex(nameDigest(clean(name)))}`)
+      .catch(tolerate(this.device.env));
+    return answer?.suffix_found === true;
   }
 
   /** Joins through an invite link. A lock keeps two tabs from spending one link on two new keys. */

@@ -130,6 +130,7 @@ class BusCodecTest {
             List.of(),
             List.of(),
             List.of()),
+        new Query.HasIdentitySuffix(Bytes.of(new byte[32]), records.get(0).author(), 10),
         new Query.IsFormerPerson(records.get(0).author()),
         new Query.NewestMessage(),
         new Query.Arrivals("7-00112233"),

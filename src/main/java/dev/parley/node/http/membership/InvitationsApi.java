@@ -41,6 +41,17 @@ public final class InvitationsApi {
   /** The page size; an invitation has up to 5 KB of JSON. */
   private static final int PAGE = 100;
 
+  /** A shorter suffix would let the holder of a link read identities byte by byte. */
+  private static final Pattern SUFFIX = Pattern.compile("\\p{XDigit}{64}");
+
+  /** The maximum number of the roster's keys that are searched for a suffix. */
+  private static final int MAX_SEARCHED = 10_000;
+
+  /** The rate-limit cost of a search: a base price, and a share for the network's size. */
+  private static final int SEARCH_TOKENS = 20;
+
+  private static final int MEMBERS_PER_TOKEN = 20;
+
   private final Authenticator authenticator;
   private final ReaderClient reader;
   private final Inviters inviters;
@@ -62,7 +73,8 @@ public final class InvitationsApi {
   private void look(HttpCall call) {
     authenticator.requireRequest(call);
     Query.InvitationOf query = new Query.InvitationOf(call.credentials().user(), lead(call));
-    call.then(reader.invitationOf(query), offer -> show(call, offer));
+    Bytes suffix = suffix(call);
+    call.then(reader.invitationOf(query), offer -> show(call, offer, suffix));
   }
 
   private static @Nullable Bytes lead(HttpCall call) {
@@ -73,7 +85,15 @@ public final class InvitationsApi {
     return hex == null ? null : Bytes.of(HexFormat.of().parseHex(hex));
   }
 
-  private void show(HttpCall call, Offer offer) {
+  private static @Nullable Bytes suffix(HttpCall call) {
+    String hex = call.query().text("identity_suffix");
+    if (hex != null && !SUFFIX.matcher(hex).matches()) {
+      throw HttpError.invalid("identity_suffix", "must be 32 bytes in hex");
+    }
+    return hex == null ? null : Bytes.of(HexFormat.of().parseHex(hex));
+  }
+
+  private void show(HttpCall call, Offer offer, @Nullable Bytes suffix) {
     List<Destination> known =
         Stream.of(offer.group(), offer.network()).filter(Objects::nonNull).toList();
     if (known.isEmpty()) {
@@ -86,8 +106,12 @@ public final class InvitationsApi {
       call.then(inviters.of(link), inviter -> requireNonNull(reason).refuse(call, inviter));
       return;
     }
+    Future<Consumer<JsonWriter>> search = search(call, offer.network(), suffix);
     call.then(
-        inviters.of(live.invitation()).compose(inviter -> nodesFor(offer).map(inviter::andThen)),
+        inviters
+            .of(live.invitation())
+            .compose(inviter -> nodesFor(offer).map(inviter::andThen))
+            .compose(others -> search.map(others::andThen)),
         fields -> {
           JsonWriter json = new JsonWriter(2_048).object();
           destination(json.name("network"), offer.network());
@@ -104,6 +128,22 @@ public final class InvitationsApi {
     return isLive(offer.network()) && offer.network().invitation().forNodes()
         ? reader.roster().compose(nodes::of)
         : Future.succeededFuture(json -> {});
+  }
+
+  /**
+   * Searches the members' identities for a suffix, if the link still admits people to the network.
+   */
+  private Future<Consumer<JsonWriter>> search(
+      HttpCall call, @Nullable Destination network, @Nullable Bytes suffix) {
+    if (suffix == null || !isLive(network) || network.invitation().forNodes()) {
+      return Future.succeededFuture(json -> {});
+    }
+    authenticator.chargeBatch(
+        call, SEARCH_TOKENS + Math.min(network.members(), MAX_SEARCHED) / MEMBERS_PER_TOKEN);
+    return reader
+        .hasIdentitySuffix(
+            new Query.HasIdentitySuffix(suffix, network.invitation().replaces(), MAX_SEARCHED))
+        .map(found -> json -> json.field("suffix_found", found.booleanValue()));
   }
 
   /** Names the lost key whose owner the link is for, so that no client treats it as ordinary. */

@@ -48,6 +48,7 @@ import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.RecordCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -182,6 +183,8 @@ public final class StoreReads {
       return new OptionalReply.Kind(group == null ? null : group.kind());
     } else if (query instanceof Query.IdentityOf asked) {
       return new OptionalReply.Profile(identity(asked.user()));
+    } else if (query instanceof Query.HasIdentitySuffix asked) {
+      return hasIdentitySuffix(asked);
     } else if (query instanceof Query.FileOf asked) {
       return new OptionalReply.File(files.file(asked));
     } else if (query instanceof Query.LiveFiles asked) {
@@ -258,6 +261,26 @@ public final class StoreReads {
     }
     Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
     return purged.hides(identity) ? null : identity;
+  }
+
+  private boolean hasIdentitySuffix(Query.HasIdentitySuffix asked) {
+    return rosterRows
+        .keys()
+        .limit(asked.maxKeys())
+        .filter(key -> !key.equals(asked.except()))
+        .anyMatch(
+            key ->
+                endsWith(identity(key), asked.suffix().view())
+                    && rosterRows.statusOf(key).isPerson());
+  }
+
+  private static boolean endsWith(@Nullable Identity identity, byte[] suffix) {
+    if (identity == null) {
+      return false;
+    }
+    byte[] blob = identity.blob().view();
+    int from = blob.length - suffix.length;
+    return from >= 0 && Arrays.equals(blob, from, blob.length, suffix, 0, suffix.length);
   }
 
   public StoreStats stats() {

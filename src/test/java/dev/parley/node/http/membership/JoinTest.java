@@ -31,6 +31,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -292,5 +293,23 @@ class JoinTest {
       assertThat(join(new TestUser(local), link).json().getString("reason")).isEqualTo("used_up");
       assertThat(ada.get("/network").status()).isEqualTo(404);
     }
+  }
+
+  @Test
+  void a_live_link_tells_whether_the_identity_of_a_member_has_a_suffix() {
+    TestUser ben = network.member();
+    Link link = network.link(ONCE);
+    String path = "/invitation?identity_suffix=";
+    String suffix = "ab".repeat(32);
+    ben.publish(HexFormat.of().parseHex("01" + suffix));
+    network.member().publish(new byte[1]);
+
+    assertThat(link.key().now().get(path + suffix).json().getBoolean("suffix_found")).isTrue();
+    assertThat(link.key().get(path + "cd".repeat(32)).json().getBoolean("suffix_found")).isFalse();
+    assertThat(link.key().get(path + "ab").field()).isEqualTo("identity_suffix");
+    network.remove(ben);
+    assertThat(link.key().get(path + suffix).json().getBoolean("suffix_found")).isFalse();
+    PrivateNode.join(mara, link);
+    assertThat(link.key().get(path + suffix).code()).isEqualTo("invitation_ended");
   }
 }
