@@ -1,14 +1,26 @@
-/** Accounts whose words come from a passkey. `browser/arriving` has the browser's part. */
+/** Passkeys that are made with an account, or added later. `browser/arriving` has the browser's part. */
 import assert from 'node:assert/strict';
 import { hkdfSync } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { base64, hex } from 'engine/base/bytes';
+import { base64, hex, unbase64 } from 'engine/base/bytes';
 import { entropyOfPasskey, wordsOf } from 'engine/features/keys/words';
 import type { Parley, UnlockedPasskey } from 'model';
+import { publishBlob } from './dialogs';
 import { random } from './environment';
-import { Node, privateNetwork } from './nodes.mjs';
-import { addressOf, browser, closeAll, closeTabs, connected, databaseOf, storedIn } from './people';
-import { codeOf, newcomer } from './private-network';
+import { directory, Node, parleyWith, privateNetwork } from './nodes.mjs';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  connected,
+  databaseOf,
+  localNode,
+  person,
+  restored,
+  storedIn,
+} from './people';
+import { apiOf, codeOf, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
@@ -125,4 +137,114 @@ test('a lock-out makes words, and the passkey no longer opens the account', asyn
   await until(() => mara.me.value?.lockOut === 'done', 'the new account');
   assert.deepEqual([mara.me.value!.passkey, mara.me.value!.saved], [undefined, false]);
   await assert.rejects((await browser(node)).account.startWithPasskey(passkey), /passkey_replaced/);
+});
+
+const member = async (name: string, at = node) => newcomer(name, await ada.links.forNetwork(), at);
+
+async function addTo(one: Parley): Promise<UnlockedPasskey> {
+  const passkey = { ...newPasskey(), userId: (await one.account.preparePasskey()).userId };
+  await one.account.addPasskey(passkey);
+  return passkey;
+}
+
+async function logIn(passkey: UnlockedPasskey, at = node): Promise<Parley> {
+  const device = await browser(at);
+  await device.account.startWithPasskey(passkey);
+  await connected(device);
+  return device;
+}
+
+test('an added passkey opens the account, also after renames in the page and in the terminal', async () => {
+  const nia = await member('Nia');
+  const [passkey, words] = [await addTo(nia), await nia.account.words()];
+  const laptop = await restored(nia, node);
+  await closeTabs(nia);
+  await laptop.account.rename('Nia B');
+  const [variables, key] = [{ PARLEY_PASSPHRASE: 'secret' }, ['--key', `${directory}/nia.json`]];
+  await parleyWith({ variables, input: words.first! }, 'key', 'import', '--light', ...key);
+  await parleyWith({ variables }, 'chat', 'name', 'Nia C', '--node', node, ...key);
+
+  const phone = await logIn(passkey);
+
+  assert.deepEqual([phone.me.value!.name, phone.problems.value, await phone.account.words()], ['Nia C', [], words]);
+  const { existing, followsLoss } = await phone.account.preparePasskey();
+  assert.deepEqual([existing, followsLoss], [[passkey.id], false]);
+  for (const wrong of [{ secret: random(32) }, { userId: random(64) }])
+    await assert.rejects(logIn({ ...passkey, ...wrong }), /passkey_no_account/);
+});
+
+test('the four newest passkeys work, and none after a new secret', async () => {
+  const olga = await person('Olga');
+  const all = [];
+  while (all.length < 5) all.push(await addTo(olga));
+  await assert.rejects(logIn(all[0]!, localNode), /passkey_no_account/);
+  await logIn(all[1]!, localNode);
+
+  await olga.account.resetEncryptionKey();
+
+  assert.ok(!olga.me.value!.hasAddedPasskey);
+  await assert.rejects(logIn(all[4]!, localNode), /passkey_no_account/);
+  assert.deepEqual((await logIn(await addTo(olga), localNode)).problems.value, []);
+});
+
+test('a passkey that a stale device has dropped is published again', async () => {
+  const pia = await member('Pia');
+  const api = await apiOf(pia, node);
+  const served = () => api.get<{ blob: string; ts: number }>(`/identity/${addressOf(pia)}`);
+  const [stale, passkey, { ts }] = [await served(), await addTo(pia), await served()];
+
+  await publishBlob(api, unbase64(stale.blob));
+
+  await until(() => served().then(now => now.ts > ts && now.blob !== stale.blob), 'the repair');
+  assert.equal(addressOf(await logIn(passkey)), addressOf(pia));
+});
+
+test('a passkey is not reported as added before the node has it, and survives a closed tab', async context => {
+  let fails = false;
+  const proxy = await startProxy(
+    node,
+    (request, response) => fails && request.method === 'PUT' && !!response.destroy(),
+  );
+  context.after(() => proxy.close());
+  const rosa = await member('Rosa', proxy.url);
+  const passkey = { ...newPasskey(), userId: (await rosa.account.preparePasskey()).userId };
+  fails = true;
+  await assert.rejects(rosa.account.addPasskey(passkey), /node_unavailable/);
+  assert.ok(!rosa.me.value!.hasAddedPasskey);
+  await closeTabs(rosa);
+  fails = false;
+
+  const again = await browser(proxy.url, databaseOf(rosa));
+
+  await until(() => again.me.value?.hasAddedPasskey, 'the passkey');
+  await logIn(passkey);
+});
+
+test('a successor has no passkey, and can add one after a warning', async () => {
+  const sara = await member('Sara');
+  const old = await addTo(sara);
+
+  await sara.lostDevice.lockOut();
+
+  await connected(sara);
+  await assert.rejects(logIn(old), /passkey_replaced/);
+  const { existing, followsLoss } = await (await restored(sara, node)).account.preparePasskey();
+  assert.deepEqual([existing, followsLoss], [[], true]);
+  assert.equal(addressOf(await logIn(await addTo(sara))), addressOf(sara));
+});
+
+test('a replacement keeps the name, uses no earlier passkey, and warns on every device', async () => {
+  const code = codeOf(await (await ada.admin()).replace(addressOf(await member('Tara'))));
+  const [tara, earlier] = [await browser(node), newPasskey()];
+  await tara.account.prepare(earlier);
+  assert.equal(await tara.joining.isNameTaken(code, 'Tara'), false);
+
+  await tara.joining.join(code, 'Tara');
+
+  await connected(tara);
+  assert.equal(tara.me.value!.lockOut, 'replaced');
+  await assert.rejects(logIn(earlier), /passkey_no_account/);
+  const laptop = await restored(tara, node);
+  await connected(laptop);
+  assert.ok((await laptop.account.preparePasskey()).followsLoss);
 });

@@ -22,9 +22,9 @@ after(closeAll);
 
 const isTaken = (name: string, by = link) => visitor.joining.isNameTaken(codeOf(by), name);
 
-test('every kind of link tells a newcomer of a taken name and of its lookalikes', async () => {
+test('links and posters tell a newcomer of a taken name and of its lookalikes', async () => {
   const group = await ada.groups.create('group', 'Juniors', []);
-  for (const by of [link, await ada.links.forPoster(), await ada.links.forPerson(), await ada.links.forGroup(group)]) {
+  for (const by of [link, await ada.links.forPoster(), await ada.links.forGroup(group)]) {
     const answers = await Promise.all(['Ada Miller', 'аda mi1ler.', 'Ada'].map(name => isTaken(name, by)));
     assert.deepEqual(answers, [true, true, false]);
   }

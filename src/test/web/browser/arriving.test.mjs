@@ -117,6 +117,38 @@ test('a taken name is refused before a passkey is made, and leads to the login',
   await expect.poll(passkeys).toHaveLength(0);
 });
 
+test('after a lock-out, a passkey is added once the lost device is signed out, and opens the new account', async () => {
+  const phone = await phoneWithPasskeys(browser);
+  const { page } = phone;
+  await page.goto(link);
+  await join(page, 'Rosa');
+  for (const name of ['Back', 'Settings', /^Devices/, /^I lost a device/, 'Lock out my other devices'])
+    await press(page, name);
+  await heading(page, 'Your old account is locked');
+  await phone.deletePasskeys();
+
+  // The second attempt must not overwrite the first passkey.
+  const ids = [];
+  for (const row of ['Add a passkey', 'Passkey added']) {
+    await press(page, row);
+    const signedOut = page.getByRole('checkbox', { name: 'I’ve signed out any lost device' });
+    await signedOut.waitFor();
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Continue' })).toBeDisabled();
+    await signedOut.click();
+    await confirm(page, 'Continue');
+    await signedOut.waitFor({ state: 'detached' });
+    ids.push(...(await phone.passkeys()).map(({ credentialId }) => credentialId));
+  }
+  assert.deepEqual(ids, [ids[0], ids[0]]);
+  await press(page, 'Done');
+  const address = await addressOf(page);
+
+  await phone.openAnew(home);
+  await press(page, 'I’m already a member');
+  const restored = await addressOf(page);
+  assert.equal(restored, address);
+});
+
 test('without a PRF the newcomer gets words, and the chosen photo is published', async () => {
   const { page } = await phoneWithPasskeys(browser, { hasPrf: false });
   await page.goto(link);

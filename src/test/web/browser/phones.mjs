@@ -58,6 +58,7 @@ export async function phoneWithPasskeys(browser, { hasPrf = true, ...options } =
     page,
     taps: 0,
     passkeys: async () => (await session.send('WebAuthn.getCredentials', { authenticatorId })).credentials,
+    deletePasskeys: () => session.send('WebAuthn.clearCredentials', { authenticatorId }),
     /** Plays another browser with the same keychain. A copied passkey would lose its PRF. */
     async openAnew(address) {
       await page.goto('about:blank');

@@ -441,6 +441,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     prepare: async () => undefined,
     isPrepared: async () => false,
     startWithPasskey: () => begin('Mara'),
+    preparePasskey: async () => ({ userId: new Uint8Array(64), existing: [], followsLoss: !!me.value!.lockOut }),
+    addPasskey: async () => called('addPasskey'),
     wordsOfPasskey: async () => WORDS,
     setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),

@@ -7,6 +7,8 @@ export interface Me {
   readonly picture?: PictureUrl;
   /** Set if the recovery words derive from a passkey. */
   readonly passkey?: OwnPasskey;
+  /** Whether the user's published identity has a passkey that was added at this host. */
+  readonly hasAddedPasskey?: boolean;
   readonly locked: boolean;
   /** False while the user should write down recovery words: those that this device has, and an admin's in any case. */
   readonly saved: boolean;
@@ -14,9 +16,9 @@ export interface Me {
   readonly copyDue?: 'answered' | 'may_forget';
   /**
    * `running` while a lost device is being locked out, and `done` afterwards. `returned` if this user was removed and
-   * has rejoined with a new key. `LostDevice.dismiss` clears the last two.
+   * has rejoined with a new key, and `replaced` after an admin's replacement. `LostDevice.dismiss` clears the last three.
    */
-  readonly lockOut?: 'running' | 'done' | 'returned';
+  readonly lockOut?: 'running' | 'done' | 'replaced' | 'returned';
   /** The id of this browser's push subscription at the node; undefined if push is off. */
   readonly push?: string | undefined;
   /** The user's invitation: a link, or only the address if the link would point to localhost. */
@@ -37,6 +39,17 @@ export interface UnlockedPasskey {
   readonly secret: Uint8Array;
   /** Whether the passkey outlives this device, as in the keychain of Apple or Google. */
   readonly isBackedUp: boolean;
+  /** The credential's user id, which a login returns. */
+  readonly userId?: Uint8Array;
+}
+
+/** What is needed to create a passkey for an existing account. */
+export interface PasskeyRequest {
+  readonly userId: Uint8Array;
+  /** The credential ids of the added passkeys. They have the same user id, so a new one would overwrite them. */
+  readonly existing: readonly string[];
+  /** Whether the account replaces an earlier one. The user's passkey provider may then still sync to a thief. */
+  readonly followsLoss: boolean;
 }
 
 /** The recovery words that this device has, and the user has not written down yet. Twelve each, with spaces. */
@@ -58,6 +71,10 @@ export interface Account {
   start(name: string): Promise<void>;
   /** Signs in. Rejects with `passkey_no_account` if the node does not know its user. */
   startWithPasskey(passkey: UnlockedPasskey): Promise<void>;
+  /** Checks that a passkey can be added now. */
+  preparePasskey(): Promise<PasskeyRequest>;
+  /** Lets a passkey that was created for a `PasskeyRequest` open the account. Resolves once the node has stored that. */
+  addPasskey(passkey: UnlockedPasskey): Promise<void>;
   /** Rejects with `name_taken` if another member of the private network has that name or a lookalike. */
   rename(name: string): Promise<void>;
   /** Sets or removes the picture. It must pass `profilePictureIn`. */

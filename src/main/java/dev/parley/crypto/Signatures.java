@@ -52,6 +52,16 @@ public final class Signatures {
         || matches(claimed, curve.recover(hash, signature.view(), 1 - recoveryId));
   }
 
+  /**
+   * Recovers the address that has signed a text; null if the signature is invalid for every key.
+   */
+  public @Nullable Address signerOf(byte[] text, Signature signature) {
+    byte[] point =
+        curve.recover(
+            TextDigest.of(SigningString.PLAIN, text), signature.view(), signature.recoveryId());
+    return point == null ? null : address(point);
+  }
+
   /** Whether a recovered public key has the claimed address, compared in constant time. */
   private static boolean matches(Address claimed, byte @Nullable [] point) {
     if (point == null) {

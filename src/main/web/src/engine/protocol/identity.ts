@@ -13,6 +13,7 @@ const PICTURE = 2;
 const BOT = 3;
 const NAME_DIGEST = 4;
 const PUBLIC_KEY = 128;
+const PASSKEYS = 129;
 export const MAX_NAME_BYTES = 64;
 
 interface Item {
@@ -104,6 +105,13 @@ export const pictureOf = (identity: Identity | undefined): Uint8Array | undefine
 
 /** Returns a copy of an identity with another picture. An empty array removes the picture. */
 export const withPicture = (identity: Identity, picture: Uint8Array): Identity => withItem(identity, PICTURE, picture);
+
+/** The encoded entries of the user's added passkeys. */
+export const passkeyItemOf = (identity: Identity): Uint8Array =>
+  identity.items.find(item => item.type === PASSKEYS)?.value ?? new Uint8Array();
+
+export const withPasskeyItem = (identity: Identity, entries: Uint8Array): Identity =>
+  withItem(identity, PASSKEYS, entries);
 
 /** Whether the user declares itself a bot. */
 export const isBot = (identity: Identity | undefined): boolean => !!identity?.items.some(item => item.type === BOT);

@@ -98,6 +98,8 @@ export interface Account {
   readonly secondEntropy?: string | undefined;
   /** The passkey from which the words derive. */
   readonly passkey?: OwnPasskey | undefined;
+  /** The entry of the passkey that was last added or used here. It is republished if a stale device drops it. */
+  readonly passkeyEntry?: string | undefined;
   /** Whether the signing key was made here, so no other device can have announced an encryption key. */
   readonly madeHere: boolean;
   /** The secret for encryption; absent if only a signing key was imported. */
@@ -118,7 +120,7 @@ export interface Account {
   /** Set after the switch to a new key, until the other documents are migrated. */
   readonly carryOver?: { readonly from: Address; readonly groups: LockOutPlan['groups'] } | undefined;
   /** Set after the switch to a new key, until the user has seen the remaining tasks. */
-  readonly lockedOut?: boolean | 'returned' | undefined;
+  readonly lockedOut?: boolean | 'replaced' | 'returned' | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
   /** The ids of earlier push subscriptions, which a previously used node may still have. */

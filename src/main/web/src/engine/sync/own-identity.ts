@@ -16,6 +16,7 @@ import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
 import { Unreachable } from './node/api';
 import { isWaiting } from './node/problems';
 import { identityOf, type People } from './people';
+import { lacksPasskey, withPasskey } from '../protocol/passkeys';
 import { requireValidPicture } from '../protocol/profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from '../protocol/records';
 import type { Session } from './session';
@@ -84,7 +85,7 @@ export class OwnIdentity {
     if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
     if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
-    const isIncomplete = lacksNameDigest(unbase64(known.blob));
+    const isIncomplete = lacksNameDigest(unbase64(known.blob)) || lacksPasskey(identity!, this.account.passkeyEntry);
     this.isPostponed =
       (!served || isServedOlder || isIncomplete) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
@@ -131,13 +132,13 @@ export class OwnIdentity {
   }
 
   private async put({ items }: Identity, secret = this.account.secret): Promise<void> {
-    const { name, picture } = this.account;
-    const next = { items, key: publicKeyOfSecret(secret!) };
+    const { name, picture, passkeyEntry } = this.account;
+    const next = withPasskey({ items, key: publicKeyOfSecret(secret!) }, passkeyEntry);
     const named = withNameDigest(name === undefined ? next : withName(next, name));
     const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
     const write = await this.session.api.prepare(
       'PUT',
-      '/identity',
+      passkeyEntry ? '/identity?wait=committed' : '/identity',
       { blob: base64(blob) },
       'identity',
       identityContent(blob),

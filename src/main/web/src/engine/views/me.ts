@@ -4,6 +4,7 @@ import type { Me } from '../../model';
 import { unbase64 } from '../base/bytes';
 import { tolerate } from '../base/errors';
 import { nameOf } from '../protocol/identity';
+import { passkeysAt } from '../protocol/passkeys';
 import { pictureUrl } from '../protocol/profile-picture';
 import { invitationOf } from '../protocol/urls';
 import { publicUrlOf } from '../sync/node/failover';
@@ -36,7 +37,10 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
     const me = account.get('me')!;
     const { address, passkey, name, entropy, secondEntropy, push, lockOut, lockedOut } = me;
     // An admin may have nobody who can replace a lost account, so a passkey is not enough.
-    const needsWords = passkey?.areWordsSaved === false && network.get('current')?.roster?.role === 'admin';
+    const isAdmin = network.get('current')?.roster?.role === 'admin';
+    const needsWords = passkey?.areWordsSaved === false && isAdmin;
+    const added = passkeysAt(identityOf(person.get(address)), new URL(session.api.base).hostname);
+    const isPasskeyEnough = !isAdmin && added.some(({ isBackedUp }) => isBackedUp);
     const saved = !entropy && !secondEntropy && !needsWords;
     const picture = me.picture === undefined ? people.at(address).value.picture : pictureUrl(unbase64(me.picture));
     return {
@@ -44,13 +48,14 @@ export function meOf(session: Session, people: People): ReadonlySignal<Me> {
       name: name ?? nameOf(identityOf(person.get(address))),
       ...(picture && { picture }),
       ...(passkey && { passkey }),
+      ...(added.length > 0 && { hasAddedPasskey: true }),
       locked: false,
       push,
       ...(lockOut && !lockOut.byLink
         ? { lockOut: 'running' }
         : lockedOut && { lockOut: lockedOut === true ? 'done' : lockedOut }),
       saved,
-      ...(!saved && copyDue()),
+      ...(!saved && !isPasskeyEnough && copyDue()),
       invitation: invitationOf(address, new URL(publicUrlOf(session))),
     };
   });

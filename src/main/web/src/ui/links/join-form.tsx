@@ -26,7 +26,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
   const isFirst = isForFirstAdmin(preview);
-  const newcomer = useNewcomer();
+  const newcomer = useNewcomer(preview.leadsTo === 'replacement');
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
@@ -42,6 +42,8 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
       const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
       const chat = await parley.joining.join(link.code, name || undefined, renamed);
       closeLink(parley);
+      if (preview.leadsTo === 'replacement' && parley.me.value?.lockOut)
+        return startOver({ at: 'settings', page: 'lost' });
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
       if (!chat && !isFirst && !isNewcomer && !preview.joined && !preview.needsApproval)
         showToast(t('join.done', { title: preview.title }));

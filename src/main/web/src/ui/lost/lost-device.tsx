@@ -10,6 +10,7 @@ import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { isOutside } from '../network/membership';
 import { BackupRow, WordsRow } from '../settings/page-rows';
+import { PasskeyRow } from '../settings/passkey';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { useParley } from '../shared/context';
@@ -22,7 +23,7 @@ import { useLoad } from '../shared/use-load';
 /** The page "I lost a device". It explains the lock-out, and afterwards lists the remaining tasks. */
 export function LostDevice({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
-  if (me.lockOut === 'done' || me.lockOut === 'returned') return <LeftToDo me={me} />;
+  if (me.lockOut && me.lockOut !== 'running') return <LeftToDo me={me} />;
   if (me.lockOut || (parley.access.value === 'private' && !isOutside(parley))) return <LockOut me={me} />;
   const where = parley.access.value === 'private' ? 'outside' : 'open';
   return (
@@ -103,6 +104,7 @@ function LeftToDo({ me }: { me: Me }): JSX.Element {
     <Page title={t(isReturn ? 'lost.returned' : 'lost.done')} footer={footer}>
       <p class="page-intro quiet">{t('lost.done.text')}</p>
       <Card hint={t('lost.backup')}>
+        <PasskeyRow me={me} />
         <WordsRow me={me} />
         <BackupRow />
       </Card>

@@ -28,7 +28,7 @@ export function Move({ me }: { me: Me }): JSX.Element {
     <Page title={moveTitle(elsewhere)}>
       <p class="page-intro quiet">{t('move.text', names)}</p>
       {!elsewhere.isNewUrl && <Strip>{t('move.risk', names)}</Strip>}
-      {me.passkey && <Strip icon="info">{t('move.passkey', names)}</Strip>}
+      {(me.passkey || me.hasAddedPasskey) && <Strip icon="info">{t('move.passkey', names)}</Strip>}
       {me.saved && me.passkey?.areWordsSaved !== false ? (
         <Offering key={elsewhere.url} purpose="move">
           {offer => <Way offer={offer} url={elsewhere.url} other={names.other} />}

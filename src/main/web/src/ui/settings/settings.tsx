@@ -25,6 +25,7 @@ import { Devices } from './devices';
 import { LinkDevice } from './link-device';
 import { Move } from './move';
 import { BackupRow, PageRow, WordsRow } from './page-rows';
+import { PasskeyRow } from './passkey';
 import { Appearance, Keyboard, SettingSwitch } from './preferences';
 import { RecoveryWords } from './recovery-words';
 import { SentFilesPage } from './sent-files';
@@ -67,6 +68,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <PageRow page="devices" icon="laptop" label={t('devices')}>
           {devices > 1 && devices}
         </PageRow>
+        <PasskeyRow me={me} />
         <WordsRow me={me} />
         <PageRow page="blocked" icon="ban" label={t('blocked')}>
           {blocked > 0 && blocked}

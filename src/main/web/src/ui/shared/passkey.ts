@@ -3,7 +3,7 @@
  * signature. Safari allows these calls only at the start of a tap's handler, so this file is in the first bundle.
  */
 import { base64, unbase64, utf8 } from '../../engine/base/bytes';
-import { Refusal, type UnlockedPasskey } from '../../model';
+import { type PasskeyRequest, Refusal, type UnlockedPasskey } from '../../model';
 
 /** The PRF input. It must never change, since all keys of passkey accounts derive from it. */
 const WITH_PRF = { prf: { eval: { first: new Uint8Array(utf8('parley/passkey/1')) } } };
@@ -47,6 +47,11 @@ const answerTo = (request: Promise<Credential | null>): Promise<PublicKeyCredent
 
 const idOf = ({ rawId }: PublicKeyCredential): string => base64(new Uint8Array(rawId));
 
+const descriptorOf = (id: string): PublicKeyCredentialDescriptor => ({
+  type: 'public-key',
+  id: new Uint8Array(unbase64(id)),
+});
+
 /** Extracts the PRF secret from a credential; undefined if it has none. */
 function unlocked(credential: PublicKeyCredential): UnlockedPasskey | undefined {
   const result = credential.getClientExtensionResults().prf?.results?.first;
@@ -55,14 +60,15 @@ function unlocked(credential: PublicKeyCredential): UnlockedPasskey | undefined 
   if (secret.length !== 32) return undefined;
   const response = credential.response as AuthenticatorAssertionResponse | AuthenticatorAttestationResponse;
   const data = 'getAuthenticatorData' in response ? response.getAuthenticatorData() : response.authenticatorData;
-  return { id: idOf(credential), secret, isBackedUp: (new Uint8Array(data)[FLAGS]! & BACKED_UP) !== 0 };
+  const userId = 'userHandle' in response && response.userHandle ? new Uint8Array(response.userHandle) : undefined;
+  return { id: idOf(credential), secret, userId, isBackedUp: (new Uint8Array(data)[FLAGS]! & BACKED_UP) !== 0 };
 }
 
 function get(id?: string, mediation?: 'conditional', { signal } = nextRequest()): Promise<PublicKeyCredential | null> {
   const publicKey: PublicKeyCredentialRequestOptions = {
     rpId: location.hostname,
     challenge: random(),
-    allowCredentials: id ? [{ type: 'public-key', id: new Uint8Array(unbase64(id)) }] : [],
+    allowCredentials: id ? [descriptorOf(id)] : [],
     userVerification: 'required',
     extensions: WITH_PRF,
   };
@@ -71,12 +77,37 @@ function get(id?: string, mediation?: 'conditional', { signal } = nextRequest())
 
 /** Makes the passkey of a new account. Undefined after any failure, and if the user cancels. */
 export async function createPasskey(name: string, appName: string): Promise<UnlockedPasskey | undefined> {
-  if (!isBuiltIn) return undefined;
-  const rpId = location.hostname;
+  // The user id is random, since a passkey with the same id would be overwritten, and its account lost.
+  return isBuiltIn ? unlockNew(await answerTo(create(name, appName, random()))) : undefined;
+}
+
+/** Makes a passkey for an existing account. Undefined if the user's provider has one of the existing ones. */
+export async function createAddedPasskey(
+  name: string,
+  appName: string,
+  { userId, existing }: PasskeyRequest,
+): Promise<UnlockedPasskey | undefined> {
+  const request = create(name, appName, userId, existing);
+  const isExcluded = await request.then(
+    () => false,
+    error => existing.length > 0 && error?.name === 'InvalidStateError',
+  );
+  if (isExcluded) return undefined;
+  const passkey = await unlockNew(await answerTo(request));
+  if (!passkey) throw new Refusal({ code: 'passkey_not_created' });
+  return passkey;
+}
+
+function create(
+  name: string,
+  appName: string,
+  userId: Uint8Array,
+  excluded: readonly string[] = [],
+): Promise<Credential | null> {
   const publicKey: PublicKeyCredentialCreationOptions = {
-    rp: { id: rpId, name: appName },
-    // The user id is random, since a passkey with the same id would be overwritten, and its account lost.
-    user: { id: random(), name, displayName: name },
+    rp: { id: location.hostname, name: appName },
+    user: { id: new Uint8Array(userId), name, displayName: name },
+    excludeCredentials: excluded.map(descriptorOf),
     challenge: random(),
     pubKeyCredParams: ALGORITHMS.map(alg => ({ type: 'public-key', alg })),
     authenticatorSelection: {
@@ -86,8 +117,13 @@ export async function createPasskey(name: string, appName: string): Promise<Unlo
     },
     extensions: WITH_PRF,
   };
-  const created = await answerTo(navigator.credentials.create({ publicKey, signal: nextRequest().signal }));
+  return navigator.credentials.create({ publicKey, signal: nextRequest().signal });
+}
+
+/** Gets the secret of a new credential, with a second request if its creation has not returned one. */
+async function unlockNew(created: PublicKeyCredential | null): Promise<UnlockedPasskey | undefined> {
   if (!created) return undefined;
+  const rpId = location.hostname;
   try {
     const hasPrf = created.getClientExtensionResults().prf?.enabled !== false;
     const answer = unlocked(created) ? created : hasPrf && (await get(idOf(created)));

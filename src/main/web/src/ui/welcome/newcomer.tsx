@@ -26,7 +26,8 @@ interface Newcomer {
   prepare(): Promise<void>;
 }
 
-export function useNewcomer(): Newcomer {
+/** @param isReplacement whether the account replaces a lost one, whose thief could receive a passkey that is made now */
+export function useNewcomer(isReplacement = false): Newcomer {
   const parley = useParley();
   const [name, setName] = useState('');
   const [photo, setPhoto] = useState<Blob>();
@@ -47,7 +48,7 @@ export function useNewcomer(): Newcomer {
       </div>
     ),
     async prepare() {
-      const made = await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
+      const made = isReplacement ? undefined : await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
       await parley.account.prepare(made, photo && new Uint8Array(await photo.arrayBuffer()));
     },
   };

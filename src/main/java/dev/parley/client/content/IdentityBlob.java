@@ -29,6 +29,7 @@ public record IdentityBlob(List<Item> items) {
   private static final int BOT = 3;
   private static final int NAME_DIGEST = 4;
   private static final int KEY = 128;
+  private static final int PASSKEYS = 129;
 
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
   private static final int FORM = 3;
@@ -125,8 +126,12 @@ public record IdentityBlob(List<Item> items) {
     return item(KEY).filter(key -> key.length() == KEY_BYTES);
   }
 
+  /**
+   * Returns a copy with this public key. A new key drops the passkeys, which wrap the old secret.
+   */
   public IdentityBlob withKey(Bytes publicKey) {
-    return withItem(KEY, publicKey);
+    boolean isSame = key().filter(publicKey::equals).isPresent();
+    return (isSame ? this : withItem(PASSKEYS, Bytes.EMPTY)).withItem(KEY, publicKey);
   }
 
   /** The value of the first item of a type. */

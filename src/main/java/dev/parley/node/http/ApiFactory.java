@@ -49,6 +49,7 @@ import dev.parley.node.http.membership.NetworkApi;
 import dev.parley.node.http.membership.NodeDirectory;
 import dev.parley.node.http.membership.NodeOrigins;
 import dev.parley.node.http.membership.PrivateAccessControl;
+import dev.parley.node.http.membership.RecoveryApi;
 import dev.parley.node.http.membership.RosterVerticle;
 import dev.parley.node.http.membership.SuccessorsApi;
 import dev.parley.node.http.operator.AdminApi;
@@ -409,6 +410,7 @@ final class ApiFactory {
             vertx, authenticator, writer, undoing, submitter, replays, successors, clock);
     ops.addTo(actions);
     NodeDirectory nodes = new NodeDirectory(reader, network, self, clock);
+    new RecoveryApi(authenticator, reader, members, isPrivate).addTo(actions);
     new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
     new JoinApi(authenticator, reader, ops, members, accessControlOptions.joins(), isPrivate)
         .addTo(actions);

@@ -11,6 +11,8 @@ export class AccountActions implements Account {
 
   readonly startWithPasskey: Account['startWithPasskey'] = async (...args) =>
     (await this.keys()).startWithPasskey(...args);
+  readonly preparePasskey = async () => (await this.keys()).preparePasskey();
+  readonly addPasskey: Account['addPasskey'] = async (...args) => (await this.keys()).addPasskey(...args);
   readonly wordsOfPasskey: Account['wordsOfPasskey'] = async (...args) => (await this.keys()).wordsOfPasskey(...args);
   readonly checkBackup: Account['checkBackup'] = async (...args) => (await this.keys()).checkBackup(...args);
   readonly createBackup: Account['createBackup'] = async (...args) => (await this.keys()).createBackup(...args);

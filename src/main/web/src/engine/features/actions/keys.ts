@@ -3,6 +3,7 @@ import {
   type Copy,
   type DeviceOffer,
   type Me,
+  type PasskeyRequest,
   Refusal,
   type Time,
   type UnlockedPasskey,
@@ -17,12 +18,12 @@ import { originOf } from '../../protocol/urls';
 import type { Account as Stored, Transfer } from '../../store/documents';
 import { publicUrlOf } from '../../sync/node/failover';
 import { isSecretOf } from '../../sync/e2ee/own-key';
-import type { OwnIdentity } from '../../sync/own-identity';
-import { identityOf, type People } from '../../sync/people';
+import { identityOf } from '../../sync/people';
 import type { ArchiveParts } from '../archive/contents';
 import type { RestoreParts } from '../archive/index';
 import { Merge } from '../archive/merge';
 import { type Host, startAndPersist } from '../host';
+import { addPasskey, isAdded, type PasskeyParts, preparePasskey, startWithAddedPasskey } from '../keys/added-passkey';
 import { readKeyFile } from '../keys/key-file';
 import { readBackup, writeBackup } from '../keys/linked-backup';
 import { parseCode } from '../keys/device-code';
@@ -37,9 +38,7 @@ const MAX_KEY_FILE_BYTES = 64 * 1024;
 
 const ignore = (_share: number): void => undefined;
 
-export interface KeyParts extends ArchiveParts, RestoreParts {
-  readonly people: People;
-  readonly identity: OwnIdentity;
+export interface KeyParts extends ArchiveParts, RestoreParts, PasskeyParts {
   readonly me: ReadonlySignal<Me>;
   readonly checkKeys: () => void;
 }
@@ -59,10 +58,19 @@ export class KeyActions {
 
   async startWithPasskey(passkey: UnlockedPasskey): Promise<void> {
     this.requireSafePage();
+    if (isAdded(passkey)) return startWithAddedPasskey(this.device, passkey);
     const entropy = entropyOfPasskey(passkey.secret);
     const key = await signingKey(entropy);
     await requireAccount(this.device.env, this.device.base, key, 'passkey');
     await beginAccount(this.device, { key, secret: secretOf(entropy) }, backupOf(entropy, passkey));
+  }
+
+  preparePasskey(): Promise<PasskeyRequest> {
+    return preparePasskey(activeUser(this.device.user.peek()));
+  }
+
+  addPasskey(passkey: UnlockedPasskey): Promise<void> {
+    return addPasskey(activeUser(this.device.user.peek()), passkey);
   }
 
   async wordsOfPasskey(passkey: UnlockedPasskey): Promise<string> {

@@ -27,10 +27,11 @@ export async function prepareAccount(device: Host, passkey?: UnlockedPasskey, pi
 
 /** Makes both keys from the recovery words that were prepared, or else from new ones. */
 export async function createAccount(device: Host, name: string): Promise<void> {
-  const { entropy: prepared, passkey, picture } = (await device.store.tables.joining.read('current')) ?? {};
+  const { entropy: prepared, passkey, picture, offer } = (await device.store.tables.joining.read('current')) ?? {};
   const entropy = prepared ? unhex(prepared) : newEntropy(device.env.random);
   const keys = { key: await signingKey(entropy), secret: secretOf(entropy) };
-  await beginAccount(device, keys, { ...backupOf(entropy, passkey), madeHere: true, name, picture });
+  const lockedOut = offer?.replaces ? 'replaced' : undefined;
+  await beginAccount(device, keys, { ...backupOf(entropy, passkey), madeHere: true, name, picture, lockedOut });
 }
 
 /** Returns the recovery data to store. The words are omitted if a passkey that outlives this device can derive them. */

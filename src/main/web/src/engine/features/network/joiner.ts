@@ -184,6 +184,10 @@ export class Joiner {
     const { user, tables } = this;
     const attempt = await tables.joining.change('current', old => ({
       ...(!user && { ...old, entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
+      // A passkey from an attempt with another link may have been synced to the lost device.
+      ...(offer.replaces &&
+        old?.passkey &&
+        old.link !== asLink.signer.address && { entropy: hex(newEntropy(this.device.env.random)), passkey: undefined }),
       link: asLink.signer.address,
       offer,
     }));

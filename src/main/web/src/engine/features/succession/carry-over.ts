@@ -40,7 +40,7 @@ export async function useNewKey(
       picture: old.picture ?? (picture && base64(picture)),
       push: old.push,
       carryOver: { from: old.address, groups: old.lockOut.groups },
-      lockedOut: isReturn ? 'returned' : true,
+      lockedOut: isReturn ? 'returned' : old.lockOut.byLink ? 'replaced' : true,
     };
   });
 }

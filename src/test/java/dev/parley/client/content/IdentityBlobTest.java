@@ -83,4 +83,15 @@ class IdentityBlobTest {
     assertThatThrownBy(() -> after.withItem(3, Bytes.of(new byte[8_192])))
         .hasMessage("identity must have at most 8192 bytes");
   }
+
+  @Test
+  void passkeys_survive_a_rename_but_not_a_new_key() {
+    byte[] other = new byte[IdentityBlob.KEY_BYTES];
+    other[0] = 1;
+    Bytes first = Bytes.of(new byte[IdentityBlob.KEY_BYTES]);
+    IdentityBlob blob = IdentityBlob.EMPTY.withKey(first).withItem(129, Bytes.of(new byte[300]));
+
+    assertThat(blob.withName("Ada").withKey(first).withNameDigest().item(129)).isPresent();
+    assertThat(blob.withKey(Bytes.of(other)).item(129)).isEmpty();
+  }
 }

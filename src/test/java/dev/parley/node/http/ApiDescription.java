@@ -63,6 +63,7 @@ public final class ApiDescription {
                       "/compare",
                       "/identities",
                       "/guests",
+                      "/recovery",
                       "/network/successors",
                       "/network/groups")
                   .contains(path);

@@ -10,12 +10,14 @@ import dev.parley.node.http.server.HttpCall;
 import dev.parley.node.http.server.OpenConnections;
 import dev.parley.node.http.server.RateLimiter;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Signature;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates HTTP requests by their signatures, and then applies the per-user rate limit.
@@ -214,5 +216,10 @@ public final class Authenticator {
 
   public boolean isSigned(SignedRecord record) {
     return signatures.verify(record);
+  }
+
+  /** Recovers the address that has signed a text; null if the signature is invalid. */
+  public @Nullable Address signerOf(byte[] text, Signature signature) {
+    return signatures.signerOf(text, signature);
   }
 }

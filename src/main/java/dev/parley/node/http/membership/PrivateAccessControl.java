@@ -160,14 +160,15 @@ public final class PrivateAccessControl implements AccessControl {
   }
 
   private void admitOutsider(HttpCall call, Consumer<HttpCall> endpoint) {
-    boolean checksLink =
+    boolean authorizesItself =
         call.endpoint() == Endpoint.INVITATION
             || call.endpoint() == Endpoint.JOIN
-            || call.endpoint() == Endpoint.SUCCEED;
-    if (checksLink && !members.hasNode()) {
+            || call.endpoint() == Endpoint.SUCCEED
+            || call.endpoint() == Endpoint.RECOVERY;
+    if (authorizesItself && !members.hasNode()) {
       throw nodeRemoved();
     }
-    if (checksLink) {
+    if (authorizesItself) {
       endpoint.accept(call);
     } else if (!members.hasNode() || !guests.serve(call)) {
       admitIfWaiting(call, endpoint);
@@ -191,7 +192,10 @@ public final class PrivateAccessControl implements AccessControl {
 
   /** Rejects an authenticated non-member. A former member is told the reason. */
   private void refuseOutsider(HttpCall call) {
-    Address user = call.credentials().user();
+    refuseOutsider(call, reader, call.credentials().user());
+  }
+
+  static void refuseOutsider(HttpCall call, ReaderClient reader, Address user) {
     call.then(
         reader.rosterOps(new RosterQuery.Retiring(user)),
         retiring -> {

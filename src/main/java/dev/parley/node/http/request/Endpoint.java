@@ -35,6 +35,7 @@ public enum Endpoint {
   PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
+  RECOVERY(HttpMethod.POST, "/recovery", Access.REQUEST),
   COMPARE(HttpMethod.POST, "/compare", Access.REQUEST),
   REUPLOAD(HttpMethod.POST, "/records", Access.REQUEST),
   MISSING_RECORDS(HttpMethod.POST, "/records/missing", Access.REQUEST),

@@ -11,6 +11,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.Siblings;
 import dev.parley.node.pool.Readiness;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.records.Pieces;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -287,6 +288,7 @@ public final class RequestPipeline {
   private static long responseBytes(Endpoint endpoint, long bodyBytes) {
     return switch (endpoint) {
       case IDENTITIES -> IdentitiesSize.longestResponse(bodyBytes);
+      case RECOVERY -> IdentitiesSize.jsonBytes(Limits.BLOB_BYTES);
       case COMPARE -> SHORT_RESPONSE_BYTES;
       default -> 0;
     };

@@ -119,7 +119,7 @@ class StrangerAttackTest {
     for (Endpoint endpoint : signedEndpoints()) {
       Reply reply = call(stranger.now(), endpoint, chat);
       switch (endpoint) {
-        case JOIN -> assertThat(reply.code()).isEqualTo("validation");
+        case JOIN, RECOVERY -> assertThat(reply.code()).isEqualTo("validation");
         case INVITATION -> assertThat(reply.code()).isEqualTo("not_invited");
         default -> assertThat(reply.body()).as(endpoint.name()).isEqualTo(refusal);
       }
