@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { unbase64 } from 'engine/base/bytes';
 import { type Parley, Refusal } from 'model';
+import { random } from './environment';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
-import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts } from './people';
+import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts, withImportedKey } from './people';
 import { vectors } from './vectors';
 import { eventually, until } from './wait.mjs';
 
@@ -50,13 +51,13 @@ test('a saved archive has the history, and brings back no deleted chat', async (
   const [ada, ben] = [await person('Ada'), await person('Ben')];
   const chat = await dialog(ada, ben);
   await say(chat, 'a secret plan');
-  const file = await ada.account.createBackup('six words');
+  const file = await ada.account.createBackup();
   const device = await offline();
-  await (await device.account.checkBackup(file, 'six words')).use();
+  await (await device.account.checkBackup(file, (await ada.account.words()).first)).use();
   assert.match(await storedIn(device), /a secret plan/);
   await assert.rejects((await open(ben, archive)).use(), refuses('other_user'));
   await ada.chats.delete(chat.id).commit();
-  await (await ada.account.checkBackup(file, 'six words')).use();
+  await (await ada.account.checkBackup(file)).use();
   assert.doesNotMatch(await storedIn(ada), /a secret plan/);
 });
 
@@ -66,13 +67,39 @@ test('a file that the node no longer has is shown once an archive has brought it
   await atAda.send({ text: 'the plan', files: [newFile('ten o’clock')] });
   const file = await fileWith(atBen, 'the plan');
   await loaded(file);
-  const backup = await ben.account.createBackup('six words');
+  const backup = await ben.account.createBackup();
   file.cancel();
   await ben.files.clear(atBen.id);
   link.answer = (request, response) => request.url!.startsWith('/files/') && refuse(response, 404, 'not_found');
   assert.deepEqual(await settled(file), { state: 'failed', reason: 'gone' });
 
-  await (await ben.account.checkBackup(backup, 'six words')).use();
+  await (await ben.account.checkBackup(backup)).use();
 
   await until(() => file.state.value.state === 'here', 'the file');
+});
+
+test('a device opens its own archives without asking, and others need the words of that time', async () => {
+  const [ada, other] = [await person('Ada'), await offline()];
+  const earlier = await ada.account.createBackup();
+  await ada.account.resetEncryptionKey();
+  const [later, { first, second }] = [await ada.account.createBackup(), await ada.account.words()];
+
+  for (const [file, right, wrong] of [
+    [earlier, first, second],
+    [later, second, first],
+  ] as const) {
+    assert.deepEqual([await ada.account.backupLock(file), await other.account.backupLock(file)], ['none', 'words']);
+    await other.account.checkBackup(file, right);
+    await assert.rejects(other.account.checkBackup(file, wrong), refuses('wrong_words'));
+  }
+  assert.equal(await ada.account.backupLock(new Blob([unbase64(archive) as BlobPart])), 'passphrase');
+  for (const end of [20, -1])
+    await assert.rejects(ada.account.checkBackup(later.slice(0, end)), refuses('archive_damaged'));
+});
+
+test('the archive of an imported key opens with its second words', async () => {
+  const { account } = await withImportedKey(random(32));
+  await assert.rejects(account.createBackup(), refuses('keys_unknown'));
+  await account.resetEncryptionKey();
+  await (await offline()).account.checkBackup(await account.createBackup(), (await account.words()).second);
 });

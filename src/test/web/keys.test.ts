@@ -4,9 +4,7 @@ import { signal } from '@preact/signals';
 import { hex, unhex } from 'engine/base/bytes';
 import { readKeyFile } from 'engine/features/keys/key-file';
 import { codeLink, parseCode, showCode } from 'engine/features/keys/device-code';
-import { newPassphrase } from 'engine/features/keys/words';
 import { type Parley, Refusal } from 'model';
-import { random } from './environment';
 import { keyFile } from './key-file';
 import { startProxy } from './proxy';
 import { browser, closeAll, connected, dialog, localNode, person, texts } from './people';
@@ -19,8 +17,6 @@ const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.prob
 describe('a key backup', () => {
   const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
   const secret = unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348');
-
-  test('gets a passphrase of six words', () => assert.match(newPassphrase(random), /^([a-z]+ ){5}[a-z]+$/));
 
   test('restores the keys, but only with its passphrase', async () => {
     const file = keyFile({ key, secret }, 'six words');
@@ -106,10 +102,10 @@ describe('somebody with a second device', () => {
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'to Ben' });
     await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
-    const file = await ben.account.createBackup('six words');
+    const file = await ben.account.createBackup();
 
     const second = await browser();
-    const copy = await second.account.checkBackup(file, 'six words');
+    const copy = await second.account.checkBackup(file, (await ben.account.words()).first);
     assert.equal(copy.address, ben.me.value!.address);
     await copy.use();
     await until(() => second.requests.value[0]?.last, 'the conversation');
@@ -121,10 +117,10 @@ describe('somebody with a second device', () => {
 
   test('is reminded of the words on the device that made them and on a linked one', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
-    const file = await ben.account.createBackup('six words');
+    const file = await ben.account.createBackup();
     const words = await ben.account.words();
     const [fromFile, fromWords] = [await browser(), await browser()];
-    await (await fromFile.account.checkBackup(file, 'six words')).use();
+    await (await fromFile.account.checkBackup(file, (await ben.account.words()).first)).use();
     await fromWords.account.startWithWords(words.first!);
     const [offer, linked] = [await ben.account.offerDevice(), await browser()];
     const joined = linked.account.joinDevice(offer.code, () => undefined);

@@ -50,8 +50,8 @@ const colleague = async (name: string, at = node) => newcomer(name, await ada.li
 /** Another device with the same keys. */
 async function secondDevice(user: Parley): Promise<Parley> {
   const device = await browser(node);
-  const file = await user.account.createBackup('a passphrase');
-  await (await device.account.checkBackup(file, 'a passphrase')).use();
+  const file = await user.account.createBackup();
+  await (await device.account.checkBackup(file, (await user.account.words()).first)).use();
   await connected(device);
   return device;
 }
@@ -488,14 +488,16 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
 test('a backup from before the lock-out brings back its messages, and none of its settings', async () => {
   const ines = await colleague('Ines');
   await say(await dialog(ines, ben), 'Long ago');
+  const oldWords = (await ines.account.words()).first;
   const stolen = await secondDevice(ines);
   await lockOut(ines);
   await stolen.people.block(addressOf(ada));
-  const backup = await stolen.account.createBackup('a passphrase');
+  const backup = await stolen.account.createBackup();
+  assert.equal(await ines.account.backupLock(backup), 'none');
   const phone = await browser(node);
   await phone.account.startWithWords((await ines.account.words()).first!);
   await connected(phone);
-  const read = () => phone.account.checkBackup(backup, 'a passphrase');
+  const read = () => phone.account.checkBackup(backup, oldWords);
   // The phone learns of the former key from the shared settings.
   await until(async () => !(await read()).replaces, 'the former key');
 

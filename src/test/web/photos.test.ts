@@ -175,12 +175,12 @@ describe('a thumbnail', () => {
     const { thumbnail } = await photoWith(atBen, 'pier');
     await until(() => isStored(thumbnail), 'the thumbnail');
     await idle(ben);
-    const backup = await ben.account.createBackup('six words');
+    const backup = await ben.account.createBackup();
     await ben.files.clear();
     link.answer = (request, response) => isPiece(request, 'GET') && refuse(response, 404, 'not_found');
     assert.deepEqual(await settled(thumbnail), { state: 'failed', reason: 'gone' });
 
-    await (await ben.account.checkBackup(backup, 'six words')).use();
+    await (await ben.account.checkBackup(backup)).use();
 
     assert.deepEqual(await loaded(thumbnail), pattern(THUMBNAIL));
   });

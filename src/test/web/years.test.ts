@@ -28,7 +28,6 @@ import { eventually, until } from './wait.mjs';
 const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).start();
 const node = server.url;
 const DAY = 86_400_000;
-const PASSPHRASE = 'a long passphrase';
 
 async function pass(days: number): Promise<void> {
   await server.setClock(env.aheadMs + days * DAY);
@@ -90,8 +89,8 @@ describe('over the years', () => {
     await openGroup(ben, club);
     const away = ada;
     const laptop = await browser(node);
-    const copy = await ada.account.createBackup(PASSPHRASE);
-    await (await laptop.account.checkBackup(copy, PASSPHRASE)).use();
+    const copy = await ada.account.createBackup();
+    await (await laptop.account.checkBackup(copy, (await ada.account.words()).first)).use();
     ada = laptop;
     await off(away, ada, ben);
 
@@ -133,13 +132,13 @@ describe('over the years', () => {
     const { id } = await dialog(ada, ben);
     await say(ada.opened.value!, 'Goodbye');
     const left = env.now();
-    const first = await ada.account.createBackup(PASSPHRASE);
+    const first = await ada.account.createBackup();
     await off(ada, ben);
     await pass(20);
     const laptop = await browser(node);
-    await (await laptop.account.checkBackup(first, PASSPHRASE)).use();
+    await (await laptop.account.checkBackup(first, (await ada.account.words()).first)).use();
     await hasEverything(laptop, left + 20 * DAY);
-    const archive = await laptop.account.createBackup(PASSPHRASE);
+    const archive = await laptop.account.createBackup();
     await off(laptop);
     await pass(380);
     ben = await on(ben);
@@ -157,7 +156,7 @@ describe('over the years', () => {
     await ada.open(id);
     await eventually(() => assert.deepEqual(texts(ada.opened.value!), ['Goodbye', 'expired', 'Welcome back']));
 
-    await (await ada.account.checkBackup(archive, PASSPHRASE)).use();
+    await (await ada.account.checkBackup(archive)).use();
     await until(() => days().join() === '20,35', 'a shorter period');
     await ada.open(id);
     ada.backfill.dismissMissing();

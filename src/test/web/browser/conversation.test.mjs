@@ -8,7 +8,18 @@ import { directory, parleyWith } from '../nodes.mjs';
 import { eventually } from '../wait.mjs';
 import { expect } from './expect.mjs';
 import { browser, createGroup, node, operatorCode } from './two-nodes.mjs';
-import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
+import {
+  addressOf,
+  chatRow,
+  copyInviteLink,
+  openPage,
+  openRequest,
+  press,
+  readWords,
+  sees,
+  start,
+  write,
+} from './user.mjs';
 
 test('a newcomer gets the earlier messages if the group allows it, and is no stranger to the other members', async () => {
   const [ada, ken, gus] = await Promise.all([0, 1, 2].map(() => openPage(browser, node)));
@@ -144,20 +155,17 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
 
 /** Saves a backup file from the settings, where the page is. */
 async function saveBackup(page) {
+  const words = await readWords(page);
   await press(page, 'Backup file');
-  await page.waitForFunction(() => document.querySelector('.page textarea')?.value.split(' ').length === 6);
-  const passphrase = await page.getByLabel('Passphrase').inputValue();
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup file')]);
-  return { file: await file.path(), passphrase };
+  return { file: await file.path(), words };
 }
 
-async function openBackup(page, { file, passphrase }) {
+async function openBackup(page, { file, words, passphrase }) {
   await press(page, 'I’m already a member');
   await press(page, 'Open a backup file');
   await page.locator('input[type=file]').setInputFiles(file);
-  await page.getByLabel('Passphrase').fill(passphrase);
-  await page.keyboard.press('Enter');
-  await page.getByText('Is this your account?').waitFor();
+  await page.getByLabel(words ? 'Recovery words' : 'Passphrase').fill(words ?? passphrase);
   await press(page, 'Restore account');
 }
 

@@ -446,12 +446,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     wordsOfPasskey: async () => WORDS,
     setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),
-    checkBackup: async (_, passphrase) => {
-      if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
+    backupLock: async () => (me.value ? 'none' : 'words'),
+    checkBackup: async () => {
       return { address: mara.address, replaces: false, use: () => begin('Mara') };
     },
-    createBackup: async passphrase => {
-      called('createBackup', passphrase);
+    createBackup: async () => {
+      called('createBackup');
       return new Blob(['{}']);
     },
     confirmWords: async words => {
@@ -459,7 +459,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       called('confirmWords');
       saved();
     },
-    proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
     words: async () => (me.value!.saved ? {} : { first: WORDS }),
     startWithWords: async (words, { anyway } = {}) => {
       entropyOf(words);

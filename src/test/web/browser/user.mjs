@@ -74,6 +74,16 @@ export async function write(page, text) {
 
 export const sees = (page, text) => page.locator('.message .text', { hasText: text }).waitFor();
 
+/** Reads the recovery words from a page that links to them, and returns to that page. */
+export async function readWords(page) {
+  await press(page, /^Recovery words/);
+  await press(page, 'Show words');
+  await page.locator('.word-list').waitFor();
+  const words = await page.locator('.word-list .name').allTextContents();
+  await press(page, 'Back');
+  return words.join(' ');
+}
+
 /** Does what the page for a move asks for first. */
 export async function saveWordsForMove(page) {
   await page.getByText('Write down your recovery words first').waitFor();

@@ -80,12 +80,15 @@ export interface Account {
   /** Sets or removes the picture. It must pass `profilePictureIn`. */
   setPicture(picture: Uint8Array | undefined): Promise<void>;
 
-  /** Validates an archive or a key file, and identifies its owner. `progress` receives a fraction from 0 to 1. */
-  checkBackup(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
-  /** Creates an archive of the keys, the history and the saved files, encrypted with `passphrase`. */
-  createBackup(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
-  /** Generates a passphrase of six random words. */
-  proposePassphrase(): Promise<string>;
+  backupLock(file: Blob): Promise<BackupLock>;
+  /**
+   * Validates an archive or a key file, and identifies its owner.
+   * @param phrase what `backupLock` asks for
+   * @param progress receives a fraction from 0 to 1
+   */
+  checkBackup(file: Blob, phrase?: string, progress?: (share: number) => void): Promise<Copy>;
+  /** Creates an archive of the keys, the history and the saved files, which the newest recovery words open. */
+  createBackup(progress?: (share: number) => void): Promise<Blob>;
 
   words(): Promise<UnsavedWords>;
   /** Derives the recovery words from a passkey. Rejects with `passkey_wrong` unless they are the user's. */
@@ -120,6 +123,9 @@ export interface Account {
   /** Deletes everything of Parley in this browser, in all tabs. */
   remove(): Promise<void>;
 }
+
+/** What the user must enter to open a file on this device. Key files and older archives have a passphrase. */
+export type BackupLock = 'none' | 'words' | 'passphrase';
 
 export interface Copy {
   readonly address: Address;

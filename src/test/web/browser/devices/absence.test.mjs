@@ -8,7 +8,7 @@ import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts
 
 const WITH_GAP = ['Day 0', 'Day 50', 'Day 100', 'Day 200', 'Day 300'];
 
-let a, laptop, tablet, ben, backup, passphrase;
+let a, laptop, tablet, ben, backup;
 let today = 0;
 
 async function talkOnDay(day) {
@@ -38,8 +38,7 @@ async function restore(buffer, outcome) {
   await press(tablet.page, 'Restore chats from a file');
   const sheet = tablet.page.getByRole('dialog');
   await sheet.locator('input[type=file]').setInputFiles({ name: 'backup', mimeType: 'text/plain', buffer });
-  await sheet.getByLabel('Passphrase', { exact: true }).fill(passphrase);
-  await press(sheet, /^Restore/);
+  await press(sheet, 'Continue');
   await tablet.page.getByText(outcome).first().waitFor();
 }
 
@@ -77,7 +76,6 @@ test('a damaged backup changes nothing', async () => {
   await openBackups(laptop);
   const [download] = await Promise.all([laptop.page.waitForEvent('download'), press(laptop.page, 'Save backup file')]);
   backup = readFileSync(await download.path());
-  passphrase = await laptop.page.locator('dialog[open] .secret').textContent();
   await laptop.close();
   await restore(backup.subarray(0, -1), 'This backup file is damaged');
   await assertChat(WITH_GAP);

@@ -3,7 +3,7 @@ import { join as path } from 'node:path';
 import { test } from 'node:test';
 import { directory } from '../../nodes.mjs';
 import { expect } from '../expect.mjs';
-import { chatRow, press, remove, row, sees, write } from '../user.mjs';
+import { chatRow, press, readWords, remove, row, sees, write } from '../user.mjs';
 import { device, firstAdmin, inviteFriend, join, network } from './harness.mjs';
 
 test('a page without a node restores a backup file, and catches up when the node is back', async () => {
@@ -21,9 +21,8 @@ test('a page without a node restores a backup file, and catches up when the node
   await page.locator('dialog[open] button', { hasText: 'Pin' }).first().click();
 
   await press(page, 'Settings');
+  const words = await readWords(page);
   await press(page, 'Backup file');
-  await page.waitForFunction(() => document.querySelector('.page textarea')?.value.split(' ').length === 6);
-  const passphrase = await page.getByLabel('Passphrase').inputValue();
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Save backup file')]);
   await file.saveAs(path(directory, 'page.parley'));
   await ada.close();
@@ -36,9 +35,7 @@ test('a page without a node restores a backup file, and catches up when the node
   await press(page, 'Open a backup file');
   await a.stop();
   await page.locator('input[type=file]').setInputFiles(path(directory, 'page.parley'));
-  await page.getByLabel('Passphrase').fill(passphrase);
-  await page.keyboard.press('Enter');
-  await page.getByText('Is this your account?').waitFor();
+  await page.getByLabel('Recovery words').fill(words);
   await press(page, 'Restore account');
 
   await chatRow(page, 'Ben').getByRole('img', { name: 'Pinned' }).waitFor();

@@ -170,14 +170,11 @@ test('a device is linked only when the user confirms its digits', () =>
     await expect.poll(() => calls(page)).toStrictEqual(['confirmDevice']);
   }));
 
-test('the passphrase of a backup file is one that a single line can take', () =>
+test('saving a backup file asks nothing', () =>
   visit('', {}, async page => {
     await open(page, 'backup');
-    await page.waitForFunction(() => document.querySelector('.page textarea').value);
-    await page.getByLabel('Passphrase').fill(' two\nlines \n');
     await Promise.all([page.waitForEvent('download'), press('Save backup file')(page)]);
-    await page.getByRole('dialog').getByText('two lines').waitFor();
-    await expect.poll(() => calls(page)).toStrictEqual(['createBackup two lines']);
+    await expect.poll(() => calls(page)).toStrictEqual(['createBackup']);
   }));
 
 test('a mistyped passphrase does not lock the device', () =>

@@ -87,7 +87,6 @@ export default [
   ['storage limit', '', steps(open('storage'), press('Keep up to'), dialog)],
   ['clear storage', '', steps(open('storage'), press(/^Rowing club.*kB|^Rowing club.*MB/), dialog)],
   ['backup', '', open('backup')],
-  ['backup saved', '', steps(open('backup'), press('Save backup file'), dialog)],
   ['advanced', '', open('advanced')],
   ['lock', '', steps(open('advanced'), page => page.getByRole('switch').click(), dialog)],
   ['log out', '', steps(open('advanced'), press('Log out on this device'), dialog)],

@@ -22,8 +22,6 @@ async function openBackup(page) {
   await page
     .locator('[type=file]')
     .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from('{}') });
-  await page.getByLabel('Passphrase').fill('right');
-  await press('Continue')(page);
 }
 
 export default [
@@ -68,7 +66,7 @@ export default [
     steps(signIn('Enter recovery words'), type('Recovery words', OTHER_WORDS), press('Restore'), dialog),
   ],
   ['backup file', '?welcome', signIn('Open a backup file')],
-  ['owner of the backup', '?welcome', steps(signIn('Open a backup file'), openBackup, see('Is this your account?'))],
+  ['words of the backup', '?welcome', steps(signIn('Open a backup file'), openBackup, see('Restore account'))],
   ['install first', '?welcome#join=group', steps(reloadAs(IPHONE), see('Add to Home Screen'))],
   ['install without a link', '?welcome', steps(reloadAs(IPHONE), see('Add to Home Screen'))],
   ['inside another app', '?welcome#join=group', steps(reloadAs(INSTAGRAM), see('Open in your browser'))],

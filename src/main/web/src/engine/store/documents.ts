@@ -109,6 +109,8 @@ export interface Account {
    * key.
    */
   readonly next?: { readonly secret: string; readonly secondEntropy: string } | undefined;
+  /** The keys of archives that were saved before a new secret or a lock-out. */
+  readonly formerBackupKeys?: readonly string[] | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */

@@ -21,6 +21,7 @@ import { requireValidPicture } from '../protocol/profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from '../protocol/records';
 import type { Session } from './session';
 import type { Account } from '../store/documents';
+import { backupKeysOf } from '../store/backup-keys';
 
 const ME = 'me';
 /**
@@ -122,7 +123,7 @@ export class OwnIdentity {
   private async adoptNextSecret(): Promise<void> {
     const { next } = this.account;
     if (next && isSecretOf(next.secret, keyOf(identityOf(this.known))))
-      await this.change(old => ({ ...old, ...next, next: undefined }));
+      await this.change(old => ({ ...old, ...next, next: undefined, formerBackupKeys: backupKeysOf(old) }));
   }
 
   /** Announces the key of a secret, and the name and picture that the user has chosen. */

@@ -14,6 +14,7 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { LockRows } from './lock';
 import { BackupRow, WordsRow } from './page-rows';
+import { PasskeyRow } from './passkey';
 
 /** The advanced settings: the only member-facing page that mentions keys, or shows an address. */
 export function Advanced({ me }: { me: Me }): JSX.Element {
@@ -83,7 +84,8 @@ function LogOut({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
       onClose={onClose}
     >
       <Card label={t('logOut.save')}>
-        {!isReplaced(parley) && <WordsRow me={me} />}
+        {!isReplaced(parley) && <PasskeyRow me={me} />}
+        <WordsRow me={me} />
         <BackupRow />
       </Card>
     </Confirm>

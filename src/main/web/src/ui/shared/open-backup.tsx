@@ -1,11 +1,13 @@
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { Copy } from '../../model';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
 import { Card, Row } from '../components/row';
+import { ErrorMessage } from './action';
 import { useParley } from './context';
 import { t } from './texts';
+import { useLoad } from './use-load';
+import { WordsForm } from './words-form';
 
 export function BackupProgress({ share }: { share: number }): JSX.Element | null {
   return share > 0 ? <progress aria-label={t('backup')} value={share} /> : null;
@@ -13,19 +15,26 @@ export function BackupProgress({ share }: { share: number }): JSX.Element | null
 
 interface Props {
   action: string;
-  onOpen: (backup: Copy, progress: (share: number) => void) => Promise<void>;
+  onRestored?: () => void;
 }
 
-/** Asks for a backup file and its passphrase, and checks the file. */
-export function OpenBackup({ action, onOpen }: Props): JSX.Element {
+/** Restores a backup file. It asks for words or a passphrase only if this device cannot open the file. */
+export function OpenBackup({ action, onRestored }: Props): JSX.Element {
   const { account } = useParley();
   const picker = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<File>();
   const [passphrase, setPassphrase] = useState('');
   const [share, setShare] = useState(0);
-  const open = async (): Promise<void> => onOpen(await account.checkBackup(file!, passphrase, setShare), setShare);
+  const { value, problem } = useLoad(async () => file && { file, lock: await account.backupLock(file) }, [file]);
+  const lock = value?.file === file ? value?.lock : undefined;
+  const restore = (phrase?: string): Promise<void> =>
+    account
+      .checkBackup(file!, phrase, setShare)
+      .then(backup => backup.use(setShare))
+      .then(onRestored)
+      .finally(() => setShare(0));
   return (
-    <Form action={action} disabled={!file} onSubmit={() => open().finally(() => setShare(0))}>
+    <div class="stack">
       <Card>
         <Row
           icon="file"
@@ -35,8 +44,15 @@ export function OpenBackup({ action, onOpen }: Props): JSX.Element {
         />
       </Card>
       <input ref={picker} hidden type="file" onChange={event => setFile(event.currentTarget.files?.[0])} />
-      <Field label={t('passphrase')} type="password" required value={passphrase} onInput={setPassphrase} />
+      <ErrorMessage of={problem} />
+      {lock === 'none' && <Form action={action} onSubmit={restore} />}
+      {lock === 'words' && <WordsForm action={action} onSubmit={restore} />}
+      {lock === 'passphrase' && (
+        <Form action={action} onSubmit={() => restore(passphrase)}>
+          <Field label={t('passphrase')} type="password" required value={passphrase} onInput={setPassphrase} />
+        </Form>
+      )}
       <BackupProgress share={share} />
-    </Form>
+    </div>
   );
 }

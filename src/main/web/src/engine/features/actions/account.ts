@@ -16,8 +16,7 @@ export class AccountActions implements Account {
   readonly wordsOfPasskey: Account['wordsOfPasskey'] = async (...args) => (await this.keys()).wordsOfPasskey(...args);
   readonly checkBackup: Account['checkBackup'] = async (...args) => (await this.keys()).checkBackup(...args);
   readonly createBackup: Account['createBackup'] = async (...args) => (await this.keys()).createBackup(...args);
-  readonly proposePassphrase: Account['proposePassphrase'] = async (...args) =>
-    (await this.keys()).proposePassphrase(...args);
+  readonly backupLock: Account['backupLock'] = async (...args) => (await this.keys()).backupLock(...args);
   readonly words: Account['words'] = async (...args) => (await this.keys()).words(...args);
   readonly startWithWords: Account['startWithWords'] = async (...args) => (await this.keys()).startWithWords(...args);
   readonly confirmWords: Account['confirmWords'] = async (...args) => (await this.keys()).confirmWords(...args);

@@ -1,5 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import {
+  type BackupLock,
   type Copy,
   type DeviceOffer,
   type Me,
@@ -15,6 +16,7 @@ import { keyOf, NO_IDENTITY } from '../../protocol/identity';
 
 import { addressOf } from '../../protocol/signing';
 import { originOf } from '../../protocol/urls';
+import { backupKeyOf, backupKeysOf } from '../../store/backup-keys';
 import type { Account as Stored, Transfer } from '../../store/documents';
 import { publicUrlOf } from '../../sync/node/failover';
 import { isSecretOf } from '../../sync/e2ee/own-key';
@@ -31,7 +33,7 @@ import { join, Offer } from '../keys/link';
 import { backupOf, beginAccount } from '../keys/new-account';
 import { requireAccount } from '../keys/recover';
 
-import { entropyOf, entropyOfPasskey, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
+import { entropyOf, entropyOfPasskey, newEntropy, secretOf, signingKey, wordsOf } from '../keys/words';
 
 /** A generous size limit for a key file, so that a video picked by mistake is not read into memory. */
 const MAX_KEY_FILE_BYTES = 64 * 1024;
@@ -79,11 +81,25 @@ export class KeyActions {
     return wordsOf(entropy);
   }
 
-  async checkBackup(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
+  async backupLock(file: Blob): Promise<BackupLock> {
+    const { formatOf, unlock } = await import('../archive');
+    if ((await formatOf(file)) !== 'backupKey') return 'passphrase';
+    return (await unlock(file, backupKeysOf(this.stored))) ? 'none' : 'words';
+  }
+
+  async checkBackup(file: Blob, phrase = '', progress = ignore): Promise<Copy> {
     this.requireSafePage();
-    const { isArchive, openArchive } = await import('../archive');
-    if (await isArchive(file)) return openArchive(this.device, file, passphrase, progress);
-    const keys = await readKeyFile(await file.slice(0, MAX_KEY_FILE_BYTES).text(), passphrase);
+    const { formatOf, openArchive, unlock, unlockWithPassphrase } = await import('../archive');
+    const format = await formatOf(file);
+    if (format) {
+      const fileKey =
+        format === 'passphrase'
+          ? await unlockWithPassphrase(file, phrase)
+          : await unlock(file, phrase ? [backupKeyOf(secretOf(entropyOf(phrase)))] : backupKeysOf(this.stored));
+      if (!fileKey) throw new Refusal({ code: 'wrong_words' });
+      return openArchive(this.device, file, fileKey, progress);
+    }
+    const keys = await readKeyFile(await file.slice(0, MAX_KEY_FILE_BYTES).text(), phrase);
     const address = addressOf(keys.key);
     const present = this.device.store.tables.account.at('me').peek();
     return {
@@ -93,12 +109,11 @@ export class KeyActions {
     };
   }
 
-  async createBackup(passphrase: string, progress = ignore): Promise<Blob> {
-    return (await import('../archive')).saveArchive(activeUser(this.device.user.peek()), passphrase, progress);
-  }
-
-  async proposePassphrase(): Promise<string> {
-    return newPassphrase(this.device.env.random);
+  async createBackup(progress = ignore): Promise<Blob> {
+    const user = activeUser(this.device.user.peek());
+    const { secret } = this.stored;
+    if (!secret) throw new Refusal({ code: 'keys_unknown' });
+    return (await import('../archive')).saveArchive(user, backupKeyOf(unhex(secret)), progress);
   }
 
   async words(): Promise<UnsavedWords> {
@@ -136,7 +151,13 @@ export class KeyActions {
     const secret = hex(secretOf(entropyOf(words)));
     const known = await user.people.ask(user.session.self, 0);
     if (!isSecretOf(secret, keyOf(identityOf(known)))) throw new Refusal({ code: 'wrong_words' });
-    await user.identity.change(old => ({ ...old, secret, secondEntropy: undefined, identityTs: known!.ts }));
+    await user.identity.change(old => ({
+      ...old,
+      secret,
+      secondEntropy: undefined,
+      identityTs: known!.ts,
+      formerBackupKeys: backupKeysOf(old),
+    }));
     user.checkKeys();
   }
 

@@ -5,14 +5,17 @@
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { Refusal } from '../../../model';
-import { concat, equal, Malformed, Reader, uint, utf8 } from '../../base/bytes';
+import { concat, equal, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
 import type { Random } from '../../base/environment';
 import { isScrypt } from '../keys/key-file';
 import { ByteQueue } from './byte-queue';
 
-const MAGIC = utf8('parley-archive-1');
+const MAGIC = utf8('parley-archive-2');
+/** Marks the earlier format, which is encrypted with a passphrase and is only read. */
+const PASSPHRASE_MAGIC = utf8('parley-archive-1');
+const COST_BYTES = 3;
 const HEADER_BYTES = 71;
 const CHECKSUM_BYTES = 4;
 const CHUNK_BYTES = 65_536;
@@ -20,15 +23,10 @@ const SEALED_BYTES = CHUNK_BYTES + 16;
 /** The batch size for reading chunks and for wrapping them in Blobs, which the browser can move to disk. */
 const CHUNKS_AT_ONCE = 16;
 
-/** The parameters of scrypt: the logarithm of N, r and p. */
-type Cost = readonly [number, number, number];
-const COST: Cost = [17, 8, 1];
-
 const checksumOf = (bytes: Uint8Array): Uint8Array => sha256(bytes).subarray(0, CHECKSUM_BYTES);
 
-async function keysOf(passphrase: string, [logN, r, p]: Cost, salt: Uint8Array) {
-  const stretched = await scryptAsync(utf8(passphrase), salt, { N: 2 ** logN, r, p, dkLen: 32 });
-  const derived = derive(new Uint8Array(), stretched, 'archive', [], 48);
+function keysOf(salt: Uint8Array, secret: Uint8Array) {
+  const derived = derive(salt, secret, 'archive', [], 48);
   return { key: derived.subarray(0, 32), check: derived.subarray(32) };
 }
 
@@ -37,13 +35,12 @@ const chunkCipher = (key: Uint8Array, index: number, isLast: boolean) =>
 
 export async function encrypt(
   content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  passphrase: string,
+  backupKey: string,
   random: Random,
-  cost = COST,
 ): Promise<Blob> {
   const salt = random(32);
-  const { key, check } = await keysOf(passphrase, cost, salt);
-  const header = concat(MAGIC, Uint8Array.from(cost), salt, check);
+  const { key, check } = keysOf(salt, unhex(backupKey));
+  const header = concat(MAGIC, new Uint8Array(COST_BYTES), salt, check);
   const [queue, blobs, sealed] = [new ByteQueue(), [] as Blob[], [header, checksumOf(header)]];
   let index = 0;
   for await (const bytes of content) {
@@ -64,19 +61,34 @@ const read = (file: Blob, from: number, length: number): Promise<Uint8Array> =>
       () => Promise.reject(new Refusal({ code: 'file_unreadable' })),
     );
 
-export const isArchive = async (file: Blob): Promise<boolean> => equal(await read(file, 0, MAGIC.length), MAGIC);
+/** What an archive is encrypted with; undefined if the file is no archive. */
+export async function formatOf(file: Blob): Promise<'backupKey' | 'passphrase' | undefined> {
+  const magic = await read(file, 0, MAGIC.length);
+  return equal(magic, MAGIC) ? 'backupKey' : equal(magic, PASSPHRASE_MAGIC) ? 'passphrase' : undefined;
+}
 
-/** Checks the passphrase, and returns the key of the chunks. Throws {@link Malformed} if the header is damaged. */
-export async function unlock(file: Blob, passphrase: string): Promise<Uint8Array> {
-  const header = new Reader(await read(file, 0, HEADER_BYTES));
-  const fields = header.take(HEADER_BYTES - CHECKSUM_BYTES);
-  if (!equal(checksumOf(fields), header.rest())) throw new Malformed('the checksum of the header');
+async function headerOf(file: Blob) {
+  const header = await read(file, 0, HEADER_BYTES);
+  const fields = header.subarray(0, HEADER_BYTES - CHECKSUM_BYTES);
+  if (!equal(checksumOf(fields), header.subarray(fields.length))) throw new Refusal({ code: 'archive_damaged' });
   const reader = new Reader(fields.subarray(MAGIC.length));
-  const cost: Cost = [reader.uint(1), reader.uint(1), reader.uint(1)];
-  if (!isScrypt(2 ** cost[0], cost[1], cost[2])) throw new Malformed('the cost of scrypt');
-  const { key, check } = await keysOf(passphrase, cost, reader.take(32));
-  if (!equal(check, reader.rest())) throw new Refusal({ code: 'wrong_passphrase' });
-  return key;
+  const cost = { N: 2 ** reader.uint(1), r: reader.uint(1), p: reader.uint(1) };
+  return { cost, salt: reader.take(32), check: reader.rest() };
+}
+
+/** Returns the key of the chunks; undefined if the archive was saved with none of these backup keys. */
+export async function unlock(file: Blob, backupKeys: readonly string[]): Promise<Uint8Array | undefined> {
+  const { salt, check } = await headerOf(file);
+  return backupKeys.map(one => keysOf(salt, unhex(one))).find(keys => equal(keys.check, check))?.key;
+}
+
+/** Returns the key of the chunks of an archive in the earlier format. */
+export async function unlockWithPassphrase(file: Blob, passphrase: string): Promise<Uint8Array> {
+  const { cost, salt, check } = await headerOf(file);
+  if (!isScrypt(cost.N, cost.r, cost.p)) throw new Refusal({ code: 'archive_damaged' });
+  const keys = keysOf(new Uint8Array(), await scryptAsync(utf8(passphrase), salt, { ...cost, dkLen: 32 }));
+  if (!equal(keys.check, check)) throw new Refusal({ code: 'wrong_passphrase' });
+  return keys.key;
 }
 
 /**

@@ -11,12 +11,12 @@ import { changeDocument } from '../../store/database';
 import type { Chats } from '../../sync/chats';
 import { type Session, wasOwn } from '../../sync/session';
 import { type Host, startAndPersist } from '../host';
-import { decrypt, encrypt, unlock } from './container';
+import { decrypt, encrypt } from './container';
 import { type ArchiveParts, contentsOf } from './contents';
 import { Merge } from './merge';
 import { type ArchivedAccount, type ArchiveRecord, decodeRecords, encodeRecord } from './records';
 
-export { isArchive } from './container';
+export { formatOf, unlock, unlockWithPassphrase } from './container';
 
 type Progress = (share: number) => void;
 
@@ -26,11 +26,11 @@ export interface RestoreParts {
   readonly files: Files;
 }
 
-export function saveArchive(parts: ArchiveParts, passphrase: string, progress: Progress): Promise<Blob> {
+export function saveArchive(parts: ArchiveParts, backupKey: string, progress: Progress): Promise<Blob> {
   async function* content(): AsyncGenerator<Uint8Array> {
     for await (const record of contentsOf(parts, progress)) yield encodeRecord(record);
   }
-  return encrypt(content(), passphrase, parts.session.env.random).catch(explain);
+  return encrypt(content(), backupKey, parts.session.env.random).catch(explain);
 }
 
 function explain(e: unknown): never {
@@ -68,10 +68,9 @@ async function* historyIn(records: AsyncGenerator<ArchiveRecord>): AsyncGenerato
 export async function openArchive(
   device: Host<RestoreParts>,
   file: Blob,
-  passphrase: string,
+  fileKey: Uint8Array,
   progress: Progress,
 ): Promise<Copy> {
-  const fileKey = await unlock(file, passphrase).catch(explain);
   const { key, secret } = await check(decodeRecords(decrypt(file, fileKey, progress))).catch(explain);
   const address = addressOf(unhex(key));
   const { db, tables } = device.store;

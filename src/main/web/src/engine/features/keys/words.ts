@@ -55,13 +55,3 @@ function child(node: Uint8Array, index: number): Uint8Array {
   const { Fn } = secp256k1.Point;
   return concat(Fn.toBytes(Fn.add(Fn.fromBytes(derived.slice(0, 32)), Fn.fromBytes(key))), derived.slice(32));
 }
-
-/** A passphrase of six words, 66 random bits. */
-export function newPassphrase(random: Random): string {
-  const bytes = random(12);
-  // The list has 2^11 words.
-  return Array.from(
-    { length: 6 },
-    (_, i) => wordlist[((bytes[2 * i]! << 8) | bytes[2 * i + 1]!) % wordlist.length],
-  ).join(' ');
-}

@@ -7,6 +7,7 @@ import { nameOf, pictureOf } from '../../protocol/identity';
 import { dialogId } from '../../protocol/records';
 import { Kind } from '../../protocol/shared-entries';
 import { addressOf } from '../../protocol/signing';
+import { backupKeysOf } from '../../store/backup-keys';
 import type { Edit } from '../../store/database';
 import type { Account, Chat, Documents, DocumentType, LockOutPlan } from '../../store/documents';
 import { expireSigned } from '../../store/signed';
@@ -35,6 +36,7 @@ export async function useNewKey(
 
       madeHere: true,
       secret: hex(secretOf(unhex(entropy))),
+      formerBackupKeys: backupKeysOf(old),
       identityTs: 0,
       name: name || (old.name ?? nameOf(identity)),
       picture: old.picture ?? (picture && base64(picture)),
