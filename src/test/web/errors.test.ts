@@ -64,7 +64,7 @@ test('an action that outlives its user is cancelled', async () => {
   const ada = await person('Ada');
   await closeTabs(ada);
 
-  await assert.rejects(ada.lostDevice.leftToDo(), { name: 'AbortError' });
+  await assert.rejects(ada.lostDevice.added(), { name: 'AbortError' });
 });
 
 test('a sync that dies is reported and shown', async context => {

@@ -147,7 +147,7 @@ test('a lock-out lists everybody whom the old key has let in, however long ago',
   await idle(nia);
   environmentOf(nia).aheadMs = 40 * DAY;
 
-  const { added } = await nia.lostDevice.leftToDo();
+  const added = await nia.lostDevice.added();
 
   assert.ok(added.some(({ person }) => person.address === spy));
   await nia.account.remove();

@@ -193,7 +193,7 @@ test('a new account is back in its listed groups by itself, after a lock-out and
 
   await hasMembers(watched, eva, finn);
   await until(() => rowOf(eva, id)?.role === 'admin' && rowOf(eva, general)?.role, 'her groups');
-  assert.deepEqual(await eva.lostDevice.leftToDo(), { waiting: [], created: [], added: [] });
+  assert.deepEqual(await eva.lostDevice.added(), []);
 
   const again = await newcomer('Eva', await admin.replace(addressOf(eva)));
 

@@ -131,10 +131,8 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
     () => rowOf(dora, own)?.role === 'admin' && rowOf(dora, other)?.awaitsAdmin,
     'her standing in both groups',
   );
-  await eventually(async () => {
-    const { waiting, created } = await dora.lostDevice.leftToDo();
-    assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
-  });
+  const created = await reopen(dora, own);
+  await until(() => created.housekeeping.value.departedSenior, 'the offer to replace the group that she created');
 
   // Her dialog has one row, and her old messages are still hers.
   const dialogs = () => dora.conversations.value.filter(({ peer }) => peer?.address === addressOf(ben));
@@ -420,7 +418,7 @@ test('after a lock-out the owner sees whom the thief has let in', async () => {
   await lockOut(nia);
 
   await until(() => rowOf(nia, group)?.role === 'admin', 'her standing in the group');
-  const { added } = await nia.lostDevice.leftToDo();
+  const added = await nia.lostDevice.added();
   assert.deepEqual(
     added.map(({ person, role, chat }) => [person.address, role, chat?.id]),
     [

@@ -55,7 +55,7 @@ describe('recovery words', () => {
     assert.deepEqual([device.phase.value, await storedIn(device)], ['welcome', before]);
   });
 
-  test('are forgotten once they are typed back, and a restored device never stores them', async () => {
+  test('are forgotten once they are written down, and a restored device never stores them', async () => {
     const [ada, phone] = [await person('Ada'), await browser()];
     const words = (await ada.account.words()).first!;
     const isIn = async (one: Parley) => (await storedIn(one)).includes(hex(entropyOf(words)));

@@ -25,16 +25,6 @@ export interface Added {
   readonly since: Time;
 }
 
-/** The user's remaining tasks after a lock-out. */
-export interface LockedOut {
-  /** The groups to which an admin still has to add the new account. */
-  readonly waiting: readonly Conversation[];
-  /** The groups that an old account has created. With a node's help it could take them over. */
-  readonly created: readonly Conversation[];
-  /** The people and nodes added in the last 30 days, newest first. A thief may have added them. */
-  readonly added: readonly Added[];
-}
-
 export interface LostDevice {
   /**
    * Replaces the user's account in a private network with a new one, which has new recovery words. After an
@@ -42,8 +32,9 @@ export interface LostDevice {
    * first.
    */
   lockOut(): Promise<void>;
-  leftToDo(): Promise<LockedOut>;
-  /** Ends `Me.lockOut`, after the user has seen what is left to do. */
+  /** The people and nodes that the user's former accounts have added, newest first. A thief may have done that. */
+  added(): Promise<readonly Added[]>;
+  /** Ends `Me.lockOut`, after the user has seen the closing screen. */
   dismiss(): Promise<void>;
   /** Accepts a person's successor account. Resolves to the dialog that continues the old one. */
   accept(change: Replacement): Promise<ChatId>;

@@ -113,7 +113,10 @@ test('a taken name is refused before a passkey is made, and leads to the login',
   await page.getByLabel('Your name').fill('ada');
   await press(page, /^Join/);
   await press(page, 'Is that you? Log in');
-  await heading(page, 'Welcome back');
+  await page.getByText('Ask an admin', { exact: true }).waitFor();
+  await expect(page.getByText('Enter recovery words')).toHaveCount(0);
+  await press(page, 'Other ways to log in');
+  await press(page, 'Enter recovery words');
   await expect.poll(passkeys).toHaveLength(0);
 });
 

@@ -286,7 +286,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     admin: async () => admin,
     lostDevice: {
       lockOut: async () => called('lockOut'),
-      leftToDo: async () => ({ waiting: [], created: [], added: [] }),
+      added: async () => [],
       dismiss: async () => called('dismissLockOut'),
       accept: async ({ now }) => chatWith(now),
       replaceIn: async (chat, { now }) => called('replaceIn', chat, now.address),

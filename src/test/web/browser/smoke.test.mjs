@@ -1,5 +1,6 @@
 // The gate's end-to-end test of the page: a conversation in a real browser, across two nodes.
 import { test } from 'node:test';
+import { expect } from './expect.mjs';
 import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import { chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
@@ -19,7 +20,7 @@ test('two people connect by an invitation, write to each other, and create a gro
   await write(ada, 'Until noon.');
   await sees(ken, 'Until noon.');
   await ken.locator('.message').getByRole('img', { name: 'Read' }).waitFor();
-  await ada.getByText('Save your recovery words').waitFor();
+  await expect(ada.getByText('Save your recovery words')).toHaveCount(0);
 
   await createGroup(ada, 'Harbour crew', 'Ken');
   await write(ada, 'Who brings the rope?');

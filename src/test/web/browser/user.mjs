@@ -90,11 +90,9 @@ export async function saveWordsForMove(page) {
   await page.locator('.main-pane').getByRole('button', { name: 'Save now' }).click();
   await press(page, 'Show words');
   await page.locator('.word-list .name').first().waitFor();
-  const words = (await page.locator('.word-list .name').allTextContents()).join(' ');
   await press(page, 'I’ve written them down');
-  await page.locator('dialog[open]').getByRole('textbox').fill(words);
-  await press(page, 'Confirm words');
-  await page.getByText('Your words are correct').waitFor();
+  await confirm(page, 'Done');
+  await page.locator('dialog[open]').waitFor({ state: 'detached' });
   await press(page, 'Back');
 }
 

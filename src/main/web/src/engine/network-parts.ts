@@ -93,7 +93,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
     },
     lostDevice: {
       lockOut: async () => (await lost()).lockOut(),
-      leftToDo: async () => (await lost()).leftToDo(),
+      added: async () => (await lost()).added(),
       dismiss: async () => (await lost()).dismiss(),
       accept: async (...args) => (await lost()).accept(...args),
       replaceIn: async (...args) => (await lost()).replaceIn(...args),

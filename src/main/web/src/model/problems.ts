@@ -77,8 +77,7 @@ export type Problem =
    */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
   /** A recovery word is not in the list of words. Positions count from 1. */
-  | { readonly code: 'word_unknown'; readonly position: number; readonly suggestions: readonly string[] }
-  | { readonly code: 'word_differs'; readonly position: number }
+  | { readonly code: 'word_unknown'; readonly position: number }
   | { readonly code: 'word_count'; readonly count: number }
   | { readonly code: 'words_checksum' | 'words_no_account' | 'words_replaced' }
   /** A passkey cannot be used. `passkey_wrong`: it does not belong to the signed-in account. */

@@ -22,8 +22,7 @@ async function writeDown(page) {
   await expect(page.locator('.word-list .name')).toHaveCount(12);
   const shown = await page.locator('.word-list .name').allTextContents();
   await press(page, 'I’ve written them down');
-  await field(page).fill(shown.join(' '));
-  await confirm(page, 'Confirm words');
+  await confirm(page, 'Done');
   await page.getByText('aren’t stored on this device').waitFor();
   await press(page, 'Back');
   return shown;
@@ -59,7 +58,7 @@ async function train(day) {
   await chatRow(ada.page, `Training ${day}`).waitFor();
 }
 
-test('the page reminds of the words until they are typed back', async () => {
+test('the page marks the words until they are written down', async () => {
   [a, b] = await network('a', 'b');
   ada = await firstAdmin(a, 'Ada');
   const { page } = ada;
@@ -75,14 +74,13 @@ test('the page reminds of the words until they are typed back', async () => {
   await chatRow(page, 'Rowing').click({ button: 'right' });
   await page.locator('dialog[open] button', { hasText: 'Pin' }).click();
 
-  const reminder = page.getByText('Save your recovery words');
-  await reminder.waitFor();
   await press(page, 'Settings');
+  await page.getByText('Not saved').waitFor();
   await receipts(page).click();
   words = await writeDown(page);
+  await expect(page.getByText('Not saved')).toHaveCount(0);
   await press(page, 'Back');
   await chatRow(page, 'Rowing').waitFor();
-  await expect(reminder).toHaveCount(0);
 });
 
 test('the words of the page open its messages in the terminal', async () => {
@@ -108,7 +106,7 @@ test('a wrong word gets a clear message and changes nothing', async () => {
   phone = await newPhone();
   const { page } = phone;
   await enter(page, words.with(6, 'harbour'));
-  await page.getByText(/Word 7 isn’t a recovery word\. Did you mean .harbor.\?/).waitFor();
+  await page.getByRole('alert').getByText('Check word 7').waitFor();
   await enter(page, Array(12).fill('zoo'));
   await page.getByText('One of these words is wrong').waitFor();
   await enter(page, Array(12).fill('zoo').with(11, 'wrong'));
@@ -147,7 +145,7 @@ test('the phone locks the lost device out, and then only its new words work', as
 
   const tablet = await newPhone();
   await enter(tablet.page, words);
-  await tablet.page.getByText('These words belong to an account that was replaced').waitFor();
+  await tablet.page.getByText('That account was replaced').waitFor();
   await enter(tablet.page, newWords);
   await chatRow(tablet.page, 'I have a new phone').getByRole('img', { name: 'Pinned' }).waitFor();
 });

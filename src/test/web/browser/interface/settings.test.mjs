@@ -103,7 +103,7 @@ test('the bar of the browser follows the chosen appearance', () =>
     await expect.poll(bars).toStrictEqual(['rgb(251, 250, 246)', 'rgb(251, 250, 246)']);
   }));
 
-test('recovery words hide with the window, print alone, and count as saved only after they were typed back', () =>
+test('recovery words hide with the window, print alone, and count as saved only after a confirmation', () =>
   visit('', {}, async page => {
     const words = page.locator('.page').getByRole('listitem');
     await open(page);
@@ -124,13 +124,8 @@ test('recovery words hide with the window, print alone, and count as saved only 
 
     await press('Show words')(page);
     await press('I’ve written them down')(page);
-    const field = page.getByRole('textbox', { name: 'Recovery words' });
-    await field.fill(WORDS.replace('grace', 'grape'));
-    await page.waitForFunction(() => !document.querySelector('.word-list'));
-    await press('Confirm words')(page);
-    await page.getByText('Word 6 doesn’t match.').waitFor();
-    await field.fill(WORDS);
-    await press('Confirm words')(page);
+    await expect.poll(() => calls(page)).toStrictEqual([]);
+    await press('Done')(page);
     await page.getByText('aren’t stored on this device').waitFor();
     await press(/^Back$/)(page);
     await page.getByRole('button', { name: 'Recovery words', exact: true }).waitFor();
@@ -196,9 +191,8 @@ test('logging out offers to save the account first', () =>
     await open(page, 'advanced');
     await press('Log out on this device')(page);
     await press('Recovery words')(page);
-    await press('Remind me later')(page);
+    await press(/^Back$/)(page);
     await heading(page, 'Advanced');
-    await expect.poll(() => page.evaluate(() => window.parley.settings.value.remindAfter > Date.now())).toBeTruthy();
     await press('Log out on this device')(page);
     await press('Delete and log out')(page);
     await heading(page, 'You’re logged out');
@@ -220,7 +214,7 @@ test('a device with an old encryption key takes the second set of words', () =>
     await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
     await page.locator('.strip.urgent button').click();
     await page.getByRole('textbox', { name: 'Recovery words' }).fill(WORDS);
-    await press('Use these words')(page);
+    await press(/^Continue$/)(page);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await expect.poll(() => calls(page)).toStrictEqual([`useWords ${WORDS}`]);
   }));

@@ -49,7 +49,7 @@ test('the field for recovery words takes a numbered list, corrects a word, and c
     await press('Enter recovery words')(page);
     await field.fill('1. Ozone,\n2. drill 3 grab fiber curtian grace pudding thank cruise elder eight');
     await press('Restore account')(page);
-    const error = page.getByText(/Word 5 isn’t a recovery word\. Did you mean .curtain.\?/);
+    const error = page.getByRole('alert').getByText('Check word 5');
     await error.waitFor();
     await press('curtain')(page);
     await error.waitFor({ state: 'detached' });

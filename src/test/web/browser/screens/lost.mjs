@@ -1,5 +1,5 @@
 import { admin, choose } from './admin.mjs';
-import { chat, goTo, inNetwork, press, see, steps } from './steps.mjs';
+import { chat, goTo, inNetwork, press, see, steps, withPasskeys } from './steps.mjs';
 
 const open = goTo({ at: 'settings', page: 'lost' });
 
@@ -13,7 +13,7 @@ const lockOut = page =>
       chat,
       since: Date.now(),
     }));
-    lostDevice.leftToDo = async () => ({ waiting: groups.slice(0, 1), created: groups.slice(-1), added });
+    lostDevice.added = async () => added;
     me.value = { ...me.value, lockOut: 'done' };
   });
 
@@ -29,7 +29,9 @@ const changeAccount = page =>
 export default [
   ['lock out', '', steps(inNetwork(), open, see('Lock out my other devices'))],
   ['at an open node', '', steps(open, see('lets in anyone'))],
-  ['left to do', '', steps(inNetwork(), lockOut, open, see('Groups you created'))],
+  ['closing', '', steps(withPasskeys(''), inNetwork(), lockOut, open, see('An admin will confirm'))],
+  ['new passkey', '', steps(withPasskeys(''), inNetwork(), lockOut, open, press('Add a passkey'), see('signed out'))],
+  ['added people', '', steps(inNetwork(), lockOut, open, press('Check who'), see('They are still in'))],
   ['welcome back', '', steps(inNetwork(), comeBack, open, see('Welcome back'))],
   ['new account in a group', '', steps(chat('Rowing club'), changeAccount, see('Add the new account'))],
   [

@@ -62,7 +62,7 @@ export default [
   ['words covered', '', steps(open('words'), see('Show words'))],
   ['words shown', '', steps(open('words'), press('Show words'))],
   ['words check', '', steps(open('words'), press('Show words'), press('I’ve written them down'), dialog)],
-  ['words forgotten', '', steps(saveWords, open('words'), see('Check my words'))],
+  ['words forgotten', '', steps(saveWords, open('words'), see('aren’t stored'))],
   ['devices', '', steps(open('devices'), see('Other devices'))],
   ['new device', '', steps(logIn, see('A new device logged in'))],
   ['note to self', '', steps(goTo({ at: 'begin' }), press('Note to self'), see('Only you can read'))],

@@ -39,3 +39,12 @@ export const inNetwork = more => page => page.evaluate(more => window.parley.ros
 /** The recovery words of the sample's user, and valid words of nobody. */
 export const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';
 export const OTHER_WORDS = `${'zoo '.repeat(11)}wrong`;
+
+/** Reopens the sample under a host name, which passkeys need, as a device that can keep them. */
+export const withPasskeys = query => async page => {
+  await page.addInitScript(
+    () => (PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable = async () => true),
+  );
+  await page.goto(`http://localhost:${new URL(page.url()).port}/${query}`);
+  await page.locator('.welcome, .list').waitFor();
+};

@@ -1,6 +1,6 @@
 import { asInstalled, INSTAGRAM, IPHONE } from '../phones.mjs';
 import { privateServer } from './links.mjs';
-import { dialog, press, see, steps, OTHER_WORDS, WORDS } from './steps.mjs';
+import { dialog, press, see, steps, withPasskeys, OTHER_WORDS, WORDS } from './steps.mjs';
 
 const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
 
@@ -46,9 +46,14 @@ export default [
   ],
   ['operator', '?welcome#operator', see('manage this server')],
   ['sign in', '?welcome', steps(press('I’m already a member'), see('Welcome back'))],
+  [
+    'sign in to a club',
+    '?welcome',
+    steps(withPasskeys('?welcome'), privateServer, press('I’m already a member'), see('Ask an admin')),
+  ],
   ['name taken', '?welcome#join=group', steps(type('Your name', 'Ada Ferreira'), press(/^Join/), see('Is that you?'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],
-  ['scanned code', '?welcome#device=K7DM', see('Link this device')],
+  ['scanned code', '?welcome#device=K7DM', see('if you scanned')],
   ['recovery words', '?welcome', steps(signIn('Enter recovery words'), type('Recovery words', 'ozone drill gra'))],
   [
     'misspelled words',
@@ -57,7 +62,7 @@ export default [
       signIn('Enter recovery words'),
       type('Recovery words', WORDS.replace('curtain', 'curtian')),
       press('Restore'),
-      see('Did you mean'),
+      see('Check word 5'),
     ),
   ],
   [

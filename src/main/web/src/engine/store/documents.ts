@@ -121,7 +121,7 @@ export interface Account {
   readonly lockOut?: LockOutPlan | undefined;
   /** Set after the switch to a new key, until the other documents are migrated. */
   readonly carryOver?: { readonly from: Address; readonly groups: LockOutPlan['groups'] } | undefined;
-  /** Set after the switch to a new key, until the user has seen the remaining tasks. */
+  /** Set after the switch to a new key, until the user has seen the closing screen. */
   readonly lockedOut?: boolean | 'replaced' | 'returned' | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;

@@ -59,14 +59,7 @@ export function Devices(): JSX.Element {
         <small class="card-hint">{t('devices.hint')}</small>
       </section>
       <Card>
-        <Row
-          icon="alert"
-          label={t('lost')}
-          detail={t('lost.detail')}
-          danger
-          arrow
-          onClick={() => go({ at: 'settings', page: 'lost' })}
-        />
+        <Row icon="alert" label={t('lost')} danger arrow onClick={() => go({ at: 'settings', page: 'lost' })} />
       </Card>
     </Page>
   );

@@ -1,38 +1,32 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type Me, Refusal } from '../../model';
-import { isWord, wordsIn } from '../../word-list';
+import type { Me } from '../../model';
+import { wordsIn } from '../../word-list';
 import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
 import { Icon } from '../components/icon';
 import { Page } from '../components/page';
-import { Card, Row } from '../components/row';
-import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
-import { showToast } from '../components/toast';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { requestPasskey } from '../shared/passkey';
-import { snoozeReminder } from '../shared/recovery-words';
-import { back } from '../shared/route';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { usePrint } from '../shared/use-print';
-import { WordsForm } from '../shared/words-form';
-import { BackupRow } from './page-rows';
 
 interface Words {
   readonly all: readonly string[];
   readonly isSecond: boolean;
 }
 
-/** Shows the words until the user has typed them back. After that, only a passkey can show them. */
+/** Shows the words until the user has written them down. After that, only a passkey can show them. */
 export function RecoveryWords({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
   const { value: unsaved, problem, reload } = useLoad(() => parley.account.words(), [me.saved]);
   const [seen, setSeen] = useState<string>();
-  const [checking, setChecking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const [ofPasskey, setOfPasskey] = useState<string>();
   const text = unsaved?.first ?? unsaved?.second ?? ofPasskey;
   const words = text ? { all: wordsIn(text), isSecond: text === unsaved?.second } : undefined;
@@ -40,17 +34,10 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
     setOfPasskey(unlocked);
     setSeen(unlocked);
   };
-  const check = async (typed: string): Promise<void> => {
-    if (words) requireSame(wordsIn(typed), words.all);
-    await parley.account.confirmWords(typed);
-    setChecking(false);
+  const forget = async (): Promise<void> => {
+    await parley.account.confirmWords(text!);
     setOfPasskey(undefined);
-    showToast(t('words.right'));
     reload();
-  };
-  const remindLater = (): void => {
-    snoozeReminder(parley);
-    back();
   };
   return (
     <Page title={t('words')}>
@@ -58,22 +45,19 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
       {words && (
         <>
           <p class="page-intro quiet">{t(words.isSecond ? 'words.second' : 'words.text')}</p>
-          {/* Changing the `key` hides the words again during the check. */}
+
           <CoveredWords
-            key={`${words.isSecond} ${checking}`}
+            key={words.isSecond}
             words={words}
-            isUncovered={text === ofPasskey && !checking}
+            isUncovered={text === ofPasskey}
             onShow={() => setSeen(text)}
           />
-          <Strip>
-            <b>{t('words.never')}</b> {t('words.warning')}
-          </Strip>
-          {/* The buttons scroll with the words. In a fixed footer, they would make a clipped list look complete. */}
+          <Strip>{t('words.warning')}</Strip>
+          {/* The button scrolls with the words. In a fixed footer, it would make a clipped list look complete. */}
           <div class="words-buttons stack">
-            <Button look="main" disabled={seen !== text} onClick={() => setChecking(true)}>
+            <Button look="main" disabled={seen !== text} onClick={() => setConfirming(true)}>
               {t('words.written')}
             </Button>
-            {!me.saved && <Button onClick={remindLater}>{t('words.later')}</Button>}
           </div>
         </>
       )}
@@ -81,30 +65,20 @@ export function RecoveryWords({ me }: { me: Me }): JSX.Element {
         <>
           <p class="page-intro quiet">{t(me.passkey ? 'words.passkey' : 'words.gone')}</p>
           {me.passkey && <BehindPasskey id={me.passkey.id} onUnlock={showOfPasskey} />}
-          <Card hint={!me.passkey && t('words.gone.hint')}>
-            <Row icon="buoy" label={t('words.check')} arrow onClick={() => setChecking(true)} />
-            <BackupRow />
-          </Card>
         </>
       )}
 
-      {checking && (
-        <Sheet
-          title={t('words.check')}
-          text={t(words && (words.isSecond || !me.passkey) ? 'words.check.text' : 'signIn.words.text')}
-          onClose={() => setChecking(false)}
-        >
-          <WordsForm action={t('words.check.go')} onSubmit={check} />
-        </Sheet>
+      {isConfirming && (
+        <Confirm
+          title={t('words')}
+          text={t('words.check.text')}
+          action={t('lost.finish')}
+          onConfirm={forget}
+          onClose={() => setConfirming(false)}
+        />
       )}
     </Page>
   );
-}
-
-/** Says which word was copied wrongly. The checksum could only say that one was. */
-function requireSame(typed: readonly string[], shown: readonly string[]): void {
-  const wrong = shown.findIndex((word, index) => word !== typed[index]);
-  if (isWord(typed[wrong] ?? '')) throw new Refusal({ code: 'word_differs', position: wrong + 1 });
 }
 
 function BehindPasskey({ id, onUnlock }: { id: string; onUnlock: (words: string) => void }): JSX.Element {
@@ -127,7 +101,7 @@ function Cover({ onShow }: { onShow: () => void }): JSX.Element {
   return (
     <div class="card words-cover stack centered">
       <Icon name="eye" />
-      <p>{t('words.covered')}</p>
+
       <Button look="soft" disabled={!clickable} onClick={onShow}>
         {t('words.show')}
       </Button>

@@ -39,7 +39,7 @@ function ImportKey({ onClose }: { onClose: () => void }): JSX.Element {
   return (
     <>
       <Sheet title={t('renew.title')} text={t('renew.text')} onClose={onClose}>
-        <WordsForm action={t('renew.use')} onSubmit={words => parley.account.useWords(words).then(onClose)} />
+        <WordsForm action={t('welcome.continue')} onSubmit={words => parley.account.useWords(words).then(onClose)} />
         <Button onClick={() => setResetting(true)}>{t('renew.reset')}</Button>
       </Sheet>
       {resetting && (

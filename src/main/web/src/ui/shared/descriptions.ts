@@ -140,15 +140,12 @@ export function describeProblem(problem: Problem): string {
       return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':
       return t('problem.keys_replaced', { date: date(problem.time) });
-    case 'word_unknown': {
-      const { position, suggestions } = problem;
-      const advice = suggestions.length > 0 ? t('words.suggestion', { words: suggestions.join(' / ') }) : '';
-      return `${t('problem.word_unknown', { position })} ${advice}`.trim();
-    }
-    case 'word_differs':
-      return t('problem.word_differs', { position: problem.position });
+    case 'word_unknown':
+      return t('words.check.word', { position: problem.position });
     case 'word_count':
       return t('problem.word_count', { typed: problem.count });
+    case 'passkey_replaced':
+      return t('problem.words_replaced');
     case 'link_ended':
       return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
     case 'not_invited':

@@ -20,7 +20,7 @@ export function FromDevice({ link, onBack }: Props): JSX.Element {
   return (
     <Step
       icon="laptop"
-      title={t('signIn.device.title')}
+      title={t('signIn.device')}
       text={t(link ? 'signIn.device.scanned' : 'signIn.device.text')}
       onBack={onBack}
     >

@@ -22,7 +22,7 @@ export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
         e instanceof Refusal && e.problem.code === 'words_no_account' ? setUnknown(words) : Promise.reject(e),
       );
   return (
-    <Step icon="buoy" title={t('words')} text={t('signIn.words.text')} onBack={onBack}>
+    <Step icon="buoy" title={t('words')} onBack={onBack}>
       <WordsForm action={t('signIn.restore')} onSubmit={restore} />
       {unknown && <NoAccount words={unknown} onClose={() => setUnknown('')} />}
     </Step>

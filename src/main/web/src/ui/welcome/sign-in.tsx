@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Problem } from '../../model';
+import { Button } from '../components/button';
 import { Logo } from '../components/flag';
 import { useLayer } from '../components/modal';
 import { Card, Row } from '../components/row';
@@ -16,8 +17,8 @@ import { FromDevice } from './from-device';
 import { FromWords } from './from-words';
 
 const METHODS = [
-  { name: 'device', icon: 'laptop', Screen: FromDevice },
   { name: 'words', icon: 'buoy', Screen: FromWords },
+  { name: 'device', icon: 'laptop', Screen: FromDevice },
   { name: 'backup', icon: 'file', Screen: FromBackup },
 ] as const;
 
@@ -34,23 +35,42 @@ interface Props {
 export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [method, setMethod] = useState<Method>();
+  const [isUnfolded, setUnfolded] = useState(!canUsePasskeys());
   useLayer(onBack);
   if (method) return <MethodStep method={method} onBack={() => setMethod(undefined)} />;
   const exposed = parley.connection.value.origin === 'exposed';
   return (
-    <Step picture={<Logo size={80} />} title={t('signIn.title')} text={!exposed && t('signIn.text')} onBack={onBack}>
+    <Step picture={<Logo size={80} />} title={t('signIn.title')} onBack={onBack}>
       {/* A link may lead to a stranger's server, whose page would get the account. */}
       {!exposed && openedLink(parley) && <Strip>{t('signIn.trust', { host: location.host })}</Strip>}
       <ErrorMessage of={problem} />
       {exposed ? (
         <Strip>{t('problem.exposed')}</Strip>
       ) : (
-        <Card>
-          {canUsePasskeys() && <Row icon="unlock" label={t('signIn.passkey')} arrow onClick={onPasskey} />}
-          {METHODS.map(one => (
-            <Row icon={one.icon} label={t(`signIn.${one.name}`)} arrow onClick={() => setMethod(one)} />
-          ))}
-        </Card>
+        <div class="stack">
+          {canUsePasskeys() && (
+            <Button look="main" icon="unlock" onClick={onPasskey}>
+              {t('signIn.passkey')}
+            </Button>
+          )}
+          {parley.access.value === 'private' && (
+            <Card>
+              <Row icon="person" label={t('signIn.admin')} detail={t('signIn.admin.text')} />
+            </Card>
+          )}
+          {canUsePasskeys() && (
+            <Button aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+              {t('signIn.other')}
+            </Button>
+          )}
+          {isUnfolded && (
+            <Card>
+              {METHODS.map(one => (
+                <Row icon={one.icon} label={t(`signIn.${one.name}`)} arrow onClick={() => setMethod(one)} />
+              ))}
+            </Card>
+          )}
+        </div>
       )}
     </Step>
   );

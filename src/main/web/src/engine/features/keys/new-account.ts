@@ -1,6 +1,7 @@
 /** Creates or imports the account of this browser. */
 import { Refusal, type UnlockedPasskey } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
+import { DAY } from '../../base/time';
 import { requireValidPicture } from '../../protocol/profile-picture';
 import { addressOf } from '../../protocol/signing';
 import type { Account, JoinAttempt } from '../../store/documents';
@@ -30,6 +31,8 @@ export async function createAccount(device: Host, name: string): Promise<void> {
   const { entropy: prepared, passkey, picture, offer } = (await device.store.tables.joining.read('current')) ?? {};
   const entropy = prepared ? unhex(prepared) : newEntropy(device.env.random);
   const keys = { key: await signingKey(entropy), secret: secretOf(entropy) };
+  // A new member has nothing to lose yet, so the reminder to save the words waits.
+  await device.store.tables.settings.change('settings', old => ({ ...old, remindAfter: device.env.now() + DAY }));
   const lockedOut = offer?.replaces ? 'replaced' : undefined;
   await beginAccount(device, keys, { ...backupOf(entropy, passkey), madeHere: true, name, picture, lockedOut });
 }

@@ -5,7 +5,7 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { entropyToMnemonic, mnemonicToEntropy, mnemonicToSeed } from '@scure/bip39';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import { Refusal } from '../../../model';
-import { corrections, isWord, WORD_COUNT, wordsIn } from '../../../word-list';
+import { isWord, WORD_COUNT, wordsIn } from '../../../word-list';
 import { concat, uint, utf8 } from '../../base/bytes';
 import { derive } from '../../protocol/e2ee/keys';
 import type { Random } from '../../base/environment';
@@ -28,8 +28,7 @@ export const wordsOf = (entropy: Uint8Array): string => entropyToMnemonic(entrop
 export function entropyOf(text: string): Uint8Array {
   const words = wordsIn(text);
   const wrong = words.findIndex(word => !isWord(word));
-  if (wrong >= 0)
-    throw new Refusal({ code: 'word_unknown', position: wrong + 1, suggestions: corrections(words[wrong]!) });
+  if (wrong >= 0) throw new Refusal({ code: 'word_unknown', position: wrong + 1 });
   if (words.length !== WORD_COUNT) throw new Refusal({ code: 'word_count', count: words.length });
   try {
     return mnemonicToEntropy(words.join(' '), wordlist);

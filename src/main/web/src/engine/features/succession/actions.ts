@@ -1,10 +1,9 @@
 /** The user's actions for a lost device, and for another person's successor key. */
 import type { ReadonlySignal } from '@preact/signals';
 import { type ChatId, type Conversation, Refusal } from '../../../model';
-import type { LockedOut, LostDevice, Replacement } from '../../../succession';
+import type { Added, LostDevice, Replacement } from '../../../succession';
 import { activeUser } from '../../base/errors';
 import { type GroupState, roleOf } from '../../protocol/group';
-import { resolved } from '../../protocol/rules/resolve';
 import { GroupWriter } from '../../sync/group-writer';
 import type { Change } from '../../sync/op-sender';
 import type { OwnIdentity } from '../../sync/own-identity';
@@ -34,20 +33,9 @@ export class LostDeviceActions implements LostDevice {
     await this.device.start();
   }
 
-  async leftToDo(): Promise<LockedOut> {
-    const { conversations, session, successors } = this.user;
-    const all = conversations.accepted.peek();
-    const created = [];
-    for (const chat of all.filter(({ role }) => role === 'admin')) {
-      const state = resolved((await session.store.tables.group.read(chat.id))?.ops ?? []);
-      const isReplaced = chat.last?.content.type === 'moved';
-      if (state && !isReplaced && successors.former.peek().includes(state.create.author)) created.push(chat);
-    }
-    const added = await addedByFormerKeys(
-      this.user,
-      all.filter(({ peer }) => !peer),
-    );
-    return { waiting: all.filter(({ awaitsAdmin }) => awaitsAdmin), created, added };
+  async added(): Promise<readonly Added[]> {
+    const groups = this.user.conversations.accepted.peek().filter(({ peer }) => !peer);
+    return addedByFormerKeys(this.user, groups);
   }
 
   async dismiss(): Promise<void> {
