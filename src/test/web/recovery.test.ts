@@ -4,6 +4,7 @@ import { hex } from 'engine/base/bytes';
 import { entropyOf, newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
 import { addressOf, newPrivateKey } from 'engine/protocol/signing';
 import type { Parley } from 'model';
+import { corrections } from '../../main/web/src/word-list';
 import { announce, fill, sender } from './dialogs';
 import { random } from './environment';
 import { browser, closeAll, dialog, localNode, person, say, storedIn, texts, withImportedKey } from './people';
@@ -33,8 +34,10 @@ test('twelve words give the same keys as in the terminal', async () => {
 });
 
 test('a misspelled word is named, with the closest words', () => {
-  for (const { typed, suggestions } of vectors('words').typos)
-    assert.throws(() => entropyOf(`test ${typed}`), { problem: { code: 'word_unknown', position: 2, suggestions } });
+  for (const { typed, suggestions } of vectors('words').typos) {
+    assert.throws(() => entropyOf(`test ${typed}`), { problem: { code: 'word_unknown', position: 2 } });
+    assert.deepEqual(corrections(typed), suggestions);
+  }
 });
 
 describe('recovery words', () => {

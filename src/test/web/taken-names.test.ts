@@ -16,13 +16,13 @@ let ada: Parley, visitor: Parley, link: Link;
 before(async () => {
   ada = await newcomer('Ada Miller', { url: node.firstLink });
   await until(() => ada.network.value?.role === 'admin', 'her role');
-  [visitor, link] = [await browser(node.url), await ada.links.forNetwork()];
+  [visitor, link] = [await browser(node.url), await ada.links.forNetwork({ uses: 20 })];
 });
 after(closeAll);
 
 const isTaken = (name: string, by: Pick<Link, 'url'> = link) => visitor.joining.isNameTaken(codeOf(by), name);
 
-test('links and posters tell a newcomer of a taken name and of its lookalikes', async () => {
+test('every kind of link tells a newcomer of a taken name and of its lookalikes', async () => {
   const group = await ada.groups.create('group', 'Juniors', []);
   for (const by of [
     link,

@@ -20,6 +20,7 @@ async function logIn(phone, club) {
   await phone.switchOn();
   await phone.load();
   await press(phone.page, 'I’m already a member');
+  await press(phone.page, 'Other ways to log in');
   await phone.page.getByText('Enter recovery words').click();
   await phone.page.getByLabel('Recovery words').fill(club.words);
   await phone.rests();

@@ -113,7 +113,8 @@ test('a taken name is refused before a passkey is made, and leads to the login',
   await page.getByLabel('Your name').fill('ada');
   await press(page, /^Join/);
   await press(page, 'Is that you? Log in');
-  await page.getByText('Ask an admin', { exact: true }).waitFor();
+  await press(page, 'Ask an admin');
+  await confirm(page, 'OK');
   await expect(page.getByText('Enter recovery words')).toHaveCount(0);
   await press(page, 'Other ways to log in');
   await press(page, 'Enter recovery words');
@@ -134,7 +135,7 @@ test('after a lock-out, a passkey is added once the lost device is signed out, a
   const ids = [];
   for (const row of ['Add a passkey', 'Passkey added']) {
     await press(page, row);
-    const signedOut = page.getByRole('checkbox', { name: 'I’ve signed out any lost device' });
+    const signedOut = page.getByRole('checkbox', { name: 'I’ve signed the lost device out' });
     await signedOut.waitFor();
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Continue' })).toBeDisabled();
     await signedOut.click();

@@ -32,6 +32,7 @@ test('a page without a node restores a backup file, and catches up when the node
   await fresh.installed();
   await page.reload();
   await press(page, 'I’m already a member');
+  await press(page, 'Other ways to log in');
   await press(page, 'Open a backup file');
   await a.stop();
   await page.locator('input[type=file]').setInputFiles(path(directory, 'page.parley'));

@@ -151,6 +151,7 @@ test('a chat that another device mutes at another node sends no push, until the 
   await closePage();
   laptop = await device(b.url);
   await press(laptop.page, 'I’m already a member');
+  await press(laptop.page, 'Other ways to log in');
   await press(laptop.page, /recovery words/i);
   await laptop.page.getByLabel('Recovery words').fill(words);
   await press(laptop.page, 'Restore account');

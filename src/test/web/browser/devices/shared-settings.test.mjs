@@ -47,6 +47,7 @@ test('on day 400 a phone with only the words has the nickname and the pin', asyn
   }
   phone = await device(b.url, { phone: true });
   await press(phone.page, 'I’m already a member');
+  await press(phone.page, 'Other ways to log in');
   await press(phone.page, /recovery words/i);
   await phone.page.getByLabel('Recovery words').fill(words);
   await phone.page.keyboard.press('Enter');

@@ -34,6 +34,7 @@ test('a new browser has the chats of the terminal', async () => {
 
   ada = await device(node.url);
   await press(ada.page, 'I’m already a member');
+  await press(ada.page, 'Other ways to log in');
   await press(ada.page, /recovery words/i);
   await ada.page.getByLabel('Recovery words').fill(words);
   await press(ada.page, 'Restore account');

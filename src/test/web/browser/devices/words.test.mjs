@@ -31,6 +31,7 @@ async function writeDown(page) {
 async function newPhone() {
   const one = await device(b.url, { phone: true });
   await press(one.page, 'I’m already a member');
+  await press(one.page, 'Other ways to log in');
   await press(one.page, 'Enter recovery words');
   return one;
 }
@@ -114,6 +115,7 @@ test('a wrong word gets a clear message and changes nothing', async () => {
 
   await page.reload();
   await press(page, 'I’m already a member');
+  await press(page, 'Other ways to log in');
   await press(page, 'Enter recovery words');
 });
 

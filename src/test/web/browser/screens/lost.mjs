@@ -30,7 +30,11 @@ export default [
   ['lock out', '', steps(inNetwork(), open, see('Lock out my other devices'))],
   ['at an open node', '', steps(open, see('lets in anyone'))],
   ['closing', '', steps(withPasskeys(''), inNetwork(), lockOut, open, see('An admin will confirm'))],
-  ['new passkey', '', steps(withPasskeys(''), inNetwork(), lockOut, open, press('Add a passkey'), see('signed out'))],
+  [
+    'new passkey',
+    '',
+    steps(withPasskeys(''), inNetwork(), lockOut, open, press('Add a passkey'), see('lost device out')),
+  ],
   ['added people', '', steps(inNetwork(), lockOut, open, press('Check who'), see('They are still in'))],
   ['welcome back', '', steps(inNetwork(), comeBack, open, see('Welcome back'))],
   ['new account in a group', '', steps(chat('Rowing club'), changeAccount, see('Add the new account'))],

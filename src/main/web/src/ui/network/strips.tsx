@@ -30,7 +30,7 @@ export function NetworkStrips(): JSX.Element | null {
           icon="lock"
           actions={
             <Button look="link" onClick={() => go({ at: 'settings', page: 'lost' })}>
-              {t('welcome.continue')}
+              {t('lost.show')}
             </Button>
           }
         >

@@ -41,7 +41,7 @@ function NoAccount({ words, onClose }: { words: string; onClose: () => void }): 
     <Sheet title={t('signIn.words.unknown')} text={t('problem.words_no_account')} onClose={onClose}>
       <ErrorMessage of={problem} />
       <Button look="main" onClick={onClose}>
-        {t('words.check')}
+        {t('retry')}
       </Button>
       <Button disabled={!clickable} onClick={() => void run(() => account.startWithWords(words, { anyway: true }))}>
         {t('signIn.words.anyway')}

@@ -5,6 +5,7 @@ import { Button } from '../components/button';
 import { Logo } from '../components/flag';
 import { useLayer } from '../components/modal';
 import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { openedLink } from '../links/opened-link';
 import { ErrorMessage } from '../shared/action';
@@ -35,6 +36,7 @@ interface Props {
 export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [method, setMethod] = useState<Method>();
+  const [isAsking, setAsking] = useState(false);
   const [isUnfolded, setUnfolded] = useState(!canUsePasskeys());
   useLayer(onBack);
   if (method) return <MethodStep method={method} onBack={() => setMethod(undefined)} />;
@@ -54,9 +56,9 @@ export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
             </Button>
           )}
           {parley.access.value === 'private' && (
-            <Card>
-              <Row icon="person" label={t('signIn.admin')} detail={t('signIn.admin.text')} />
-            </Card>
+            <Button look="soft" icon="person" onClick={() => setAsking(true)}>
+              {t('signIn.admin')}
+            </Button>
           )}
           {canUsePasskeys() && (
             <Button aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
@@ -71,6 +73,13 @@ export function SignIn({ problem, onPasskey, onBack }: Props): JSX.Element {
             </Card>
           )}
         </div>
+      )}
+      {isAsking && (
+        <Sheet title={t('signIn.admin')} text={t('signIn.admin.text')} onClose={() => setAsking(false)}>
+          <Button look="main" onClick={() => setAsking(false)}>
+            {t('ok')}
+          </Button>
+        </Sheet>
       )}
     </Step>
   );

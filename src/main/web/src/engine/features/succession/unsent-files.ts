@@ -54,8 +54,14 @@ async function reencrypt(store: Store, message: Outgoing, old: FileContext, next
   const files: FileItem[] = [];
   for (const file of originals)
     files.push({ ...file, ...(await copy(file)), ...(file.thumbnail && { thumbnail: await copy(file.thumbnail) }) });
-  await store.tables.outgoing.change(message.id, current => current && withFiles(current, files));
+  // Without the Web Locks API, several carry-overs can run at once. The first one to finish wins.
+  const has = (one: Outgoing | undefined, [first]: readonly FileItem[]): boolean =>
+    one !== undefined && filesToSend(one)![0]?.id === first?.id;
+  const kept = await store.tables.outgoing.change(message.id, one =>
+    has(one, originals) ? withFiles(one!, files) : one,
+  );
+  const [unused, context] = has(kept, files) ? [originals, old] : [files, next];
   await store.db.write(async ({ tx }) => {
-    for (const file of encryptedFiles(originals)) await deleteNamed(tx, storedFileName(old, file));
+    for (const file of encryptedFiles(unused)) await deleteNamed(tx, storedFileName(context, file));
   });
 }
