@@ -12,7 +12,7 @@ import { derive, PUBLIC_KEY_BYTES } from 'engine/protocol/e2ee/keys';
 import { readEvents } from 'engine/sync/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/protocol/identity';
 import { parseCode } from 'engine/features/keys/device-code';
-import { distinctTags, isMisleading, reserveNames, skeleton } from 'engine/protocol/names';
+import { isMisleading, reserveNames, skeleton } from 'engine/protocol/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/protocol/records';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import {
@@ -755,12 +755,11 @@ test('stamps from the future and the past neither defeat a deletion nor hide lat
 test('names that look alike are all marked, even if the imitator was met first and is verified', async () => {
   const [ben, ada, imitator] = await Promise.all([person('Ben'), person('Ada'), person('\u0410d\u0430')]);
   const [real, other] = [ada.me.value!.address, imitator.me.value!.address];
-  assert.equal((await ben.people.lookUp(other)).tag, undefined);
+  assert.equal((await ben.people.lookUp(other)).nameMark, undefined);
   await ben.people.setVerified(other, true);
 
   for (const address of [real, other]) {
-    const { tag } = await ben.people.lookUp(address);
-    assert.ok(tag && BigInt(address).toString().endsWith(tag));
+    assert.equal((await ben.people.lookUp(address)).nameMark, 'shared');
   }
 });
 
@@ -812,13 +811,6 @@ test('the page’s words are reserved in the user’s language only', context =>
 
 test('somebody who takes the name of the user is marked', async () => {
   const [ben, imitator] = await Promise.all([person('Ben'), person('ben')]);
-  assert.ok((await ben.people.lookUp(imitator.me.value!.address)).tag);
-  assert.ok((await ben.people.lookUp(ben.me.value!.address)).tag);
-});
-
-test('an imitator whose address ends like the real one gets another mark', () => {
-  assert.deepEqual(
-    distinctTags([1_154_821, 2_254_821].map(n => `0x${n.toString(16)}`)).map(([, tag]) => tag),
-    ['154821', '254821'],
-  );
+  assert.ok((await ben.people.lookUp(imitator.me.value!.address)).nameMark);
+  assert.ok((await ben.people.lookUp(ben.me.value!.address)).nameMark);
 });

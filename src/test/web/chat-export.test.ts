@@ -16,7 +16,7 @@ test('an export is formatted and escaped, and tells equal names apart', async ()
   const page = await (await ada.chats.exportPage(chat.id, words)).text();
   assert.doesNotMatch(page, /<script|<i>/);
   assert.match(page, /<strong>yes<\/strong>/);
-  assert.equal(new Set(page.match(/Ada #\d+/g)).size, 2);
+  assert.equal(new Set(page.match(/Ada \(0x\w+\)/g)).size, 2);
   const json = JSON.parse(await (await ada.chats.exportJson(chat.id)).text());
   assert.equal(json.peer, addressOf(twin));
   assert.deepEqual(

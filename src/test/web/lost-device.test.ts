@@ -157,7 +157,7 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
   await eventually(() => {
     const { peer, newAccount } = continued.conversation.value;
     assert.deepEqual(
-      [rowOf(ben, before.id), newAccount, peer!.verified, peer!.tag],
+      [rowOf(ben, before.id), newAccount, peer!.verified, peer!.nameMark],
       [undefined, undefined, undefined, undefined],
     );
   });

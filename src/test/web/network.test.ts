@@ -207,17 +207,6 @@ test('somebody who was removed and purged while away is not called a member, and
   assert.deepEqual(await pia.account.words(), words);
 });
 
-test('a name has no number once its twin is out of the network, and the twin keeps one', async () => {
-  const [first, second] = [addressOf(await colleague('Dora Lind')), addressOf(await colleague('Dora Lind'))];
-  const hasNumber = async (address: string) => (await ada.people.lookUp(address)).tag !== undefined;
-  await until(async () => (await hasNumber(first)) && hasNumber(second), 'both numbers');
-
-  await admin.remove(first);
-
-  await until(async () => !(await hasNumber(second)), 'the plain name');
-  await eventually(async () => assert.ok(await hasNumber(first)));
-});
-
 test('a removed person leaves the admin’s groups, and is marked in other chats until she is back', async () => {
   const [ole, sue] = [await colleague('Ole'), await colleague('Sue')];
   const her = addressOf(sue);
@@ -363,7 +352,7 @@ test('colleagues are found by name, and one who takes the name of another is mar
 
   assert.equal(total, 3);
   assert.deepEqual(
-    colleagues.map(({ person, stored }) => [person.tag !== undefined, stored]),
+    colleagues.map(({ person, stored }) => [person.nameMark !== undefined, stored]),
     [
       [false, undefined],
       [true, undefined],
@@ -432,7 +421,7 @@ test('a reported message is purged, and so is all of a member who is removed wit
     'the question',
   );
 
-  await max.colleagues.report(id, first!);
+  await (await openGroup(max, id)).report(first!);
   await until(
     () => ada.conversations.value.some(one => previewIn(ada, one.id)?.includes(`#purge=${first}`)),
     'the report',

@@ -170,7 +170,7 @@ describe('a push', () => {
     tray.all = [];
     const group = await ben.groups.create('group', 'Sailing', [address, addressOf(impostor)]);
     await write(await openGroup(impostor, group), 'Send money');
-    assert.match((await push()).join(), /^Sailing \| Ben #\d+: Send money$/);
+    assert.match((await push()).join(), /^Sailing \| ⚠ Ben \((same|copied) name\): Send money$/);
   });
 
   test('shows "New messages" if the node hangs or the database is damaged or missing, and repairs nothing', async context => {

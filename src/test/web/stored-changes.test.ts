@@ -90,7 +90,16 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   const number = store.tables.chat.numberOf(CHAT)!;
   const rows = () => db.messagesBefore(number, LAST, 100);
   const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), env.now()));
-  return { name, store, db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
+  return {
+    name,
+    store,
+    db,
+    number,
+    messages,
+    rows,
+    views,
+    eraser: new Eraser(session, groups, { refresh: async () => undefined }, messages, end.signal),
+  };
 }
 
 /** A text, and another attempt to send it that has these words. */

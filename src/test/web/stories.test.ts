@@ -1,4 +1,6 @@
 /** The stories of the documentation, which the tests in Java run too, and attacks on the rules. */
+import { PersonMap } from 'engine/protocol/rules/person-map';
+import { PurgeIndex } from 'engine/protocol/rules/purges';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +22,7 @@ import {
   TIMER,
 } from 'engine/protocol/content';
 import { actionsOn } from 'engine/protocol/conversation/actions';
-import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
+import type { ChatFacts, RosterFacts } from 'engine/protocol/conversation/chat-facts';
 import { dialogTimer } from 'engine/protocol/conversation/chat-timer';
 import { erasedOf, messageView } from 'engine/protocol/conversation/message-view';
 import type { Posted } from 'engine/protocol/conversation/posted';
@@ -106,6 +108,25 @@ const opOf = (
   }),
 });
 
+function rosterOf({ successors = {}, purges = [] }: any): RosterFacts {
+  const chat = idOf(0);
+  const index = new PurgeIndex(
+    purges.map((purge: any, i: number) => ({
+      id: idOf(i),
+      by: users[purge.by],
+      until: purge.ts,
+      receivedAt: purge.received ?? purge.ts,
+      records: purge.records?.map(idOf) ?? [],
+      chats: purge.chat ? [chat] : [],
+      authors: purge.authors?.map((name: string) => users[name]) ?? [],
+    })),
+  );
+  const steps = Object.entries<string>(successors).map(
+    ([old, next]) => [users[old], { next: users[next], confirmedBy: users.ada }] as const,
+  );
+  return { people: new PersonMap(new Map(steps)), purgesOf: message => index.ofMessage(chat, message) };
+}
+
 const knownFacts = new Map<string, ChatFacts>();
 
 /** The facts of a story's chat, with some of the story's ops. */
@@ -117,7 +138,7 @@ function factsOf(story: any, ops: any[] = story.ops ?? []): ChatFacts {
       blocked: user => story.blocked?.includes(nameOf(user)) ?? false,
       ...(story.chat === 'dialog'
         ? { peer: users[story.reader === 'ada' ? 'ben' : 'ada'] }
-        : { group: resolve([...file.ops, ...ops].map(op => opOf(op, story.chat))) }),
+        : { group: resolve([...file.ops, ...ops].map(op => opOf(op, story.chat))), roster: rosterOf(story) }),
     });
   }
   return knownFacts.get(key)!;

@@ -27,7 +27,7 @@ test('every kind of link tells a newcomer of a taken name and of its lookalikes'
   for (const by of [
     link,
     { url: await ada.links.forPoster() },
-    await ada.links.forPerson(),
+    await ada.links.forNetwork({ uses: 1 }),
     await ada.links.forGroup(group),
   ]) {
     const answers = await Promise.all(['Ada Miller', 'аda mi1ler.', 'Ada'].map(name => isTaken(name, by)));

@@ -1,7 +1,7 @@
 /** The interface between the UI and the engine for links and private networks. See `model/`. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
-import type { LostAccount, ReplaceOptions } from './succession';
+import type { LostAccount, Replacement, ReplaceOptions } from './succession';
 
 /** A private network's retention and size limits. 0 means unlimited. Sizes are in bytes. */
 export interface NetworkSettings {
@@ -138,6 +138,8 @@ export interface ListedGroup {
   readonly title: string;
   readonly members: number;
   readonly admins: number;
+  /** The member who has made the group. */
+  readonly creator?: Address;
   /** Whether all members of the network join the group automatically. */
   readonly forEveryone: boolean;
   /** The user's membership status. `due`: the engine is about to auto-join the group. */
@@ -184,8 +186,10 @@ export interface Colleagues {
    * see, such as a read receipt in a listed group.
    */
   namesakes(): Promise<readonly (Colleague & { readonly active: Time })[]>;
-  /** Tells the network's admins about a message of a channel, with a link by which they can purge it. */
-  report(chat: ChatId, message: MessageId): Promise<void>;
+  /** The members with a new account that no admin has confirmed yet. The user can be among them. */
+  readonly unconfirmed: ReadonlySignal<readonly Replacement[]>;
+  /** Leaves the network, whose nodes then delete the user's data, also that of confirmed earlier accounts. */
+  deleteAccount(): Promise<void>;
   dismissNotice(): void;
 }
 
@@ -224,6 +228,18 @@ export interface Overview {
   readonly storedByStrangers: number;
   /** The non-members who store the most, largest first; at most 100. */
   readonly outsiders: readonly Outsider[];
+  /** The purges and account deletions that can still be undone, newest first. */
+  readonly recentPurges: readonly RecentPurge[];
+}
+
+export interface RecentPurge {
+  readonly id: string;
+  readonly by: Person;
+  readonly time: Time;
+  /** The people whose data is deleted. */
+  readonly authors: readonly Person[];
+  /** The titles of the deleted groups; an empty one if this device does not know it. */
+  readonly groups: readonly string[];
 }
 
 export interface Purge {
@@ -235,6 +251,8 @@ export interface Purge {
 
 /** The people, links and nodes that are connected to a person or node about to be removed. */
 export interface Leftovers {
+  /** The listed groups that the person has made, with any of their accounts. */
+  readonly groups: readonly ListedGroup[];
   /** The people whom the person or node has admitted, and their successor accounts. */
   readonly invitees: readonly Person[];
   /** The still valid invite links through which the person joined. */
@@ -254,6 +272,8 @@ export interface RemoveOptions {
   readonly withLinks?: boolean;
   /** Also purges the records of all who are removed; for a node, those of all strangers. */
   readonly purge?: boolean;
+  /** Those of `Leftovers.groups` that are purged too. */
+  readonly groups?: readonly ChatId[];
   /** Whether the user has confirmed a `many_joins` warning. */
   readonly confirmed?: boolean;
 }
@@ -282,5 +302,11 @@ export interface Admin {
   lostAccount(person: Address): Promise<LostAccount>;
   /** Removes a lost account and all that claim to succeed it. Resolves to a replacement link for its owner. */
   replace(person: Address, options?: ReplaceOptions): Promise<Link>;
+  /** Confirms that a member's account is the successor of their earlier ones. Nobody can confirm their own. */
+  confirm(change: Replacement): Promise<void>;
+  /** Deletes records on all nodes, and in groups also on all devices. `authors` includes their earlier accounts. */
   purge(what: Purge): Promise<void>;
+  undoPurge(purge: RecentPurge): Promise<void>;
+  /** Returns the chat of a reported message; undefined if this device cannot show the message. */
+  chatOf(message: MessageId): Promise<ChatId | undefined>;
 }

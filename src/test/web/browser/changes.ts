@@ -25,7 +25,18 @@ interface Parts {
 
 type Changes = Pick<
   Chat,
-  'can' | 'react' | 'reactors' | 'respond' | 'edit' | 'delete' | 'forward' | 'setTimer' | 'refused' | 'dismissRefused'
+  | 'can'
+  | 'react'
+  | 'reactors'
+  | 'respond'
+  | 'edit'
+  | 'delete'
+  | 'deleteForMe'
+  | 'report'
+  | 'forward'
+  | 'setTimer'
+  | 'refused'
+  | 'dismissRefused'
 >;
 
 function withOwnReaction(reactions: readonly Reaction[], chosen: string): Reaction[] {
@@ -100,6 +111,8 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
         }));
       }
     },
+    deleteForMe: async id => call('deleteForMe', id),
+    report: async id => call('report', id),
     forward: async (id, to) => {
       call('forward', id, ...to);
       const { content } = find(id);

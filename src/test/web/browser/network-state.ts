@@ -138,6 +138,7 @@ function overviewOf(flooded: boolean): Overview {
         : { ...pi, connected: false, lastSeen: Date.now() - 3 * HOUR },
     ],
     storedByStrangers: flooded ? 4100 * MB : 0,
+    recentPurges: [],
     outsiders: [
       ...strangers.map((size, i) => ({
         person: { ...unnamed, address: addressOf(950 + i) },
@@ -244,6 +245,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     leftovers: async address => {
       const isNode = overview.nodes.some(one => one.address === address);
       return {
+        groups: [],
         invitees: invitedBy(address),
         usedLinks: isNode ? [] : roster.links.slice(0, 1),
         links: roster.links.slice(1, 2),
@@ -275,6 +277,9 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('replaceAccount', address, ...(options?.remove ?? [])),
       link('people', {}, {})
     ),
+    confirm: async ({ now }) => called('confirm', now.address),
+    undoPurge: async ({ id }) => called('undoPurge', id),
+    chatOf: async () => undefined,
     purge: async what => called('purge', JSON.stringify(what)),
   };
 
@@ -353,7 +358,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
           .sort(compare);
         return { colleagues: all.slice(0, limit), total: all.length };
       },
-      report: async (_, message) => called('report', message),
+      unconfirmed: signal([]),
+      deleteAccount: async () => called('deleteAccount'),
       dismissNotice: () => update({ shortened: undefined }),
     },
   };

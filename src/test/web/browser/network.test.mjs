@@ -114,7 +114,7 @@ test('the admin removes a member and purges her data, from the page', async () =
   await press(ada, 'Manage club');
   await press(ada, /Options for .Mara/);
   await ada.locator('dialog[open] button', { hasText: 'Remove from club' }).click();
-  await ada.getByLabel('Delete their data from the servers').check();
+  await ada.getByLabel('Delete everything they posted').check();
   await press(ada, 'Remove and delete data');
   await ada.getByText(/Mara. was removed/).waitFor();
 

@@ -16,14 +16,14 @@ export const mara = person('0x5f56b30a87cf29f36038f3b04701dbe96bf54e02', 'Mara')
 export const ada = person('0xc4bad3c248edcf608bbd5652139374456583616f', 'Ada Ferreira', {
   verified: Date.UTC(2026, 4, 12),
 });
-export const ken = person('0x424eb2aa70c9994ef9db14b3b4ed1f0c3a91c46a', 'Ken Ōta', { tag: '4821' });
+export const ken = person('0x424eb2aa70c9994ef9db14b3b4ed1f0c3a91c46a', 'Ken Ōta');
 export const noor = person('0x91ce03f1b64db87ef964ecc611a327be1f60aa38', 'نور الدين');
 export const long = person(
   '0x0b7a6d27be1eece6b63fab2e2a6b6ba44f3c2210',
   'Wilhelmina-Charlotte von und zu Hohenlohe-Langenburg-Donaudampfschifffahrt',
 );
 export const unnamed = person('0xd70377aa41b28c852ee9808bb7666d2b9d6b391e', '');
-export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Ken Ōtа', { tag: '0937' });
+export const imitator = person('0xc4ba6de5b04ff39077e15e02358e6d1e4a5d0b16', 'Ken Ōtа', { nameMark: 'taken' });
 
 export interface Scene {
   readonly conversation: Conversation;

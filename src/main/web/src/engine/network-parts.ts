@@ -4,6 +4,7 @@ import type { Access, Parley } from '../model';
 import { activeUser, tolerate } from './base/errors';
 import type { Device } from './device';
 import { codeIn, type PendingLink } from './features/network/pending-link';
+import { unconfirmedSuccessions } from './features/succession/unconfirmed';
 
 const ASK_AGAIN_MS = 3_000;
 
@@ -88,7 +89,8 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
       }),
       namesakes: async () => (await colleagues()).namesakes(),
       find: async (...args) => (await colleagues()).find(...args),
-      report: async (...args) => (await colleagues()).report(...args),
+      unconfirmed: computed(() => (device.user.value ? unconfirmedSuccessions(device.user.value) : [])),
+      deleteAccount: async () => (await colleagues()).deleteAccount(),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),
     },
     lostDevice: {

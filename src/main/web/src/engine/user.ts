@@ -13,6 +13,7 @@ import { watchTransfers } from './features/devices/transfers';
 import { Eraser } from './features/eraser';
 import { Files } from './features/files/files';
 import { watchDueGroups } from './features/listed/watcher';
+import { watchPurges } from './features/moderation/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
 import { watchJoins, watchNetworkName, watchQuota } from './features/network/watchers';
@@ -207,7 +208,7 @@ export class User {
       arrived,
     );
     background(user.deletions.finish());
-    background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
+    background(new Eraser(user.session, user.groups, user.roster, user.messages, user.end.signal).start());
     user.end.signal.addEventListener('abort', followNode(user.session));
     user.run().catch(e => user.syncDied(e));
     background(user.shared());
@@ -290,6 +291,7 @@ export class User {
       watchJoins(this),
       watchQuota(this),
       watchSuccessions(this),
+      watchPurges(this),
       roster.watchPeople(),
     ];
     end.addEventListener('abort', () => stops.forEach(stop => stop()));

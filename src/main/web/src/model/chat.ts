@@ -99,6 +99,10 @@ export interface Chat {
   edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
   /** Deletes messages for everybody: the user's own, or as an admin those of others. */
   delete(messages: readonly MessageId[]): Promise<void>;
+  /** Erases a message on the user's devices only. */
+  deleteForMe(message: MessageId): Promise<void>;
+  /** Sends a message's text to the network's admins, except its author, with a link by which they can purge it. */
+  report(message: MessageId): Promise<void>;
   /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */

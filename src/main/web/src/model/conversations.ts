@@ -20,6 +20,8 @@ export interface Conversation {
   readonly role?: Role;
   /** The group is open to all people of the private network. */
   readonly listed?: true;
+  /** An admin of the network has deleted the group. Its title and picture are hidden. */
+  readonly purged?: true;
   /** The user has a new account, which no admin of this group has added yet. */
   readonly awaitsAdmin?: true;
   /** The node has lost the user's join of this group. Outgoing messages wait until the join is restored. */

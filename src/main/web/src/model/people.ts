@@ -1,6 +1,12 @@
 import type { Conversation } from './conversations';
 import type { Address, ChatId, PictureUrl, Time } from './values';
 
+/**
+ * A warning about a name that looks like another person's. `taken`: this device knew it as the other's first. `shared`:
+ * the device cannot tell whose it is. `former`: this is the one who has left the network.
+ */
+export type NameMark = 'taken' | 'shared' | 'former';
+
 export interface Person {
   readonly address: Address;
   /**
@@ -12,11 +18,12 @@ export interface Person {
   readonly profileName?: string;
   /** Whether this person is the user. The dialog with oneself is the Note to self. */
   readonly isMe?: true;
-  /**
-   * Four or more decimal digits that derive from the address, to be shown beside the name. All people whose names look
-   * alike have one, and their tags differ.
-   */
-  readonly tag?: string;
+  /** Must be shown wherever the name is. */
+  readonly nameMark?: NameMark;
+  /** For a replaced account: its confirmed successor, whose name and picture are shown. */
+  readonly current?: Address;
+  /** Whether the person is an admin of the private network. Anybody can be the admin of a group. */
+  readonly admin?: true;
   /** The profile picture; absent for strangers and blocked people. */
   readonly picture?: PictureUrl;
   /** Whether the account declares itself a bot. */

@@ -29,6 +29,7 @@ export type Problem =
         | 'not_member'
         | 'not_admin'
         | 'senior_admin'
+        | 'no_other_admin'
         | 'group_changed'
         | 'group_busy'
         | 'group_frozen';

@@ -117,7 +117,9 @@ test('an admin undoes a thief who was first', async () => {
   await tell(ada, eve, 'Sailing', 'after');
   await tell(eve, ada, 'Sailing', 'I am back');
   await expect.poll(() => texts(eve.page)).toStrictEqual(['before', 'after', 'I am back']);
-  // The owner has no lookalike’s tag.
-  await chatRow(ada.page, 'Sailing').filter({ hasNotText: /#\d/ }).waitFor();
+  // The owner is not marked as a lookalike.
+  await chatRow(ada.page, 'Sailing')
+    .filter({ hasNotText: /(same|copied) name/ })
+    .waitFor();
   await assertRefused(b, 'Sailing');
 });

@@ -144,7 +144,7 @@ test('the link of a report purges only for an admin who confirms it', () => {
     await inNetwork({ role: 'admin' })(page);
     await see('check that you trust the report')(page);
     await expect.poll(() => changes(page)).toStrictEqual([]);
-    await confirm(page, 'Remove from the server');
+    await confirm(page, 'Delete');
     await expect.poll(() => changes(page)).toStrictEqual([`purge {"messages":["${id}"]}`]);
   });
 });

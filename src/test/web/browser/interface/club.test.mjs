@@ -28,7 +28,7 @@ test('a new group is private, and announcements are for everybody only if an adm
   for (const [role, member, type, expected] of [
     ['admin', undefined, undefined, ['create']],
     ['admin', undefined, 'Announcements', ['createListed', 'setForEveryone']],
-    ['admin', 'Ada Ferreira', 'Announcements', ['createListed', 'add']],
+    ['admin', 'Ada Ferreira', 'Announcements', ['create']],
     ['member', undefined, 'Announcements', ['createListed']],
   ])
     await visit('', {}, async page => {

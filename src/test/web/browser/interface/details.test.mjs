@@ -32,7 +32,7 @@ test('the details of a group end in one red row, and "More" has the other action
     await eventually(async () => {
       const more = await page.getByRole('menuitem').allInnerTexts();
       const rows = await page.locator('.details .row').allInnerTexts();
-      assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Remove from the server…']);
+      assert.deepEqual(more.slice(1), ['Archive', 'Delete chat', 'Delete group for everyone…']);
       assert.ok(!more.some(item => rows.includes(item)));
     });
   }));

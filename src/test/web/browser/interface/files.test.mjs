@@ -323,7 +323,7 @@ test('an unreadable file, a large one and the 33rd are refused with a reason, an
     await page.getByText('You can send up to 32 files at once.').waitFor({ state: 'detached' });
     await page.locator('.own .document').first().click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
-    await page.getByRole('dialog').getByText('Its files are deleted from the server').waitFor();
+    await page.getByRole('dialog').getByText('The server deletes its copy too').waitFor();
   }));
 
 test('an album has full rows, loads only what is in view, and does not move when its photos arrive', () =>

@@ -295,11 +295,11 @@ test('a reader reports an announcement, and an admin removes it or its chat from
     const id = await page.locator('.log .message').last().getAttribute('id');
     await choose('Report', 'Report');
     await inNetwork({ role: 'admin' })(page);
-    await choose('Remove from the server…', 'Remove from the server');
+    await choose('Delete…', 'Delete for everyone');
     await expect
       .poll(async () => (await calls(page)).slice(-2))
       .toStrictEqual([`report ${id}`, `purge {"messages":["${id}"]}`]);
     await details(title)(page);
-    await chooseMore('Remove from the server…')(page);
+    await chooseMore('Delete group for everyone…')(page);
     await see('nobody can ever write in it again')(page);
   }));

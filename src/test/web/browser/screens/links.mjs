@@ -101,7 +101,7 @@ export default [
     steps(
       inNetwork({ role: 'admin' }),
       details('Rowing club'),
-      chooseMore('Remove from the server'),
+      chooseMore('Delete group for everyone'),
       see('ever write'),
     ),
   ],

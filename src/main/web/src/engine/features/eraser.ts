@@ -5,6 +5,7 @@ import { tolerate } from '../base/errors';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
 import { hasCode } from '../sync/node/api';
+import type { Roster } from '../sync/roster';
 import type { Session } from '../sync/session';
 
 /** The maximum timer delay. Timers are suspended while a device sleeps, so long waits are split. */
@@ -17,6 +18,7 @@ export class Eraser {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
+    private readonly roster: Pick<Roster, 'refresh'>,
     private readonly messages: Messages,
     private readonly end: AbortSignal,
   ) {}
@@ -62,15 +64,16 @@ export class Eraser {
   }
 
   /**
-   * Erases messages that an admin has deleted, after checking that the admin was not removed while this device was
+   * Erases messages that an admin has deleted, after checking that the deletion was not revoked while this device was
    * offline. If the node is unreachable, it retries a day later.
    */
   private async eraseForAdmins(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
     try {
+      await this.roster.refresh();
       await this.groups.current(chat);
     } catch (e) {
       // A former member learns nothing more about the group.
-      if (!hasCode(e, 'not_member')) throw e;
+      if (!hasCode(e, 'not_member') && !hasCode(e, 'not_invited')) throw e;
     }
     await this.messages.review(chat, ids, true);
   }

@@ -1,6 +1,5 @@
 /** Sanitizes names and titles, and detects lookalikes. */
 import { signal } from '@preact/signals';
-import type { Address } from '../../model';
 
 /**
  * Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some
@@ -96,17 +95,4 @@ export function isMisleading(name: string, letters = skeleton(name)): boolean {
   if (letters === '' || words.some(word => names.includes(word))) return true;
   if ([...letters.matchAll(IN_BRACKETS)].some(([, word]) => marks.includes(word!))) return true;
   return ADDRESS.test(letters) || TAG.test(letters);
-}
-
-const SHORTEST_TAG = 4;
-
-/** The last digits of an address as a decimal number. */
-const tagOf = (address: Address, digits: number): string =>
-  BigInt(address).toString().padStart(digits, '0').slice(-digits);
-
-/** Gives addresses numeric tags that are long enough to differ, since an impostor can brute-force a few digits. */
-export function distinctTags(addresses: readonly Address[]): [Address, string][] {
-  let digits = SHORTEST_TAG;
-  while (new Set(addresses.map(address => tagOf(address, digits))).size < new Set(addresses).size) digits++;
-  return addresses.map(address => [address, tagOf(address, digits)]);
 }

@@ -18,6 +18,7 @@ export const Kind = {
   formerSelf: 12,
   continuedAs: 13,
   markedUnread: 14,
+  deletedMessage: 15,
 } as const;
 
 /** Entries dated further in the future are rejected, since no later change could supersede them. */

@@ -29,6 +29,8 @@ export const Term = {
   chats: 33,
   authors: 34,
   strangers: 35,
+  cancels: 36,
+  erase: 37,
 } as const;
 
 export const MAX_TERMS_BYTES = 600;
@@ -55,6 +57,13 @@ export const hasFlag = ({ terms }: { readonly terms?: string | undefined }, type
 export function addressIn({ terms }: { readonly terms?: string | undefined }, type: number): Address | undefined {
   const value = readTerms(terms).get(type);
   return value?.length === 20 ? `0x${hex(value)}` : undefined;
+}
+
+/** Reads a term as a list of hex values with the given byte length; empty if it is absent or malformed. */
+export function listIn({ terms }: { readonly terms?: string | undefined }, type: number, bytes: number): string[] {
+  const value = readTerms(terms).get(type);
+  if (!value || value.length % bytes !== 0) return [];
+  return Array.from({ length: value.length / bytes }, (_, i) => hex(value.subarray(i * bytes, (i + 1) * bytes)));
 }
 
 /** Reads a term as an integer limit of the given byte length; Infinity if it is absent. */

@@ -1,7 +1,7 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../../model';
 import { messageKind, TEXT } from '../protocol/content';
-import { type ChatFacts, isForOthers, isHidden, mayWrite } from '../protocol/conversation/chat-facts';
+import { type ChatFacts, isForOthers, isHidden, isPurged, mayWrite } from '../protocol/conversation/chat-facts';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
 import type { Deleted } from './chat/deletion';
 import type { ListedUnread } from './chat/reading';
@@ -76,6 +76,8 @@ export const isVisible = (chat: Pick<Chat, 'deleted'>, facts: ChatFacts, message
   !isDeleted(chat, message) &&
   !isHidden(facts, message.author) &&
   !isForOthers(facts, message) &&
+  // Only a text leaves a placeholder.
+  (message.type === TEXT || !isPurged(facts, message)) &&
   (!facts.group || mayWrite(facts, message.author, message.hlc));
 
 /** Whether a text that arrives now belongs to a part of the chat that this device has shown as complete. */

@@ -18,9 +18,11 @@ import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
+import type { NameHistory } from '../protocol/name-conflicts';
 import type { Offer } from '../protocol/offer';
 import type { Kind } from '../protocol/records';
 import type { Succession } from '../protocol/rules/key-changes';
+import type { ReceivedPurge } from '../protocol/rules/purges';
 import type { Entry } from '../protocol/shared-entries';
 import type { SignedWrite } from '../protocol/signing';
 import type { WireMessage, WireOp } from '../protocol/wire';
@@ -49,6 +51,8 @@ export interface Documents {
   rosterOps: readonly Op[];
   /** A singleton with the id `current`. */
   network: StoredNetwork;
+  /** A singleton with the id `current`. */
+  purges: StoredPurges;
   /** A singleton with the id `current`. */
   joining: JoinAttempt;
   /** The chats, by chat id. */
@@ -193,6 +197,13 @@ export interface StoredNetwork {
   readonly joinedBy?: { readonly [id: ChatId]: string | undefined } | undefined;
 }
 
+export interface StoredPurges {
+  /** The purges that are in effect, according to the roster's ops. */
+  readonly active: readonly ReceivedPurge[];
+  /** The new and the cancelled purges whose messages have yet to be re-evaluated. */
+  readonly unswept: readonly ReceivedPurge[];
+}
+
 export interface ListedRoster extends Network {
   readonly id: ChatId;
   /** The address of the root key, which belongs to no person. */
@@ -303,7 +314,7 @@ export interface Message {
   readonly local?: string | undefined;
   /** The message's reactions, responses, edits and deletes, without superseded ones. */
   readonly changes?: readonly Change[] | undefined;
-  /** The ids of the superseded edits of the user's own text, which a delete must erase on the nodes too. */
+  /** The ids of the text's superseded edits, which a delete must erase on the nodes too. */
   readonly replacedEdits?: readonly MessageId[] | undefined;
   /** Set once the message is a tombstone, without text, items and changes. */
   readonly erased?: Erased | undefined;
@@ -325,7 +336,14 @@ export interface Person {
   readonly asked: Time;
   /** When this device saw that the person has replaced their public key. */
   readonly keyChanged?: Time | undefined;
-  readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
+  /** The names that this device has seen the person give up, oldest first. */
+  readonly formerNames?: readonly { readonly name: string; readonly until: Time }[] | undefined;
+  /** Absent if the name was stored by an earlier version. */
+  readonly named?: NameHistory | undefined;
+  /** When the key joined the network. Set only if this device was in use by then. */
+  readonly joined?: Time | undefined;
+  /** Whether the roster's signed ops make the key an admin of the network. */
+  readonly admin?: boolean | undefined;
   /** The user's own name for the person. */
   readonly nickname?: string | undefined;
   readonly checked?: Time | undefined;

@@ -2,6 +2,9 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Environment } from '../base/environment';
+import { computedFor, computedList } from '../base/signals';
+import { PersonMap } from '../protocol/rules/person-map';
+import { PurgeIndex } from '../protocol/rules/purges';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 import type { Status } from './status';
@@ -13,6 +16,7 @@ const LOADED: readonly DocumentType[] = [
   'node',
   'nodes',
   'network',
+  'purges',
   'chat',
   'coverage',
   'members',
@@ -156,6 +160,15 @@ export class Store {
   /** Derived signals, so that dependents need not subscribe to the node document, which changes with every event. */
   readonly epoch = computed(() => this.tables.node.get('current')?.epoch);
   readonly messageDays = computed(() => this.tables.node.get('current')?.messageDays);
+  readonly purges = computed(() => new PurgeIndex(this.tables.purges.get('current')?.active ?? []));
+  /** Maps the keys that this device knows to people. */
+  readonly personMap = computed(
+    () => new PersonMap(new Map(this.replacedKeys.value.map(key => [key, this.successionOf(key).value!]))),
+  );
+  private readonly successionOf = computedFor(key => this.tables.person.get(key)?.succession);
+  private readonly replacedKeys = computedList(() =>
+    this.tables.person.ids.value.filter(key => this.successionOf(key).value),
+  );
   private readonly listeners = new Set<(written: Written) => void>();
 
   constructor(
@@ -171,6 +184,7 @@ export class Store {
       nodes: table('nodes'),
       rosterOps: table('rosterOps'),
       network: table('network'),
+      purges: table('purges'),
       joining: table('joining'),
       chat: table('chat'),
       coverage: table('coverage'),

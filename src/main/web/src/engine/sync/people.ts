@@ -3,12 +3,13 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person, Time } from '../../model';
 import { equal, Malformed, unbase64 } from '../base/bytes';
 import { Cache } from '../base/cache';
-import { chunks } from '../base/lists';
+import { append, chunks } from '../base/lists';
 import { keepValid } from '../base/pace';
 import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
 import { type Identity, isBot, keyOf, nameOf, parseIdentity, pictureOf } from '../protocol/identity';
-import { distinctTags, isMisleading, skeleton } from '../protocol/names';
+import { marksOf, type NameClaim, type NameHistory } from '../protocol/name-conflicts';
+import { isMisleading, skeleton } from '../protocol/names';
 import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
@@ -21,6 +22,7 @@ export const FRESH_MS = 60_000;
 const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
+const MAX_FORMER_NAMES = 8;
 
 const identities = new Cache<string, Identity | undefined>(10_000);
 
@@ -31,29 +33,46 @@ const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
+const nameHistoryOf = ({ named, asked }: Known): NameHistory => named ?? { seen: asked, notBefore: 0 };
+
+/** Records the name in a person's new identity, which was signed at `ts`. */
+function withName(old: Known, name: string, ts: Time, now: Time): Known {
+  const former = nameOf(identityOf(old));
+  if (!former) return { ...old, named: { seen: now, notBefore: old.named?.seen ?? 0 } };
+  const history = nameHistoryOf(old);
+  if (name === former) return { ...old, named: history };
+  // The signed time can be backdated, but not the times at which this device still saw the former name.
+  const until = Math.min(now, Math.max(ts, old.asked, history.seen));
+  const [first, ...later] = [...(old.formerNames ?? []), { name: former, until }];
+  return {
+    ...old,
+    named: skeleton(name) === skeleton(former) ? history : { seen: now, notBefore: until },
+    // The first name stays, so that many renames cannot hide it.
+    formerNames: [first!, ...later.slice(1 - MAX_FORMER_NAMES)],
+  };
+}
+
 /** Updates a person with a fetched and verified identity, or with its absence. */
 export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
   const asked = now;
   if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
-  const former = nameOf(identityOf(old));
-  const renamed = former !== '' && former !== nameOf(parsed);
+
   const formerKey = keyOf(identityOf(old));
   const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
   return {
-    ...old,
+    ...withName(old, nameOf(parsed), identity.ts, now),
     blob: identity.blob,
     ts: identity.ts,
     asked,
     ...(isKeyReplaced && { keyChanged: now }),
-    ...(renamed && { formerName: { name: former, until: identity.ts } }),
   };
 }
 
 export class People {
   /** The view model of a person. It keeps its object identity while it is unchanged. */
   readonly at: (address: Address) => ReadonlySignal<Person> = computedFor((address, old) => {
-    const person = this.show(address);
+    const person = this.showAsCurrent(address);
     return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
   });
 
@@ -70,42 +89,24 @@ export class People {
     return !this.nickname(address).value && isMisleading(name, this.skeleton(address).value) ? '' : name;
   });
 
-  /**
-   * The tags of all people whose name looks like another name. All of them get one: a device cannot know who
-   * had the name first, and even a verified person can take the name of another.
-   */
-  private readonly tags = computed(() => {
-    const { person } = this.session.store.tables;
+  private readonly profileSkeleton = computedFor(address => skeleton(nameOf(this.identity(address).value)));
+
+  /** The marks of people whose names look alike, by the name's skeleton. A nickname does not free the profile name. */
+  private readonly marks = computed(() => {
     const bySkeleton = new Map<string, Address[]>();
-    for (const address of person.ids.value) {
-      if (!this.chosenName(address).value || this.namesake(address).value) continue;
-      const key = this.skeleton(address).value;
-      if (!bySkeleton.has(key)) bySkeleton.set(key, []);
-      bySkeleton.get(key)!.push(address);
+    for (const address of this.session.store.tables.person.ids.value) {
+      const names = new Set([this.skeleton(address).value, this.profileSkeleton(address).value]);
+      for (const name of names) if (name) append(bySkeleton, name, address);
     }
-    const lookalikes = [...bySkeleton.values()].filter(alike => alike.length > 1);
-    const tags = new Map(lookalikes.flatMap(distinctTags));
-    // If only one lookalike is still in the network, that one needs no tag. Former members keep theirs, for their old
-    // messages.
-    for (const alike of lookalikes) {
-      const inside = alike.filter(address => !this.isOutside(address).value);
-      if (inside.length === 1) tags.delete(inside[0]!);
-    }
-    // A successor whom an admin has confirmed needs no tag, if the only lookalikes are the thief's keys.
-    for (const address of tags.size > 0 ? person.ids.value : []) {
-      const { next, confirmedBy, rivals = [] } = this.succession(address).value ?? {};
-      const alike = next && confirmedBy ? bySkeleton.get(this.skeleton(next).value) : undefined;
-      if (alike?.every(one => one === next || rivals.includes(one))) tags.delete(next!);
-    }
-    return tags;
+    const conflicts = [...bySkeleton].filter(([, keys]) => keys.length > 1);
+    return new Map(conflicts.map(([name, keys]) => [name, marksOf(keys.map(key => this.claimOf(key, name)))]));
   });
 
-  private readonly succession = computedFor(address => this.session.store.tables.person.get(address)?.succession);
-  /** A person's successor key, if it has kept the name. The two do not count as lookalikes. */
-  private readonly namesake = computedFor((address): Address | undefined => {
-    const next = this.succession(address).value?.next;
-    return next && this.skeleton(next).value === this.skeleton(address).value ? next : undefined;
-  });
+  /** The end of a key's chain of successors. Even an unconfirmed one keeps the name: a thief had it with the old key too. */
+  private readonly newestKey = computedFor(address => this.session.store.personMap.value.chain(address).at(-1)!);
+  private readonly mark = computedFor(address =>
+    this.marks.value.get(this.skeleton(address).value)?.get(this.newestKey(address).value),
+  );
 
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
   private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
@@ -115,11 +116,10 @@ export class People {
    */
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
-    const { blocked } = this.session.store.tables.person.get(address)!;
+    const { blocked, ts } = this.session.store.tables.person.get(address)!;
+    if (this.session.store.purges.value.ofAuthor(address, ts).length > 0) return undefined;
     const isKnown = this.isColleague(address) || address === this.session.self || this.isContact(address);
-    const isShown =
-      !blocked && (isKnown || this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address));
-    return isShown ? this.chosenPicture(address).value : undefined;
+    return !blocked && (isKnown || this.isApplicant(address)) ? this.chosenPicture(address).value : undefined;
   });
 
   private readonly rosterId = computed(() => this.session.store.tables.network.get('current')?.roster?.id);
@@ -142,18 +142,48 @@ export class People {
     private readonly isContact: (address: Address) => boolean,
   ) {}
 
-  /** Builds a person's view model. A blocked person's name is hidden, except in the list of blocked people. */
+  private isApplicant(address: Address): boolean {
+    return this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address) === true;
+  }
+
+  private claimOf(key: Address, name: string): NameClaim {
+    const known = this.session.store.tables.person.get(key)!;
+    const person = this.newestKey(key).value;
+    const hasName = [this.skeleton, this.profileSkeleton].some(of => of(person).value === name);
+    const standing = this.isApplicant(person)
+      ? 'applicant'
+      : hasName && !this.isOutside(person).value
+        ? 'member'
+        : 'former';
+    // A nickname says nothing about who had a name first.
+    if (name !== this.profileSkeleton(key).value) return { person, standing, seen: Number.MAX_VALUE, notBefore: 0 };
+    const { seen, notBefore } = nameHistoryOf(known);
+    return { person, standing, seen, notBefore: Math.max(notBefore, known.joined ?? 0) };
+  }
+
+  /** Builds a key's view model with the name and picture that its person has today. */
+  private showAsCurrent(address: Address): Person {
+    const person = this.show(address);
+    const current = person.replaced ? this.session.store.personMap.value.currentKey(address) : address;
+    if (current === address) return person;
+    const { name, profileName, nameMark, picture, admin } = this.show(current);
+    const keepsName = !name || (person.profileName !== undefined && profileName === undefined);
+    return { ...person, current, picture, admin, ...(!keepsName && { name, profileName, nameMark }) };
+  }
+
+  /** Builds one key's view model. A blocked person's name is hidden, except in the list of blocked people. */
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
-    const tag = name && this.tags.value.get(this.namesake(address).value ?? address);
+    const nameMark = name && this.mark(address).value;
     const picture = this.shownPicture(address).value;
     return {
       address,
       name,
       ...(name && known?.nickname && { profileName: this.profileName(address) }),
       ...(picture && { picture }),
-      ...(tag && { tag }),
+      ...(nameMark && { nameMark }),
+      ...(known?.admin && { admin: true }),
       ...(isBot(this.identity(address).value) && { bot: true }),
       // A replaced key loses its verified mark, since it may be compromised.
       ...(known?.checked && !known.succession && { verified: known.checked }),
@@ -246,9 +276,9 @@ export class People {
 
   /** Fetches the authors of new messages, unless events keep them up to date. */
   async meet(authors: readonly Address[]): Promise<void> {
-    const isCoMember = (one: Address): boolean => this.isColleague(one) || this.isContact(one);
+    const getsEvents = (one: Address): boolean => this.isColleague(one) || this.isContact(one);
     await this.askAll(
-      authors.filter(one => !this.isFresh(one, isCoMember(one) ? DAY : FRESH_MS)),
+      authors.filter(one => !this.isFresh(one, getsEvents(one) ? DAY : FRESH_MS)),
       0,
     );
   }

@@ -1,5 +1,8 @@
 /** Verifies and tracks a private network's roster: its members, removed keys and successor keys. */
 import { signal } from '@preact/signals';
+import { type GroupState, membershipsOf } from '../protocol/group';
+import { timeOf } from '../protocol/records';
+import { purgesIn, type VerifiedPurge } from '../protocol/rules/purges';
 import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
 import { type Address, type ChatId, Refusal } from '../../model';
@@ -165,11 +168,29 @@ export class Roster {
       [...resolved(ops)!.byUser.keys()].filter(one => changes.isMember(one)),
     );
     this.admins.value = resolved(ops)!.admins.join();
-    await this.updatePeople(changes);
+    await this.updatePeople(changes, resolved(ops)!);
+    await this.storePurges(purgesIn(resolved(ops)!, ops, changes));
   }
 
-  /** Records which known people have left the network or have a successor key. */
-  private async updatePeople(changes: KeyChanges): Promise<void> {
+  /** Stores the purges that are in effect, and queues the differences for `watchPurges`. */
+  private async storePurges(purges: readonly VerifiedPurge[]): Promise<void> {
+    // An account deletion can come to cover more keys, whose time for an undo starts only then.
+    const scopeOf = ({ id, authors }: VerifiedPurge): string => `${id} ${authors.join()}`;
+    const scopes = new Set(purges.map(scopeOf));
+    const stored = this.session.store.purges.peek().all;
+    if (stored.length === scopes.size && stored.every(one => scopes.has(scopeOf(one)))) return;
+    const receivedAt = this.session.api.confirmedNow();
+    await this.tables.purges.change('current', (old = { active: [], unswept: [] }) => {
+      const known = new Map(old.active.map(one => [scopeOf(one), one]));
+      const active = purges.map(one => known.get(scopeOf(one)) ?? { ...one, receivedAt });
+      const added = active.filter(one => !known.has(scopeOf(one)));
+      const cancelled = old.active.filter(one => !scopes.has(scopeOf(one)));
+      return { active, unswept: [...old.unswept, ...added, ...cancelled] };
+    });
+  }
+
+  /** Records which known people are admins, have left the network or have a successor key. */
+  private async updatePeople(changes: KeyChanges, state: GroupState): Promise<void> {
     const { session, people, chats } = this;
     const { person } = session.store.tables;
     const claims = changes.claimed.flatMap(old => {
@@ -177,8 +198,11 @@ export class Roster {
       return succession ? { old, ...succession } : [];
     });
     const isKnown = (one: Address | undefined): boolean => one !== undefined && person.at(one).peek() !== undefined;
+    const admins = new Set(state.admins.filter(one => changes.isMember(one)));
+    const matters = ({ old, next, confirmedBy }: (typeof claims)[number]): boolean =>
+      isKnown(old) || isKnown(next) || (admins.has(session.self) && next !== undefined && !confirmedBy);
     // Each iteration follows the chains of successors one step further.
-    for (let left = claims, near; (near = left.filter(({ old, next }) => isKnown(old) || isKnown(next))).length > 0;) {
+    for (let left = claims, near; (near = left.filter(matters)).length > 0;) {
       const named = near.flatMap(({ old, next, confirmedBy }) => [old, next ?? old, confirmedBy ?? old]);
       for (const address of new Set(named)) if (!isKnown(address)) await people.change(address, old => old);
       session.background(people.askAll(named));
@@ -189,12 +213,28 @@ export class Roster {
     const blocked = new Set<Address>();
     // Ops without the user's key may predate a lock-out, when the old key was still a member.
     const isBack = (one: Address): boolean => changes.isMember(one) && changes.isMember(session.self);
+    // Earlier joins cannot decide a conflict of names, so a new device need not store them.
+    const inUseSince = person.ids
+      .peek()
+      .reduce((first, one) => Math.min(first, person.at(one).peek()!.named?.seen ?? Infinity), Infinity);
     for (const address of person.ids.peek()) {
       const known = person.at(address).peek()!;
       const out = changes.isOut(address) || (known.out && !isBack(address)) || undefined;
       const succession = changes.successionOf(address);
-      if (out === known.out && JSON.stringify(succession) === JSON.stringify(known.succession)) continue;
-      edits.set(address, (old): Person => ({ ...old!, out, succession }));
+      const joined = timeOf(String(membershipsOf(state, address)[0]?.from ?? 0));
+      const derived = {
+        out,
+        succession,
+        admin: admins.has(address) || undefined,
+        joined: joined >= inUseSince ? joined : known.joined,
+      };
+      if (
+        Object.entries(derived).every(
+          ([field, value]) => JSON.stringify(value) === JSON.stringify(known[field as keyof Person]),
+        )
+      )
+        continue;
+      edits.set(address, (old): Person => ({ ...old!, ...derived }));
       if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
     }
     // Extend blocks to successor keys, transitively, so that a new key cannot evade a block.

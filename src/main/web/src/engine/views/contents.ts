@@ -139,7 +139,9 @@ export class Contents {
     const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));
-    const view = messageView(posted, pending, this.messages.facts(chat), this.session.env.now());
+    // Purges were applied when the preview was stored.
+    const facts = { ...this.messages.facts(chat), roster: undefined };
+    const view = messageView(posted, pending, facts, this.session.env.now());
     if (!mentioned || view.state !== 'shown' || view.editedAt !== undefined) return contentOf(last, view, this.reader);
     // These mentions were checked when the preview was stored.
     let end = 0;

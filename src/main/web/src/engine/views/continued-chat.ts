@@ -156,6 +156,14 @@ class ContinuedChat extends ChatView {
     return this.isAbove(id) ? this.before.find(id) : super.find(id);
   }
 
+  override deleteForMe(id: MessageId): Promise<void> {
+    return this.isAbove(id) ? this.before.deleteForMe(id) : super.deleteForMe(id);
+  }
+
+  override report(id: MessageId): Promise<void> {
+    return this.isAbove(id) ? this.before.report(id) : super.report(id);
+  }
+
   override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {
     return this.isAbove(id) ? this.before.forward(id, to) : super.forward(id, to);
   }

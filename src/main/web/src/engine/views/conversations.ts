@@ -91,6 +91,7 @@ export class Conversations {
   private readonly nodesWithLast = computedFor(id =>
     nodesWith(this.chats.get(id)!.last?.hlc ?? '0', this.status.value),
   );
+  private readonly isPurged = computedFor(id => this.session.store.purges.value.ofChat(id).length > 0);
   private readonly isOffline = computed(() => this.status.value.state !== 'live');
 
   constructor(
@@ -133,7 +134,9 @@ export class Conversations {
   }
 
   private show(chat: Chat): Conversation {
-    const { id, kind, peer, title, role, draft, joined, picture } = chat;
+    const { id, kind, peer, draft, joined } = chat;
+    const purged = !peer && this.isPurged(id).value;
+    const { title = '', role, picture }: Partial<Chat> = purged ? {} : chat;
     const earlier = this.earlierOf(id);
     const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
     const newAccount = peer && this.newAccountOf(peer);
@@ -150,6 +153,7 @@ export class Conversations {
       ...(picture && this.listOf(id).value === 'accepted' && { picture }),
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
       ...(role && { role }),
+      ...(purged && { purged }),
       ...(chat.listed && { listed: true }),
       ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
       ...(chat.joinLost && { joinLost: true }),
@@ -187,7 +191,7 @@ export class Conversations {
     if (!old || successors.isAccepted(old)) return undefined;
     const { next, confirmedBy } = successors.of(old)!;
     return {
-      before: people.at(old).value,
+      before: people.show(old),
       ...(next && { now: people.at(next).value }),
       ...(confirmedBy && { confirmedBy: people.at(confirmedBy).value }),
     };

@@ -1,7 +1,7 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Chat, ChatId, Content, Member, Message, Replacement, Time } from '../../model';
-import { lastLeave, vacanciesIn } from '../features/succession/groups';
+import { hasLeftForSuccessor, lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
 import {
@@ -55,7 +55,9 @@ export class GroupView {
 
   readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
 
-  readonly description = computed(() => this.state.value?.description ?? '');
+  readonly description = computed(() =>
+    this.session.store.purges.value.ofChat(this.chat).length > 0 ? '' : (this.state.value?.description ?? ''),
+  );
 
   readonly members: ReadonlySignal<readonly Member[]> = computed(() => {
     const state = this.state.value;
@@ -65,7 +67,12 @@ export class GroupView {
     const own = rank(this.session.self);
     const appointed = this.networkAdminsIn(state);
     const returned = new Set(this.stored.value?.log?.returned);
-    return [...membersOf(state)]
+    const members = membersOf(state);
+    // A replaced key gets no chat keys, so omitting it hides no reader.
+    const isSucceeded = (key: Address): boolean =>
+      this.successors.chain(key).some(one => one !== key && members.has(one));
+    return [...members]
+      .filter(([user]) => !isSucceeded(user))
       .map(([user, role]): Member => {
         const person = this.people.at(user).value;
         // An admin whom the node has appointed cannot be demoted or removed, since the node would revert that.
@@ -159,7 +166,7 @@ export class GroupView {
     return vacanciesIn(state, this.ops.value, this.successors)
       .filter(({ next }) => !person(next).outside)
       .map(({ old, next, confirmedBy }) => ({
-        before: person(old),
+        before: this.people.show(old),
         now: person(next),
         ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
       }));
@@ -269,6 +276,8 @@ export class GroupView {
       return [this.line(op.op_id, op.target, shown, { type: 'member', change: 'lost_access' })];
     if (op.op === 'configure') return this.configured(event);
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
+    if (op.op === 'remove' && hasLeftForSuccessor(state, this.ops.value, this.successors, op))
+      return [this.line(op.op_id, op.author, shown, { type: 'new_account' })];
     // Hide a duplicate join: a device rejoins when its join is lost, and the first join may be re-uploaded later.
     if (wasMember && op.role === 'member' && this.linkCreatorOf(op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];

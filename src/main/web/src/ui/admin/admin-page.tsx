@@ -11,6 +11,7 @@ import { Invitations } from './invitations';
 import { Namesakes } from './namesakes';
 import { Outsiders } from './outsiders';
 import { People } from './people';
+import { RecentPurges } from './recent-purges';
 import { Requests } from './requests';
 import { ServerPage } from './server-page';
 import { NetworkSettingsCard } from './settings';
@@ -40,7 +41,7 @@ function Board({ network, controls, isServerPage, admin }: Props & { admin: Admi
     if (document.activeElement === document.body)
       document.querySelector<HTMLElement>('.operator h1')?.focus({ preventScroll: true });
   }, [changes.value, overview, network]);
-  const summary = { admin, network, overview, problem, view: { ...view, state } };
+  const summary = { network, overview, problem, view: { ...view, state } };
   if (isServerPage) return <ServerPage {...summary} controls={controls} />;
   return (
     <div class="board">
@@ -48,11 +49,12 @@ function Board({ network, controls, isServerPage, admin }: Props & { admin: Admi
       <div class="stack">
         <Requests />
         <People admin={admin} network={network} />
-        <Namesakes admin={admin} network={network} />
+        <Namesakes network={network} />
         <Groups />
       </div>
       <div class="stack">
         <Invitations />
+        {overview && <RecentPurges admin={admin} purges={overview.recentPurges} />}
         {overview && <Outsiders admin={admin} overview={overview} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
         {!isAlarming(summary) && <ServerLink {...summary} />}

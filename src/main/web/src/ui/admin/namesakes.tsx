@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Admin, Network } from '../../network';
+import type { Network } from '../../network';
 import { Button } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Row } from '../components/row';
@@ -13,7 +13,7 @@ import { changes } from './changes';
 import { askToRemovePerson } from './remove';
 
 /** Lists people with the same name. Often they are one person who has joined again instead of signing in. */
-export function Namesakes({ admin, network }: { admin: Admin; network: Network }): JSX.Element | null {
+export function Namesakes({ network }: { network: Network }): JSX.Element | null {
   const { colleagues, me } = useParley();
   const { value: namesakes } = useLoad(() => colleagues.namesakes(), [network.people, changes.value]);
   if (!namesakes?.length) return null;
@@ -32,7 +32,7 @@ export function Namesakes({ admin, network }: { admin: Admin; network: Network }
               look="destructive"
               compact
               aria-label={t('namesakes.removeName', { name: nameOf(person) })}
-              onClick={() => askToRemovePerson(admin, person)}
+              onClick={() => askToRemovePerson(person)}
             >
               {chatText('member.remove')}
             </Button>

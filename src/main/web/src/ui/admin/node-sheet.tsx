@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Admin, NetworkNode } from '../../network';
+import type { NetworkNode } from '../../network';
 import type { Operator } from '../../operator';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
@@ -13,14 +13,13 @@ import { bringsStrangers, FlagOfNode, isSuspect, nameOfNode, peerOf, statusOfNod
 import { askToRemoveNode } from './remove';
 
 interface Props {
-  admin: Admin;
   controls: Operator;
   node: NetworkNode;
   onClose: () => void;
 }
 
 /** The sheet for a roster node: how much data it has delivered, and a button to remove it. */
-export function NodeSheet({ admin, controls, node, onClose }: Props): JSX.Element {
+export function NodeSheet({ controls, node, onClose }: Props): JSX.Element {
   const [showsMore, setShowsMore] = useState(false);
   const { state } = controls.view.value;
   const peer = peerOf(node, state);
@@ -56,7 +55,7 @@ export function NodeSheet({ admin, controls, node, onClose }: Props): JSX.Elemen
           <small class="centered">{t('node.own')}</small>
         ) : (
           <Card>
-            <Row icon="trash" danger label={t('people.remove')} onClick={() => askToRemoveNode(admin, node)} />
+            <Row icon="trash" danger label={t('people.remove')} onClick={() => askToRemoveNode(node)} />
           </Card>
         )}
       </Sheet>

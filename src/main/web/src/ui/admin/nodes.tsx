@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address } from '../../model';
-import type { Admin, NetworkNode } from '../../network';
+import type { NetworkNode } from '../../network';
 import type { NodeState, Operator } from '../../operator';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
@@ -16,13 +16,12 @@ import { bringsStrangers, FlagOfNode, hostOfNode, isSuspect, nameOfNode, statusO
 import { NodeSheet } from './node-sheet';
 
 interface Props {
-  admin: Admin;
   controls: Operator;
   nodes: readonly NetworkNode[];
 }
 
 /** Lists the roster's nodes. Those that deliver data of strangers come first. */
-export function NetworkNodes({ admin, controls, nodes }: Props): JSX.Element {
+export function NetworkNodes({ controls, nodes }: Props): JSX.Element {
   const [chosen, setChosen] = useState<Address>();
   const { state } = controls.view.value;
   const weight = (node: NetworkNode): number => (bringsStrangers(node) ? node.broughtOfStrangers : Number(node.isThis));
@@ -41,7 +40,7 @@ export function NetworkNodes({ admin, controls, nodes }: Props): JSX.Element {
             <NodeRow key={one.address} node={one} state={state} onClick={() => setChosen(one.address)} />
           ))}
       </BoardCard>
-      {node && <NodeSheet admin={admin} controls={controls} node={node} onClose={() => setChosen(undefined)} />}
+      {node && <NodeSheet controls={controls} node={node} onClose={() => setChosen(undefined)} />}
     </>
   );
 }

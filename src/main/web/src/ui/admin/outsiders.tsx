@@ -3,13 +3,13 @@ import { useState } from 'preact/hooks';
 import type { Admin, Outsider, Overview, Purge } from '../../network';
 import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { FlagRow, PersonFlag } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
 import { BoardCard } from '../operator/board';
 import { bytes } from '../operator/figures';
-import { t } from '../operator/texts';
+import { chatText, t } from '../operator/texts';
 import { Name, nameOf } from '../shared/person';
 import { change } from './changes';
 import { askToReplace } from './replace-account';
@@ -68,8 +68,8 @@ function OutsiderRow({
     present(close => (
       <Confirm
         title={t('outsiders.add.title', { name })}
-        picture={<FlagRow address={person.address} />}
-        text={t('outsiders.add.text') + (standing === 'former' ? ` ${t('outsiders.add.groups')}` : '')}
+        picture={<PersonFlag person={person} />}
+        text={chatText('approval.hint') + (standing === 'former' ? ` ${t('outsiders.add.groups')}` : '')}
         action={t('outsiders.add.go')}
         onConfirm={() => change(admin.add([person.address]), t('outsiders.added', { name }))}
         onClose={close}

@@ -143,7 +143,7 @@ function PersonRow({ admin, colleague }: RowProps): JSX.Element {
           : { icon: 'shield', label: chatText('member.makeAdmin'), select: makeAdmin },
         { icon: 'group', label: t('handOver'), select: () => askToHandOver(admin, person) },
         { icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) },
-        { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(admin, person) },
+        { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(person) },
       ],
     });
   return (

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Address, Person } from '../../model';
-import type { Admin, NetworkNode, RemoveOptions } from '../../network';
+import type { Address, ChatId, Person } from '../../model';
+import type { NetworkNode, RemoveOptions } from '../../network';
 import { Confirm } from '../components/confirm';
 import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
@@ -12,6 +12,7 @@ import { showToast } from '../components/toast';
 import { useManyJoins } from '../links/use-many-joins';
 import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
 import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { language } from '../shared/texts';
@@ -21,22 +22,24 @@ import { bringsStrangers, FlagOfNode, nameOfNode } from './node-facts';
 
 const list = (names: readonly string[]): string => new Intl.ListFormat(language.value).format(names);
 
-export const askToRemovePerson = (admin: Admin, person: Person): void =>
-  present(close => (
+export const askToRemovePerson = (person: Person): void =>
+  present(close => <RemovePerson person={person} onClose={close} />);
+
+export function RemovePerson({ person, onClose }: { person: Person; onClose: () => void }): JSX.Element {
+  return (
     <Remove
-      admin={admin}
       kind="person"
-      address={person.address}
+      address={person.current ?? person.address}
       name={nameOf(person)}
       picture={<PersonFlag person={person} />}
-      onClose={close}
+      onClose={onClose}
     />
-  ));
+  );
+}
 
-export const askToRemoveNode = (admin: Admin, node: NetworkNode): void =>
+export const askToRemoveNode = (node: NetworkNode): void =>
   present(close => (
     <Remove
-      admin={admin}
       kind="node"
       address={node.address}
       name={nameOfNode(node)}
@@ -47,7 +50,6 @@ export const askToRemoveNode = (admin: Admin, node: NetworkNode): void =>
   ));
 
 interface Props {
-  admin: Admin;
   kind: 'person' | 'node';
   address: Address;
   name: string;
@@ -59,17 +61,25 @@ interface Props {
 }
 
 /** Removes a person or a node from the network, and offers to remove what it leaves behind. */
-function Remove({ admin, kind, address, name, picture, purge = false, onClose }: Props): JSX.Element {
-  const { value: left, problem } = useLoad(() => admin.leftovers(address), []);
+function Remove({ kind, address, name, picture, purge = false, onClose }: Props): JSX.Element {
+  const parley = useParley();
+  const { value: left, problem } = useLoad(async () => (await parley.admin()).leftovers(address), []);
   const [options, setOptions] = useState<RemoveOptions>({ withUsedLinks: kind === 'person', purge });
+  const [kept, setKept] = useState<readonly ChatId[]>([]);
   const { confirmed, attempt } = useManyJoins();
   const remove = async (): Promise<void> => {
-    const removal = admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed });
+    const admin = await parley.admin();
+    const purged = options.purge ? made.map(({ id }) => id).filter(id => !kept.includes(id)) : [];
+    const removal = admin[kind === 'node' ? 'removeNode' : 'remove'](address, {
+      ...options,
+      groups: purged,
+      confirmed,
+    });
     await attempt(removal).finally(markChanged);
     const groups = list(await removal);
     showToast(t(groups ? 'remove.doneExcept' : 'remove.done', { name, groups }));
   };
-  const { usedLinks = [], invitees = [], links = [], nodes = [] } = left ?? {};
+  const { usedLinks = [], invitees = [], links = [], nodes = [], groups: made = [] } = left ?? {};
   const option = (key: keyof RemoveOptions, label: string, detail: string): JSX.Element => (
     <CheckRow
       key={key}
@@ -92,11 +102,21 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
     >
       {nodes.length > 0 && <Strip>{t('remove.nodes', { names: list(nodes.map(nameOfNode)) })}</Strip>}
       <Card>
+        {option('purge', t(`remove.${kind}.purge`), t(`remove.${kind}.purge.text`))}
+        {options.purge &&
+          made.map(({ id, title, members }) => (
+            <CheckRow
+              key={id}
+              label={t('remove.group', { title })}
+              detail={chatText('member.count', { count: members })}
+              checked={!kept.includes(id)}
+              onChange={on => setKept(on ? kept.filter(one => one !== id) : [...kept, id])}
+            />
+          ))}
         {usedLinks.length > 0 && option('withUsedLinks', t('remove.usedLink'), t('remove.usedLink.text'))}
         {invitees.length > 0 &&
           option('withInvitees', t(`remove.${kind}.letIn`, { count: invitees.length }), someNames(invitees))}
         {links.length > 0 && option('withLinks', t('remove.links', { count: links.length }), t(`remove.${kind}.links`))}
-        {option('purge', t(`remove.${kind}.purge`), t(`remove.${kind}.purge.text`))}
       </Card>
       <ErrorMessage of={problem} />
     </Confirm>

@@ -10,14 +10,14 @@ import { NetworkSummary, type SummaryProps } from './summary';
 
 /** The admin's page for the nodes of a private network: health, recovery, storage and maintenance. */
 export function ServerPage({ controls, ...summary }: SummaryProps & { controls: Operator }): JSX.Element {
-  const { admin, network, overview } = summary;
+  const { network, overview } = summary;
   const { state } = summary.view;
   return (
     <div class="board">
       <NetworkSummary {...summary} />
       <div class="stack">
         {state && <Problems problems={state.problems} />}
-        {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
+        {overview && <NetworkNodes controls={controls} nodes={overview.nodes} />}
         <Invitations forNodes />
         {state && <Survival facts={state.survival} />}
       </div>

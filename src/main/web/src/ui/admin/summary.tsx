@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Problem } from '../../model';
-import type { Admin, Network, Overview } from '../../network';
+import type { Network, Overview } from '../../network';
 import type { View } from '../../operator';
 import { Button } from '../components/button';
 import { Row } from '../components/row';
@@ -14,7 +14,6 @@ import { bringsStrangers, isSuspect, nameOfNode } from './node-facts';
 import { askToRemoveNode } from './remove';
 
 export interface SummaryProps {
-  admin: Admin;
   network: Network;
   overview: Overview | undefined;
   problem: Problem | null;
@@ -23,7 +22,7 @@ export interface SummaryProps {
 
 /** The state of the network in one sentence, and its figures. */
 export function NetworkSummary(props: SummaryProps): JSX.Element {
-  const { admin, overview, view } = props;
+  const { overview, view } = props;
   const [tone, title, text] = verdictOf(props);
   const suspect = overview?.nodes.find(isSuspect);
   return (
@@ -33,7 +32,7 @@ export function NetworkSummary(props: SummaryProps): JSX.Element {
         title={title}
         action={
           suspect && (
-            <Button look="danger" compact onClick={() => askToRemoveNode(admin, suspect)}>
+            <Button look="danger" compact onClick={() => askToRemoveNode(suspect)}>
               {t('flood.action')}
             </Button>
           )

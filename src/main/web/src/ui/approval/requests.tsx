@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { Parley, Person } from '../../model';
 import { Button, IconButton } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { FlagRow, PersonFlag } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
@@ -61,11 +61,7 @@ export function RequestRow({ person }: { person: Person }): JSX.Element {
       />
     ));
   return (
-    <Row
-      picture={<PersonFlag person={person} size={36} />}
-      label={<Name person={person} />}
-      detail={person.tag ? t('approval.sameName') : <FlagRow address={person.address} size={10} />}
-    >
+    <Row picture={<PersonFlag person={person} size={36} />} label={<Name person={person} />}>
       <IconButton icon="close" label={`${t('approval.decline')}: ${name}`} onClick={decline} />
       <Button
         look="soft"

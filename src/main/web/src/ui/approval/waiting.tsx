@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { JoinRequest } from '../../network';
 import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { FlagRow, PersonFlag } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { useParley } from '../shared/context';
 import { startOver } from '../shared/route';
@@ -48,7 +48,6 @@ export function Waiting({ request: { network, state } }: { request: JoinRequest 
       >
         <div class="stack centered">
           <small>{t('approval.askedAs', { name: me.name })}</small>
-          <FlagRow address={me.address} />
         </div>
       </Step>
     </WelcomeFrame>

@@ -1,36 +1,71 @@
 import type { JSX } from 'preact';
 import type { Chat, Message } from '../../model';
 import { Preview } from '../chat/quote';
+import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { filesOf } from '../files/file-state';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
+import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 
-/** Asks before a message is deleted for everybody: the user's own, or as an admin that of somebody else. */
-export function DeleteMessage({
-  chat,
-  message,
-  onClose,
-}: {
+interface Props {
   chat: Chat;
   message: Message;
   onClose: () => void;
-}): JSX.Element {
+}
+
+/** Asks before a message is deleted: for everybody if the user may do that, and otherwise for the user alone. */
+export function DeleteMessage(props: Props): JSX.Element {
+  const { chat, message, onClose } = props;
+  const parley = useParley();
   const { id, own, author } = message;
-  const sentences = [t('deleteMessage.text'), t(own ? 'deleteMessage.server' : 'deleteMessage.serverCopy')];
-  // Only their author can withdraw files.
-  if (own && filesOf(message).length > 0) sentences.push(t('deleteMessage.files'));
+  const purges = !own && parley.network.value?.role === 'admin' && !chat.conversation.value.peer;
+  const preview = <Preview chat={chat} message={message} />;
+  if (!purges && !chat.can(message).delete) {
+    return (
+      <Confirm
+        title={t('deleteMessage.forMe.title')}
+        text={t('deleteMessage.forMe.text')}
+        action={t('deleteMessage.forMe')}
+        danger
+        onConfirm={() => chat.deleteForMe(id)}
+        onClose={onClose}
+      >
+        {preview}
+      </Confirm>
+    );
+  }
+  const reachesServer = purges || author.address === parley.me.value?.address;
   return (
     <Confirm
       title={t('deleteMessage.title')}
-      text={sentences.join(' ')}
+      text={`${t('deleteMessage.text')} ${t(reachesServer ? 'deleteMessage.server' : 'deleteMessage.serverCopy')}`}
       action={t('deleteMessage.action')}
+      alternative={!own && <DeleteForMe {...props} />}
       danger
-      onConfirm={() => chat.delete([id])}
+      onConfirm={async () => (purges ? (await parley.admin()).purge({ messages: [id] }) : chat.delete([id]))}
       onClose={onClose}
     >
-      <Preview chat={chat} message={message} />
+      {preview}
       {!own && <p class="centered">{t('deleteMessage.asAdmin', { name: nameOf(author) })}</p>}
     </Confirm>
+  );
+}
+
+function DeleteForMe({ chat, message, onClose }: Props): JSX.Element {
+  const { busy, problem, run } = useAction();
+  const clickable = useClickGuard();
+  return (
+    <>
+      <ErrorMessage of={problem} />
+      <Button
+        look="soft"
+        disabled={busy || !clickable}
+        onClick={() => void run(() => chat.deleteForMe(message.id).then(onClose))}
+      >
+        {t('deleteMessage.forMe')}
+      </Button>
+    </>
   );
 }

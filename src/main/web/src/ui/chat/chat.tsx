@@ -9,7 +9,7 @@ import { isNodeRemoved, isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
-import { titleOf } from '../shared/person';
+import { NameWarning, titleOf } from '../shared/person';
 import { replace, route } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
@@ -45,6 +45,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
       <div class={isSearching ? 'chat-body covered' : 'chat-body'}>
         {UI_FEATURES.map(({ ChatBar }) => ChatBar && <ChatBar chat={chat} />)}
         {columns.value === 1 && <OfflineStrip />}
+        {chat.conversation.value.peer && <NameWarning person={chat.conversation.value.peer} />}
         <RepairStrips chat={chat} />
         <HousekeepingStrip chat={chat} />
         {chat.withoutAdmin.value && !isOutside(parley) && !isRequest(parley, chat.id) && <NoAdminStrip chat={chat} />}

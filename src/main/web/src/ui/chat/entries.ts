@@ -45,6 +45,9 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
     if (content.type === 'closed') {
       if (stretch) entries.splice(entries.lastIndexOf(stretch), 1);
       entries.push((stretch = extend(stretch, row, content)));
+    } else if (repeatsDeletion(entries.at(-1), message)) {
+      const before = entries.pop()!;
+      entries.push({ ...before, ...row, first: before.first });
     } else if (isBubble(content)) {
       entries.push({ ...row, type: 'bubble', startsRun: !continuesRun(entries.at(-1), message) });
     } else if (isComing(message) && endsWithComing(entries)) {
@@ -61,6 +64,14 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
 export const isWritten = ({ content }: Message): boolean => isBubble(content) || content.type === 'closed';
 
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
+
+/** Whether a placeholder follows one of the same former member. A purged flood then takes a single row. */
+const repeatsDeletion = (before: Entry | undefined, { author, content }: Message): boolean =>
+  content.type === 'deleted' &&
+  !!author.outside &&
+  before?.type === 'bubble' &&
+  before.message.content.type === 'deleted' &&
+  before.message.author.address === author.address;
 
 const isComing = ({ own, content }: Message): boolean =>
   !own && content.type === 'member' && ['joined', 'left', 'lost_access'].includes(content.change);

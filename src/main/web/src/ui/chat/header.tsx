@@ -8,7 +8,7 @@ import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { focusComposer } from '../shared/focus';
-import { ChatFlag, describeOutside, TitleOf, titleOf } from '../shared/person';
+import { AdminBadge, ChatFlag, describeOutside, titleOf, TitleOf } from '../shared/person';
 import { back, go, route } from '../shared/route';
 import { t } from '../shared/texts';
 import { exactDuration } from '../shared/units';
@@ -97,6 +97,7 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
   const counts = !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
+      {peer && !peer.isMe && <AdminBadge person={peer} />}
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
       {counts && leftOut === 0 && <span>{t('member.count', { count: members })}</span>}

@@ -86,8 +86,8 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       key: shortcut('I'),
       select: () => present(close => <MessageInfo chat={chat} message={message} onClose={close} />),
     },
-    ...moderateMessage(parley, chat.conversation.value, message),
-    can.delete &&
+    ...moderateMessage(parley, chat, message),
+    (can.delete || isText) &&
       !hasFailed && {
         icon: 'trash',
         label: t('message.delete'),

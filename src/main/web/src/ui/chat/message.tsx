@@ -10,7 +10,7 @@ import { Icon } from '../components/icon';
 import { describeFiles, isVisual } from '../files/describe-files';
 import { MessageFiles } from '../files/message-files';
 import { describeDeleted } from '../shared/descriptions';
-import { colourOf, Name, nameOf } from '../shared/person';
+import { AdminBadge, colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
@@ -74,6 +74,7 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
         {showsAuthor && (
           <p class={`author ${colourOf(author)}`}>
             <Name person={author} />
+            <AdminBadge person={author} />
           </p>
         )}
         {forwarded && (

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Describe, ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
@@ -10,6 +10,8 @@ import { Sheet, type SheetProps } from './sheet';
 interface Props extends SheetProps {
   /** The label of the button, which names the action. */
   action: string;
+  /** A second button, below the main one. */
+  alternative?: ComponentChildren;
   danger?: boolean;
   disabled?: boolean;
   /** The sheet closes when this succeeds, and shows the error when it fails. */
@@ -20,6 +22,7 @@ interface Props extends SheetProps {
 /** The confirmation sheet for an irreversible action. It ignores clicks during its first half second. */
 export function Confirm({
   action,
+  alternative,
   danger,
   disabled,
   onConfirm,
@@ -43,6 +46,7 @@ export function Confirm({
       >
         {action}
       </Button>
+      {alternative}
       <Button onClick={sheet.onClose}>{t('cancel')}</Button>
     </Sheet>
   );

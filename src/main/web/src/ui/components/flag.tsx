@@ -50,16 +50,12 @@ const FLAGS = PATTERNS.length * PAIRS.length * 2;
 const FIRST_DIGIT = 12;
 const DIGITS = 16;
 
-function flags(address: string, count: number): Flag[] {
+function flagOf(address: string): Flag {
   const hex = address.replace(/^0x/, '').slice(FIRST_DIGIT, FIRST_DIGIT + DIGITS);
-  let rest = BigInt(`0x${hex || '0'}`);
-  return Array.from({ length: count }, () => {
-    const number = Number(rest % BigInt(FLAGS));
-    rest /= BigInt(FLAGS);
-    const pair = PAIRS[(number >> 1) % PAIRS.length]!;
-    const [ground, figure] = number % 2 ? pair : [pair[1], pair[0]];
-    return { pattern: PATTERNS[Math.floor(number / (PAIRS.length * 2))]!, ground, figure };
-  });
+  const number = Number(BigInt(`0x${hex || '0'}`) % BigInt(FLAGS));
+  const pair = PAIRS[(number >> 1) % PAIRS.length]!;
+  const [ground, figure] = number % 2 ? pair : [pair[1], pair[0]];
+  return { pattern: PATTERNS[Math.floor(number / (PAIRS.length * 2))]!, ground, figure };
 }
 
 /** People have square flags, groups swallow-tailed ones, channels tapered ones, and nodes round ones. */
@@ -144,7 +140,7 @@ interface Props {
 
 /** The avatar of a person, a group, a channel or a node. */
 export function FlagOf({ address, shape = 'dialog', size = 48, picture }: Props): JSX.Element {
-  const props = { flag: flags(address, 1)[0]!, shape, size };
+  const props = { flag: flagOf(address), shape, size };
   return picture ? <Photo {...props} picture={picture} /> : <FlagSvg {...props} />;
 }
 
@@ -153,21 +149,10 @@ export function PersonFlag({
   person,
   size,
 }: {
-  person: Pick<Person, 'address' | 'picture'>;
+  person: Pick<Person, 'address' | 'current' | 'picture'>;
   size?: number;
 }): JSX.Element {
-  return <FlagOf address={person.address} picture={person.picture} size={size} />;
-}
-
-/** A row of six identicons, which encodes 40 bits of an address. */
-export function FlagRow({ address, size = 20 }: Pick<Props, 'address' | 'size'>): JSX.Element {
-  return (
-    <span class="flag-row">
-      {flags(address, 6).map(flag => (
-        <FlagSvg flag={flag} shape="dialog" size={size} />
-      ))}
-    </span>
-  );
+  return <FlagOf address={person.current ?? person.address} picture={person.picture} size={size} />;
 }
 
 /** The avatar of the Note to self: a bookmark, which no identicon resembles. */

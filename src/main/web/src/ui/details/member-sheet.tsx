@@ -13,7 +13,7 @@ import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { date } from '../shared/time';
 import { ConfirmBlock } from './confirm-block';
-import { Flags } from './profile';
+import { PersonNotes } from './profile';
 import { RecreateGroup } from './recreate-group';
 import { RemoveMember } from './remove-member';
 import { RevertAdmin } from './revert-admin';
@@ -50,7 +50,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   return (
     <Sheet title={name} picture={<PersonFlag person={person} size={64} />} onClose={onClose}>
       <div class="member-about centered">
-        <Flags person={person} />
+        <PersonNotes person={person} />
         <p class="quiet">{current ? origin(member, me.value?.address, conversation.listed) : t('member.gone')}</p>
         {current && isAdmin && <Badge look="tag">{t('member.admin')}</Badge>}
       </div>

@@ -1,14 +1,13 @@
 import type { JSX } from 'preact';
 import type { Conversation, Person } from '../../model';
 import { Badge } from '../components/badge';
-import { FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
 import { PhotoButton } from '../profile/photo-button';
 import { describeMute } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
-import { ChatFlag, nameOf, titleOf } from '../shared/person';
+import { ChatFlag, nameOf, NameWarning, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { columns } from '../shared/viewport';
 
@@ -35,7 +34,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         <h1 tabIndex={-1}>
           <bdi>{titleOf(conversation)}</bdi>
         </h1>
-        {peer && !peer.isMe && <Flags person={peer} />}
+        {peer && !peer.isMe && <PersonNotes person={peer} />}
         <p class="quiet">
           <Icon name="lock" inline /> {t('encrypted')}
         </p>
@@ -60,13 +59,12 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
   );
 }
 
-/** A person's row of identicons, with a note if this is a bot or somebody else has the same name. */
-export function Flags({ person }: { person: Person }): JSX.Element {
+/** The notes under a person's name: that this is a bot, or that somebody else has the same name. */
+export function PersonNotes({ person }: { person: Person }): JSX.Element {
   return (
     <>
       {person.bot && <Badge look="tag">{t('person.bot')}</Badge>}
-      <FlagRow address={person.address} />
-      {person.tag && <small>{t('details.sameName', { tag: `#${person.tag}` })}</small>}
+      <NameWarning person={person} />
     </>
   );
 }

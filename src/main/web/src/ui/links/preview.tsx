@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Problem } from '../../model';
 import type { LinkPreview } from '../../network';
-import { FlagOf, FlagRow, Logo, PersonFlag } from '../components/flag';
+import { FlagOf, Logo, PersonFlag } from '../components/flag';
 import { Icon, type IconName } from '../components/icon';
 import { useParley } from '../shared/context';
 import { describeProblem, describeRemedy } from '../shared/descriptions';
@@ -95,7 +95,6 @@ function describeLink(
     return {
       picture: <PersonFlag person={inviter} size={size} />,
       title: t(isInNetwork || !title ? 'join.person' : 'join.personTo', { name: nameOf(inviter), club: title }),
-      text: <FlagRow address={inviter.address} />,
       body,
     };
   }

@@ -1,7 +1,9 @@
 import type { JSX } from 'preact';
-import type { ChatId, Conversation, MessageId } from '../../model';
+import type { Chat, Conversation, Message } from '../../model';
 import type { Purge } from '../../network';
+import { Preview } from '../chat/quote';
 import { Confirm } from '../components/confirm';
+import type { SheetProps } from '../components/sheet';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
@@ -11,10 +13,9 @@ interface Props {
   onClose: () => void;
 }
 
-export function ReportMessage({ chat, message, onClose }: Props & { chat: ChatId; message: MessageId }): JSX.Element {
-  const { colleagues } = useParley();
+export function ReportMessage({ chat, message, onClose }: Props & { chat: Chat; message: Message }): JSX.Element {
   const report = async (): Promise<void> => {
-    await colleagues.report(chat, message);
+    await chat.report(message.id);
     showToast(t('report.done'));
   };
   return (
@@ -24,27 +25,19 @@ export function ReportMessage({ chat, message, onClose }: Props & { chat: ChatId
       action={t('report.open')}
       onConfirm={report}
       onClose={onClose}
-    />
+    >
+      <Preview chat={chat} message={message} />
+    </Confirm>
   );
 }
 
-export function ConfirmPurge({ what, ...sheet }: Props & { what: Purge; title: string; text: string }): JSX.Element {
+export function ConfirmPurge({ what, ...sheet }: SheetProps & { what: Purge }): JSX.Element {
   const parley = useParley();
   const purge = async (): Promise<void> => {
     await (await parley.admin()).purge(what);
     showToast(t('purge.done'));
   };
-  return <Confirm {...sheet} action={t('purge.go')} danger onConfirm={purge} />;
-}
-
-/** Confirms the purge of a message. `byLink`: the user has opened a report's link, and does not see the message. */
-export function PurgeMessage({
-  message,
-  byLink,
-  onClose,
-}: Props & { message: MessageId; byLink?: boolean }): JSX.Element {
-  const text = byLink ? `${t('purge.byLink')} ${t('purge.message.text')}` : t('purge.message.text');
-  return <ConfirmPurge what={{ messages: [message] }} title={t('purge.message')} text={text} onClose={onClose} />;
+  return <Confirm {...sheet} action={t('delete')} danger onConfirm={purge} />;
 }
 
 export function PurgeChat({ chat, onClose }: Props & { chat: Conversation }): JSX.Element {

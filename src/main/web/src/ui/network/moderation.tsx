@@ -1,26 +1,33 @@
-/** Menu items that report a message to the admins of a private network, or purge it or its chat. */
-import type { Conversation, Message, Parley } from '../../model';
+/** The menu items for moderation in a private network. */
+import type { Chat, Conversation, Message, Parley, Person } from '../../model';
 import type { MenuItem } from '../components/menu';
 import { present } from '../components/modal';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 
 const ReportMessage = lazy(async () => (await import('./moderation-sheets')).ReportMessage);
-const PurgeMessage = lazy(async () => (await import('./moderation-sheets')).PurgeMessage);
 const PurgeChat = lazy(async () => (await import('./moderation-sheets')).PurgeChat);
+const RemovePerson = lazy(async () => (await import('../admin/remove')).RemovePerson);
 
-const purgeItem = (select: () => void): MenuItem => ({ icon: 'disk', label: t('purge.open'), danger: true, select });
-
-export function moderateMessage({ network }: Parley, chat: Conversation, { id, own, delivery }: Message): MenuItem[] {
-  const role = network.peek()?.role;
-  if (!role || ['waiting', 'sending', 'failed'].includes(delivery?.state ?? '')) return [];
-  if (role === 'admin') return [purgeItem(() => present(close => <PurgeMessage message={id} onClose={close} />))];
-  if (own || chat.kind !== 'channel') return [];
-  const select = (): void => present(close => <ReportMessage chat={chat.id} message={id} onClose={close} />);
-  return [{ icon: 'alert', label: t('report.open'), danger: true, select }];
+export function moderateMessage(parley: Parley, chat: Chat, message: Message): MenuItem[] {
+  if (!parley.network.peek() || message.own) return [];
+  const report: MenuItem = {
+    icon: 'alert',
+    label: t('report.open'),
+    select: () => present(close => <ReportMessage chat={chat} message={message} onClose={close} />),
+  };
+  return [...(message.content.type === 'text' ? [report] : []), ...moderatePerson(parley, message.author)];
 }
 
-export function moderateChat({ network }: Parley, chat: Conversation): MenuItem[] {
-  if (network.value?.role !== 'admin') return [];
-  return [purgeItem(() => present(close => <PurgeChat chat={chat} onClose={close} />))];
+function moderatePerson({ network }: Parley, person: Person): MenuItem[] {
+  if (network.value?.role !== 'admin' || person.isMe || (person.outside && !person.replaced)) return [];
+  const select = (): void => present(close => <RemovePerson person={person} onClose={close} />);
+  return [{ icon: 'leave', label: t('remove.fromClub'), danger: true, select }];
+}
+
+export function moderateChat(parley: Parley, chat: Conversation): MenuItem[] {
+  if (chat.peer) return moderatePerson(parley, chat.peer);
+  if (parley.network.value?.role !== 'admin' || chat.purged) return [];
+  const select = (): void => present(close => <PurgeChat chat={chat} onClose={close} />);
+  return [{ icon: 'trash', label: t('purge.open'), danger: true, select }];
 }

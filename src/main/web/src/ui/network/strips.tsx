@@ -2,10 +2,16 @@ import type { JSX, TargetedMouseEvent } from 'preact';
 import { Button } from '../components/button';
 import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
+import { lazy } from '../shared/lazy';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { FreeSpaceLink } from './free-space';
 import { describeStorage, isNearlyFull } from './storage';
+
+const ConfirmSuccessor = lazy(async () => (await import('../lost/confirm-successor')).ConfirmSuccessor);
+
+/** How many successions an admin is asked about at a time. */
+const MAX_SUCCESSIONS = 3;
 
 /** Warns that the user's storage is nearly full, and that messages are kept for a shorter time than before. */
 export function NetworkStrips(): JSX.Element | null {
@@ -14,6 +20,8 @@ export function NetworkStrips(): JSX.Element | null {
   if (!network) return null;
   const lockOut = parley.me.value?.lockOut;
   const { stored, settings, shortened } = network;
+  const unconfirmed =
+    network.role === 'admin' ? parley.colleagues.unconfirmed.value.filter(({ now }) => !now.isMe) : [];
   const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     currentTarget.closest('.list')!.querySelector('h1')!.focus();
     parley.colleagues.dismissNotice();
@@ -37,6 +45,9 @@ export function NetworkStrips(): JSX.Element | null {
           {t(lockOut === 'running' ? 'lost.running' : 'lost.strip')}
         </Strip>
       )}
+      {unconfirmed.slice(-MAX_SUCCESSIONS).map(change => (
+        <ConfirmSuccessor key={change.now.address} change={change} />
+      ))}
       {isNearlyFull(stored, settings.quota) && (
         <Strip icon="disk" actions={<FreeSpaceLink />}>
           {t(stored < settings.quota ? 'network.nearlyFull' : 'network.full', { storage: describeStorage(network) })}

@@ -26,12 +26,16 @@ interface Draft {
 const announcesToAll = ({ network }: Parley, { people }: Draft): boolean =>
   network.value?.role === 'admin' && people.length === 0;
 
-/** Creates a group. Unless it is private, newcomers see its history, and a private network lists it. */
+/** Whether all members of the network can join. Announcements to chosen people stay among those. */
+const isListed = ({ network }: Parley, { people, type }: Draft): boolean =>
+  network.value !== undefined && (type === 'open' || (type === 'announcements' && people.length === 0));
+
+/** Creates a group. Unless it is private, newcomers see its history. */
 async function create(parley: Parley, draft: Draft): Promise<ChatId> {
   const { people, type } = draft;
   const title = draft.title.trim();
   const kind = type === 'announcements' ? 'channel' : 'group';
-  if (type === 'private' || !parley.network.value) return parley.groups.create(kind, title, people, type !== 'private');
+  if (!isListed(parley, draft)) return parley.groups.create(kind, title, people, type !== 'private');
   const chat = await parley.listed.create(kind, title, true);
   try {
     if (people.length > 0) await parley.groups.add(chat, people);
@@ -80,7 +84,7 @@ function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
     checked: draft.type === type,
     onChange: () => onChange({ ...draft, type }),
   });
-  const audience = !inNetwork
+  const audience = !isListed(parley, { ...draft, type: 'announcements' })
     ? 'create.private.text'
     : announcesToAll(parley, draft)
       ? 'listed.everyone'
@@ -99,7 +103,7 @@ function NameAndType({ draft, onChange, onBack }: Props): JSX.Element {
           value={draft.title}
           onInput={title => onChange({ ...draft, title: title.trimStart() })}
         />
-        <Card hint={t(inNetwork && draft.type !== 'private' ? 'create.listed.text' : 'create.group.text')}>
+        <Card hint={t(isListed(parley, draft) ? 'create.listed.text' : 'create.group.text')}>
           <RadioRow icon="lock" label={t('create.private')} detail={t('create.private.text')} {...option('private')} />
           {inNetwork && (
             <RadioRow icon="globe" label={t('listed.open')} detail={t('create.listed.on')} {...option('open')} />

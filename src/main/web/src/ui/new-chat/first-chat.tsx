@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import type { Address } from '../../model';
 import type { Network } from '../../network';
 import { Button } from '../components/button';
-import { FlagRow } from '../components/flag';
 import { PasteField } from '../links/paste-field';
 import { copyLink, opensElsewhere, shareLink } from '../links/share-link';
 import { showInviteSheet } from '../links/show-sheets';
@@ -29,11 +28,9 @@ export function FirstChat(): JSX.Element {
 }
 
 function Frame({ title, text, children }: { title: string; text?: string; children: ComponentChildren }): JSX.Element {
-  const me = useParley().me.value;
   return (
     <div class="first-chat stack">
       <div class="first-chat-head stack centered">
-        {me && <FlagRow address={me.address} size={32} />}
         <h2>{title}</h2>
         <p class="quiet">{text}</p>
       </div>

@@ -28,7 +28,7 @@ export function SentFilesPage(): JSX.Element {
     present(close => (
       <Confirm
         title={t('deleteMessage.title')}
-        text={t('deleteMessage.files')}
+        text={`${t('deleteMessage.text')} ${t('deleteMessage.server')}`}
         action={t('deleteMessage.action')}
         danger
         onConfirm={async () => {

@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import type { Me } from '../../model';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
-import { FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Page } from '../components/page';
@@ -22,6 +21,7 @@ import { Advanced } from './advanced';
 import { Backup } from './backup';
 import { Blocked } from './blocked';
 import { Devices } from './devices';
+import { LeaveClubCard } from './leave-club';
 import { LinkDevice } from './link-device';
 import { Move } from './move';
 import { BackupRow, PageRow, WordsRow } from './page-rows';
@@ -85,6 +85,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />
         <PageRow page="help" icon="help" label={t('help')} />
       </Card>
+      <LeaveClubCard />
     </Page>
   );
 }
@@ -116,7 +117,6 @@ function Profile({ me }: { me: Me }): JSX.Element {
             <bdi class="name truncated">{me.name || t('welcome.name')}</bdi>
             <Icon name="edit" inline label={t('settings.rename')} />
           </span>
-          <FlagRow address={me.address} size={18} />
         </span>
       </button>
       <IconButton icon="qr" label={t(parley.network.value ? 'network.invite' : 'invite')} onClick={showInviteSheet} />
@@ -132,9 +132,6 @@ function Help(): JSX.Element {
         <Row icon="addPerson" label={t('help.inviting')} href="docs/start/invite" arrow />
         <Row icon="shield" label={t('help.security')} href="docs/design/threat-model" arrow />
         <Row icon="file" label={t('help.docs')} href="docs" arrow />
-      </Card>
-      <Card label={t('help.flags')}>
-        <Row label={t('help.flags.text')} />
       </Card>
     </Page>
   );

@@ -62,7 +62,7 @@ export function event(content: Content, author: string, own: boolean, me?: Addre
       if (!content.confirmedBy || own) return t(`${who}.newAccount`, { author });
       return `${t('they.newAccount', { author })} ${describeConfirmation(content.confirmedBy, me)}`;
     case 'renamed':
-      return t('they.renamed', { from: content.from, to: content.to });
+      return t('they.renamed', { from: content.from || t('person.unknown'), to: content.to || t('person.unknown') });
     default:
       return '';
   }

@@ -1,40 +1,44 @@
 import type { JSX } from 'preact';
 import type { Conversation, Person } from '../../model';
 import { Badge } from '../components/badge';
-import { FlagOf, FlagRow, NoteFlag } from '../components/flag';
+import { FlagOf, NoteFlag } from '../components/flag';
 import { Icon } from '../components/icon';
+import { Strip } from '../components/strip';
 import { t } from './texts';
 
 const plainName = ({ name, blocked }: Person): string => name || t(blocked ? 'person.blocked' : 'person.unknown');
 
-/** A person's name as plain text. For a lookalike name, its tag is added. */
-export const nameOf = (person: Person): string =>
-  person.tag ? `${plainName(person)} #${person.tag}` : plainName(person);
+/** A person's name as plain text, with its mark. A warning sign comes first, where truncation cannot remove it. */
+export function nameOf(person: Person): string {
+  const { nameMark } = person;
+  if (!nameMark) return plainName(person);
+  return `${nameMark === 'former' ? '' : '⚠ '}${plainName(person)} (${t(`nameMark.${nameMark}`)})`;
+}
 
 /** Says that a person is not in the private network. Somebody without a name may never have been in it. */
 export const describeOutside = ({ outside, name }: Person): string | undefined =>
   outside && t(name ? 'person.left' : 'person.outside');
 
-export const titleOf = (chat: Pick<Conversation, 'peer' | 'title'>): string =>
-  chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.title;
+export const titleOf = (chat: Pick<Conversation, 'peer' | 'title' | 'purged'>): string =>
+  chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.purged ? t('chat.purged') : chat.title;
 
 const COLOURS = 8;
 
 /** A class that sets `--name-colour`. The same person always has the same one. */
-export const colourOf = ({ address }: Person): string => `colour-${parseInt(address.slice(-2), 16) % COLOURS}`;
+export const colourOf = ({ address, current = address }: Person): string =>
+  `colour-${parseInt(current.slice(-2), 16) % COLOURS}`;
 
 /**
- * A person's name. People with the same name show their six flags, and a bot has a label. `marks` adds the shield of a
+ * A person's name. A name that looks like another has a warning, and a bot has a label. `marks` adds the shield of a
  * verified person.
  */
 export function Name({ person, marks }: { person: Person; marks?: boolean }): JSX.Element {
   return (
     <span class="person-name">
       <bdi class="name">{plainName(person)}</bdi>
-      {person.tag && (
-        <span class="lookalike" title={`#${person.tag}`}>
-          <FlagRow address={person.address} size={10} />
-          <span class="visually-hidden"> #{person.tag}</span>
+      {person.nameMark && (
+        <span class={person.nameMark === 'former' ? 'name-mark quiet' : 'name-mark warn'}>
+          {person.nameMark !== 'former' && <Icon name="alert" inline />} {t(`nameMark.${person.nameMark}`)}
         </span>
       )}
       {person.bot && (
@@ -49,6 +53,17 @@ export function Name({ person, marks }: { person: Person; marks?: boolean }): JS
       )}
     </span>
   );
+}
+
+/** Marks an admin of the private network. */
+export function AdminBadge({ person }: { person: Person }): JSX.Element | null {
+  return person.admin ? <Badge look="tag">{t('member.admin')}</Badge> : null;
+}
+
+/** Explains the warning beside a name. */
+export function NameWarning({ person: { name, nameMark, isMe } }: { person: Person }): JSX.Element | null {
+  if (!nameMark || nameMark === 'former' || isMe) return null;
+  return <Strip urgent={nameMark === 'taken'}>{t(`nameMark.${nameMark}.text`, { name })}</Strip>;
 }
 
 export function TitleOf({ chat }: { chat: Conversation }): JSX.Element {

@@ -2,6 +2,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import { openLinkIn } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import type { Span } from '../shared/find-words';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
 import { findLinks } from './find-links';
 import { withMarks } from './marked';
 
@@ -23,6 +25,19 @@ function InviteLink({ href, children }: { href: string; children: ComponentChild
   );
 }
 
+/** Renders the link of a report so that it opens in this client, whichever server the reporter uses. */
+function ReportLink({ message }: { message: string }): JSX.Element {
+  const open = (event: MouseEvent): void => {
+    event.preventDefault();
+    go({ at: 'operator', purge: message });
+  };
+  return (
+    <a href={`#purge=${message}`} onClick={open}>
+      {t('report.link')}
+    </a>
+  );
+}
+
 interface Props {
   text: string;
   /** Whether the text is truncated, so that a link at its end may be incomplete. */
@@ -39,9 +54,12 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
   for (const { start, end, href, label } of findLinks(text)) {
     if (isCut && end + NEAR_CUT >= text.length) continue;
     const inner = label ?? piece(start, end);
+    const reported = /#purge=([0-9a-f]{64})$/.exec(href)?.[1];
     parts.push(
       piece(shown, start),
-      href.includes('#join=') ? (
+      reported ? (
+        <ReportLink message={reported} />
+      ) : href.includes('#join=') ? (
         <InviteLink href={href}>{inner}</InviteLink>
       ) : (
         <a href={href} dir="ltr" target={href.startsWith('http') ? '_blank' : undefined} rel="noopener noreferrer">

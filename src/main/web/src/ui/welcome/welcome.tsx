@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { pageBase } from '../../base-url';
 import type { Address } from '../../model';
 import { Button } from '../components/button';
-import { FlagOf, FlagRow, Logo } from '../components/flag';
+import { FlagOf, Logo } from '../components/flag';
 import { Form } from '../components/form';
 import { Strip } from '../components/strip';
 import { isCreatingAccount, openedLink } from '../links/opened-link';
@@ -87,7 +87,6 @@ function Invitation({ by }: { by: Address }): JSX.Element {
           t('welcome.invited')
         )
       }
-      text={<FlagRow address={by} />}
       footer={
         <>
           <small>{t('welcome.pasteThere')}</small>

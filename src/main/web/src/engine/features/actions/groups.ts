@@ -11,7 +11,7 @@ import { base64, hex, uint, unhex, utf8 } from '../../base/bytes';
 import { activeUser } from '../../base/errors';
 import { MOVED } from '../../protocol/content';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
-import { type GroupState, membersOf } from '../../protocol/group';
+import { type GroupState, membersOf, roleOf } from '../../protocol/group';
 import { MAX_DESCRIPTION_BYTES } from '../../protocol/group-info';
 import { clean } from '../../protocol/names';
 import { pictureOfOp, pictureUrl, requireValidPicture } from '../../protocol/profile-picture';
@@ -120,7 +120,13 @@ export class GroupActions implements Model {
   }
 
   remove(chat: ChatId, member: Address): Promise<void> {
-    return this.change(chat, kind => [{ op: 'remove', target: member, role: 'member', kind }]);
+    return this.write(() =>
+      this.writer.change(chat, state => {
+        const earlier = this.present.session.store.personMap.peek().earlierKeys(member);
+        const keys = [member, ...earlier.filter(key => roleOf(state, key) === 'member')];
+        return keys.map(target => ({ op: 'remove', target, role: 'member', kind: state.create.kind }));
+      }),
+    );
   }
 
   rename(chat: ChatId, title: string): Promise<void> {

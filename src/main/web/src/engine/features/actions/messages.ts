@@ -1,5 +1,8 @@
 /** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
 import { knownExtensions, questionOf } from '../../protocol/extensions';
+import type { Messages } from '../../store/messages/messages';
+import type { Roster } from '../../sync/roster';
+import { deleteForMe } from '../devices/deleted-messages';
 import type { Files } from '../files/files';
 import {
   type Answer,
@@ -35,6 +38,8 @@ import { idOf } from '../../store/messages/stored';
 import type { Chats } from '../../sync/chats';
 import { changesOf, discard } from '../../sync/outbox';
 import { MAX_BULK_REQUESTS } from '../files/connections';
+import { report } from '../moderation/report';
+import { explained } from '../network/invitations';
 import type { GroupParts } from './groups';
 
 /** A stored message, or an unsent one in the outbox. */
@@ -54,6 +59,8 @@ const NAMED = 100;
 export interface MessageParts extends GroupParts {
   readonly chats: Chats;
   readonly files: Files;
+  readonly messages: Messages;
+  readonly roster: Roster;
   readonly conversationOf: (chat: ChatId) => Conversation;
   readonly contents: {
     view(chat: ChatId, message: Message): MessageView;
@@ -128,6 +135,17 @@ export class MessageActions {
       .filter(({ author }) => author !== session.self)
       .flatMap(({ id, attempts = [] }) => [id, ...attempts]);
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
+  }
+
+  async deleteForMe(target: Target): Promise<void> {
+    if (isStored(target)) await deleteForMe(this.parts, this.chat, target);
+  }
+
+  async report(target: Target): Promise<void> {
+    if (!isStored(target)) return;
+    const { content } = this.viewOf(target);
+    const words = content?.type === TEXT ? this.parts.contents.withNames(content, true) : '';
+    await explained(this.parts.session.env, () => report(this.parts, this.chat, target, words));
   }
 
   /**

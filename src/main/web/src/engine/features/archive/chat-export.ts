@@ -92,8 +92,7 @@ export async function exportJson(parts: ExportParts, id: ChatId): Promise<Blob> 
   for await (const lines of pagesOf(parts, id))
     pieces.push(new Blob(lines.map(line => `${count++ > 0 ? ',' : ''}\n${JSON.stringify(jsonOf(line))}`)));
   const people = [...named].map(address => {
-    const { name, tag } = parts.people.show(address, true);
-    return { address, name, tag };
+    return { address, name: parts.people.show(address, true).name };
   });
   return new Blob([...pieces, `\n],"people":${JSON.stringify(people)}}\n`], { type: 'application/json' });
 }
@@ -102,9 +101,9 @@ const escape = (text: string): string => text.replace(/[&<>"']/g, char => `&#${c
 
 export async function exportPage(parts: ExportParts, id: ChatId, words: ExportWords): Promise<Blob> {
   const nameOf = (address: Address): string => {
-    const { name, tag } = parts.people.show(address, true);
+    const { name, nameMark } = parts.people.show(address, true);
     // People without a name differ by their addresses alone.
-    const label = name ? escape(name) + (tag ? ` #${tag}` : '') : `${escape(words.unknown)} ${address}`;
+    const label = name ? escape(name) + (nameMark ? ` (${address})` : '') : `${escape(words.unknown)} ${address}`;
     return `<bdi title="${address}">${label}</bdi>`;
   };
   const body = (text: Text): string[] =>

@@ -41,7 +41,7 @@ export function readTime(reader: Reader): Time {
   return time;
 }
 
-function readHlc(reader: Reader): string {
+export function readHlc(reader: Reader): string {
   const bytes = reader.take(8);
   if (bytes[0]! > 0x7f) throw new Malformed('not a stamp');
   return String(BigInt(`0x${hex(bytes)}`));

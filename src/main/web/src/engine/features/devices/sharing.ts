@@ -11,6 +11,7 @@ import { require } from '../../protocol/wire';
 import type { Edit } from '../../store/database';
 import type { StoredEntry } from '../../store/documents';
 import { inventoryOf } from '../../store/inventory';
+import type { Messages } from '../../store/messages/messages';
 import type { Status } from '../../store/status';
 import { type Chats, newChat } from '../../sync/chats';
 import { announcedSecret, publicKeyOfSecret } from '../../sync/e2ee/own-key';
@@ -21,6 +22,7 @@ import { newPerson, type People } from '../../sync/people';
 import { isFormerDialog, type Session } from '../../sync/session';
 import type { Deletions } from '../deletions';
 import { MuteUploader } from '../push/mutes';
+import { applyDeletedMessage } from './deleted-messages';
 import type { DeviceList } from './device-list';
 import type { DeviceMap } from './device-map';
 import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from './fields';
@@ -45,6 +47,7 @@ export interface SharingParts {
   readonly deletions: Deletions;
   readonly history: History;
   readonly ingest: Ingest;
+  readonly messages: Messages;
   readonly people: People;
 }
 
@@ -171,6 +174,8 @@ export class Sharing {
       const deleted = applied.filter(({ kind }) => kind === Kind.deleted).map(({ key }) => chatIn(key, session.self)!);
       session.background(deletions.finish(deleted));
     }
+    for (const entry of this.map.stored())
+      if (entry.pending && entry.kind === Kind.deletedMessage) await applyDeletedMessage(this.parts, entry);
   }
 
   private async exchange(): Promise<void> {

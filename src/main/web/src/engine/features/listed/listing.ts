@@ -4,7 +4,7 @@ import type { ListedGroup } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import { resolved } from '../../protocol/rules/resolve';
-import { isHash, require } from '../../protocol/wire';
+import { isAddress, isHash, require } from '../../protocol/wire';
 import type { Groups } from '../../sync/groups';
 import { isDailyLimit, isTemporary } from '../../sync/node/problems';
 import { postOps } from '../../sync/op-sender';
@@ -26,10 +26,28 @@ export interface ListingParts extends AcceptParts {
   readonly groups: Groups;
 }
 
-function checked({ chat_id: id, kind, title, members, admins, everyone, state }: WireListedGroup): ListedGroup {
+function checked({
+  chat_id: id,
+  kind,
+  title,
+  members,
+  admins,
+  creator,
+  everyone,
+  state,
+}: WireListedGroup): ListedGroup {
   require(isHash(id) && (kind === 'group' || kind === 'channel') && STATES.includes(state), 'fields');
   require(typeof title === 'string' && [members, admins].every(Number.isSafeInteger), 'fields');
-  return { id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, admins, forEveryone: everyone, state };
+  return {
+    id,
+    kind,
+    title: clean(title.slice(0, TITLE_CHARS)),
+    members,
+    admins,
+    ...(isAddress(creator) && { creator }),
+    forEveryone: everyone,
+    state,
+  };
 }
 
 /** Fetches the listed groups as the node reports them, unverified. */

@@ -10,26 +10,27 @@ import type {
   Outsider,
   Overview,
   Purge,
+  RecentPurge,
   RemoveOptions,
 } from '../../../network';
-import type { LostAccount, ReplaceOptions } from '../../../succession';
-import { concat, uint, unhex } from '../../base/bytes';
+import type { LostAccount, Replacement, ReplaceOptions } from '../../../succession';
+import { uint, unhex } from '../../base/bytes';
 import { within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
-import { filesOf } from '../../protocol/content';
-import { encryptedFiles } from '../../protocol/files/item';
-import { isSealed } from '../../protocol/e2ee/sealed';
+import { ADMIN_DELAY_MS } from '../../protocol/conversation/message-view';
 import { roleOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
-import { filePurgeId } from '../../protocol/records';
 import type { KeyChanges } from '../../protocol/rules/key-changes';
-import { MAX_TERMS_BYTES, writeTerms } from '../../protocol/terms';
-import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../../protocol/wire';
+import { resolved } from '../../protocol/rules/resolve';
+import { writeTerms } from '../../protocol/terms';
+import { isAddress } from '../../protocol/wire';
 import type { Chat } from '../../store/documents';
 import type { WireNode } from '../../sync/network';
 import { hasCode } from '../../sync/node/api';
 import { type Change, type SendOptions, storedOps } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
+import { listedGroups } from '../listed/listing';
+import { purgeTerms } from '../moderation/purge-terms';
 import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
@@ -43,7 +44,6 @@ import {
   type GroupRef,
 } from './invitations';
 import { LinkActions, type LinkParts } from './links';
-import { unusedGroupsOf } from './unused-groups';
 
 const MAX_OUTSIDERS = 100;
 /** The maximum number of invitees whose names are verified for one list. */
@@ -55,12 +55,15 @@ const ROSTER_WAIT_MS = 3_000;
 /** The bytes that a node charges for a join op. */
 const JOIN_BYTES = 544;
 const MAX_ROUNDS = 3;
-/** The size of a term's header: its type and length. */
-const TERM_HEAD_BYTES = 3;
 
 type RosterChange = Omit<Change, 'kind'>;
 
 const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
+
+/** Adds the keys that these have succeeded, confirmed or not, so that a new key evades no sanction. */
+const withEarlierKeys = (verified: KeyChanges | undefined, keys: readonly Address[]): Address[] => [
+  ...new Set(keys.flatMap(key => [...(verified?.people.earlierKeys(key) ?? []), key])),
+];
 
 /** Whether a node only makes outbound connections: its published identity has no addresses. */
 const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
@@ -167,6 +170,7 @@ export class AdminActions implements Admin {
         nodes: nodes.map(node => nodeOf(node, nodes, { ...former, strangers: storedByStrangers })),
         storedByStrangers,
         outsiders: all.filter(one => !isLink(one)),
+        recentPurges: this.recentPurges(),
       };
     });
   }
@@ -263,11 +267,13 @@ export class AdminActions implements Admin {
 
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
-      const { invitees, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
+      const { invitees, usedLinks, links, nodes, keys } = await this.findLeftovers(personOrNode);
       await this.parts.people.askAll(invitees.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
       const actions = new LinkActions(this.parts);
       const listed = (await this.parts.network.refresh()).nodes;
+      const groups = await listedGroups(this.session).catch(tolerate(this.session.env, []));
       return {
+        groups: groups.filter(({ creator, forEveryone }) => creator && keys.includes(creator) && !forEveryone),
         invitees: invitees.map(address => this.parts.people.at(address).peek()),
         usedLinks: await actions.showAll(usedLinks.filter(one => !one.for_nodes)),
         links: await actions.showAll(links),
@@ -307,7 +313,7 @@ export class AdminActions implements Admin {
       // serves.
       links: others.filter(one => one.state === 'live' && !isUsed(one) && (isNode || one.uses !== 1)),
       nodes,
-      followers: verified?.followersOf(key, session.self) ?? [],
+      keys: withEarlierKeys(verified, [key, ...(verified?.followersOf(key, session.self) ?? [])]),
     };
   }
 
@@ -357,7 +363,7 @@ export class AdminActions implements Admin {
   }
 
   private expel(change: RosterChange, options: RemoveOptions): Promise<string[]> {
-    const { withUsedLinks = true, withInvitees, withLinks, purge, confirmed } = options;
+    const { withUsedLinks = true, withInvitees, withLinks, purge, groups: chats = [], confirmed } = options;
     return this.write(async () => {
       const { session, roster } = this;
       const { target, role } = change;
@@ -382,9 +388,9 @@ export class AdminActions implements Admin {
           throw new Refusal({ code: 'node_withholds', chat: roster.id });
       });
       // Look again, since the key could admit more people until its removal.
-      const { invitees, nodes, followers } = await this.findLeftovers(target);
+      const { invitees, nodes, keys } = await this.findLeftovers(target);
       const others = withInvitees ? [...before.invitees, ...invitees] : [];
-      const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
+      const people = [...new Set([...(isNode ? [] : keys), ...others])];
       const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
       const staysNode = isNode && (await this.parts.network.refresh()).nodes.some(one => one.address === target);
       const rest = [
@@ -392,7 +398,8 @@ export class AdminActions implements Admin {
         ...[...(staysNode ? [target] : []), ...nodes].map(one => removal(one, 'node')),
       ];
       await changeAsAdmin(session, roster, rest, withJoinConfirmation(session, confirmed));
-      if (purge) await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: isNode }));
+      const purges = await this.purges({ chats, ...(purge && { authors: people, strangers: isNode }) });
+      if (purges.length > 0) await changeAsAdmin(session, roster, purges);
       return this.removeFromGroups(people);
     });
   }
@@ -420,6 +427,8 @@ export class AdminActions implements Admin {
       const state = await groups.state(group.id).catch(tolerate(this.session.env));
       for (const person of people.filter(one => state && roleOf(state, one)))
         await actions.remove(group.id, person).catch(e => {
+          // The removal of a later key has included this one.
+          if (!roleOf(resolved(this.session.store.tables.group.at(group.id).peek()!.ops) ?? state!, person)) return;
           reportIfUnexpected(this.session.env, e);
           failed.add(group);
         });
@@ -431,36 +440,59 @@ export class AdminActions implements Admin {
     return this.write(async () => changeAsAdmin(this.session, this.roster, await this.purges(what)));
   }
 
-  /** Returns a message's file ids. They are known only if the message is stored locally or is unencrypted. */
-  private async fileIdsOf(message: MessageId): Promise<string[]> {
-    const { store, api } = this.session;
-    const fetched = async () => {
-      const wire = await api.get<WireMessage>(`/records/${message}`);
-      checkMessage(wire, this.session.self);
-      require(wire.msg_id === message && !isSealed(wire.text, controlOf(wire)), 'a readable message');
-      return { type: wire.msg_type, control: wire.control ?? '', author: wire.author };
-    };
-    const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(tolerate(this.session.env)));
-    return found ? encryptedFiles(filesOf(found)).map(({ id }) => filePurgeId(found.author, id)) : [];
+  private async purges(what: Purge): Promise<RosterChange[]> {
+    const authors = what.authors?.length ? withEarlierKeys(await this.verifiedRoster(), what.authors) : [];
+    return (await purgeTerms(this.session, { ...what, authors })).map(terms => this.own('purge', { terms }));
   }
 
-  /** Builds the purge ops, splitting long lists. An author's groups that nobody else uses are purged too. */
-  private async purges({ messages = [], chats = [], authors = [], strangers }: Purge): Promise<RosterChange[]> {
-    require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
-    const unused = await unusedGroupsOf(this.session, authors);
-    const files = await Promise.all(messages.map(id => this.fileIdsOf(id)));
-    const terms = Object.entries({
-      records: [...messages, ...files.flat()],
-      chats: [...chats, ...unused],
-      authors,
-    }).flatMap(([name, ids]) => {
-      const all = ids.map(unhex);
-      const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
-      return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
-        writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
+  async undoPurge({ id }: RecentPurge): Promise<void> {
+    await this.change([this.own('purge', { terms: writeTerms({ cancels: unhex(id) }) })]);
+  }
+
+  private recentPurges(): RecentPurge[] {
+    const { store, env } = this.session;
+    const person = (key: Address) => this.parts.people.show(key, true);
+    const isNewest = (key: Address, _: number, keys: readonly Address[]): boolean =>
+      !store.personMap
+        .peek()
+        .chain(key)
+        .slice(1)
+        .some(next => keys.includes(next));
+    return store.purges
+      .peek()
+      .all.filter(({ until }) => env.now() - until < ADMIN_DELAY_MS)
+      .reverse()
+      .map(({ id, by, until, authors, chats }) => ({
+        id,
+        by: person(by),
+        time: Math.min(until, env.now()),
+        authors: authors.filter(isNewest).map(person),
+        groups: chats.map(chat => store.tables.chat.at(chat).peek()?.title ?? ''),
+      }));
+  }
+
+  async chatOf(message: MessageId): Promise<ChatId | undefined> {
+    const { db, tables } = this.session.store;
+    for (const id of tables.chat.ids.peek()) {
+      const stored = await db.message(tables.chat.numberOf(id)!, message);
+      if (stored && !stored.closed && !stored.erased?.hasDisappeared) return id;
+    }
+    return undefined;
+  }
+
+  confirm({ before, now }: Replacement): Promise<void> {
+    return this.write(async () => {
+      const verified = await this.parts.roster.verify();
+      const chain = verified.people.chain(before.address);
+      if (chain.at(-1) !== now.address || now.address === this.session.self)
+        throw new Refusal({ code: 'group_changed' });
+      // Only the chain that the user has seen is confirmed, although other keys may name the same successor.
+      const unconfirmed = verified.people.unconfirmedKeys(now.address).filter(old => chain.includes(old));
+      await changeAsAdmin(
+        this.session,
+        this.roster,
+        unconfirmed.map(old => this.own('configure', { terms: verified.confirmationOf(old) })),
       );
     });
-    if (strangers) terms.push(writeTerms({ strangers: new Uint8Array() }));
-    return terms.map(one => this.own('purge', { terms: one }));
   }
 }

@@ -1,25 +1,21 @@
-/** Finds the people of a private network, and reports messages to its admins. */
+/** Finds the people of a private network. */
 import { fold } from '../../../fold';
-import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
+import type { Address } from '../../../model';
 import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { append } from '../../base/lists';
-import { TEXT } from '../../protocol/content';
 import { isAddress, type WireReading } from '../../protocol/wire';
-import { newOutgoing } from '../../store/messages/outgoing';
 import type { WireColleague } from '../../sync/network';
 import type { People } from '../../sync/people';
-import { acceptDialog, type AcceptParts } from '../actions/accept';
+import type { AcceptParts } from '../actions/accept';
 import { Directory, type DirectoryParts, type Listing } from './directory';
 import { explained } from './invitations';
+import { deleteAccount } from './leave';
 
 /** The cache lifetime of the member list during a search, so that typing does not refetch it. */
 const SEARCH_FRESH_MS = 60_000;
 /** The cache lifetime of the member list outside a search, per page beyond the first. */
 const PAGE_FRESH_MS = 3_000;
-/** The maximum number of admins who receive a report, chosen by seniority. */
-const MAX_REPORTED_TO = 10;
-const QUOTED_CHARS = 200;
 /** Limits on the listed people with duplicate names, and on the groups in which their activity is looked up. */
 const MAX_NAMESAKES = 50;
 const MAX_GROUPS_ASKED = 16;
@@ -41,7 +37,7 @@ interface ColleagueParts extends DirectoryParts, AcceptParts {
   readonly people: People;
 }
 
-export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' | 'report'> {
+export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' | 'deleteAccount'> {
   constructor(private readonly parts: ColleagueParts) {}
 
   find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
@@ -119,7 +115,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
     return isAddress(by) && by !== this.parts.network.roster?.root ? by : undefined;
   }
 
-  /** Verifies the names that are shown, and for each of them one more that looks alike, so that both get a tag. */
+  /** Verifies the names that are shown, and for each of them one more that looks alike, so that the conflict is marked. */
   private async verify({ names }: Listing, shown: readonly WireColleague[]): Promise<void> {
     const addresses = new Set(shown.flatMap(one => [one.address, this.inviterOf(one) ?? one.address]));
     const skeletons = new Set([...addresses].map(address => names.get(address)?.skeleton));
@@ -139,23 +135,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
     };
   }
 
-  report(chat: ChatId, message: MessageId): Promise<void> {
-    return explained(this.parts.session.env, async () => {
-      const { self, store, api } = this.parts.session;
-      const admins = (await Directory.of(this.parts).members())
-        .filter(({ role, address }) => role === 'admin' && address !== self)
-        .sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
-        .slice(0, MAX_REPORTED_TO);
-      if (admins.length === 0) throw new Refusal({ code: 'refused', detail: 'the network has no other admin' });
-      const reported = await store.db.message(store.tables.chat.numberOf(chat)!, message);
-      const quote = [...(reported?.text ?? '')].slice(0, QUOTED_CHARS).join('');
-      // The report has no fixed wording, since the admins' language is unknown.
-      const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
-      for (const { address } of admins) {
-        const dialog = await acceptDialog(this.parts, address);
-        const outgoing = newOutgoing(this.parts.session.env, dialog, { type: TEXT, text });
-        await store.tables.outgoing.change(outgoing.id, () => outgoing);
-      }
-    });
+  deleteAccount(): Promise<void> {
+    return explained(this.parts.session.env, () => deleteAccount(this.parts.session, this.parts.network));
   }
 }

@@ -1,8 +1,9 @@
 /** Reads and posts renewals: copies of the signed records of a pinned text and of its last edit. */
 import type { Address, MessageId, Time } from '../../../model';
 import { fromJson } from '../../base/bytes';
+import { chunks } from '../../base/lists';
 import { keepValid } from '../../base/pace';
-import { EDIT, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
+import { DELETE, EDIT, MAX_TARGETS, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
 import { isBefore, isCursor } from '../../protocol/cursors';
 import { pathOf } from '../../protocol/records';
 import { checkMessage, require, signedMessageOf, type WireMessage } from '../../protocol/wire';
@@ -90,6 +91,24 @@ export class Renewals {
   async post(pin: MessageId, record: WireMessage): Promise<void> {
     const fields = { msg_type: RENEWAL, text: JSON.stringify(record), control: new Uint8Array(), to: [addressOf(pin)] };
     await postUnshown(this.session, this.chat, fields, {});
+  }
+
+  /** Makes the nodes erase the user's own renewals of a pin. Nobody else can. */
+  async erase(pin: MessageId): Promise<void> {
+    const { env, self } = this.session;
+    for await (const page of this.pages(`to=${addressOf(pin)}`)) {
+      const own = page.filter(
+        ({ author, msg_type, to }) => author === self && msg_type === RENEWAL && to?.includes(addressOf(pin)),
+      );
+      const ids = (await keepValid(env, own, renewal => checkMessage(renewal, self))).map(({ msg_id }) => msg_id);
+      for (const erases of chunks(ids.sort(), MAX_TARGETS))
+        await postUnshown(
+          this.session,
+          this.chat,
+          { msg_type: DELETE, text: '', control: new Uint8Array(), erases },
+          {},
+        );
+    }
   }
 
   private verified(record: WireMessage | null): WireMessage {

@@ -60,6 +60,25 @@ export class PinRenewer {
     await session.store.tables.chat.change(id, old => old && { ...old, pinCheck });
   }
 
+  /** Erases the user's renewals of those texts that are erased, since each holds a copy. They may be unpinned by now. */
+  async eraseRenewals(everPinned: readonly Pin[]): Promise<void> {
+    const { erasedPins = [] } = this.chat;
+    for (const id of new Set(everPinned.map(pin => pin.id))) {
+      if (erasedPins.includes(id) || !(await this.isDeleted(id))) continue;
+      await this.renewals.erase(id);
+      await this.parts.session.store.tables.chat.change(
+        this.chat.id,
+        old => old && { ...old, erasedPins: [...(old.erasedPins ?? []), id] },
+      );
+    }
+  }
+
+  /** Whether a text is erased for everybody. One that leaves no placeholder may be deleted for the user alone. */
+  private async isDeleted(id: MessageId): Promise<boolean> {
+    const { erased } = (await this.stored({ id })) ?? {};
+    return erased !== undefined && !erased.hasDisappeared;
+  }
+
   private stored({ id }: Pick<Pin, 'id'>): Promise<Message | undefined> {
     const { db, tables } = this.parts.session.store;
     return db.message(tables.chat.numberOf(this.chat.id)!, id);
@@ -125,7 +144,7 @@ export class PinRenewer {
   private async unpinErased(pins: readonly Pin[]): Promise<void> {
     const { session, groups } = this.parts;
     const erased = new Set<MessageId>();
-    for (const pin of pins) if ((await this.stored(pin))?.erased) erased.add(pin.id);
+    for (const pin of pins) if (await this.isDeleted(pin.id)) erased.add(pin.id);
     if (erased.size === 0 || this.chat.role !== 'admin') return;
     await new GroupWriter(session, groups).configure(this.chat.id, state => ({
       pins: encodePins(state.pins.filter(({ id }) => !erased.has(id))),

@@ -28,6 +28,12 @@ export function lastLeave(state: GroupState, ops: readonly Op[], user: Address):
   return isRemoved ? undefined : ends.find(({ author }) => author === user);
 }
 
+/** Whether an op is the leave by which a key has made way for its successor in a lock-out. */
+export function hasLeftForSuccessor(state: GroupState, ops: readonly Op[], successors: Successors, op: Op): boolean {
+  const { next, time = 0 } = successors.of(op.target) ?? {};
+  return next !== undefined && timeOf(op.hlc) >= time - HANDOVER_MS && lastLeave(state, ops, op.target) === op;
+}
+
 /**
  * The replaced keys that are still in the group or have only just left it, and whose successors were never in it. So
  * nobody is offered whom an admin has removed. A new key joins a listed group by itself.

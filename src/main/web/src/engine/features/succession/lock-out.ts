@@ -7,12 +7,11 @@ import { hex, unhex } from '../../base/bytes';
 import { type Environment, sleep, within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
-import { MAX_HEADS, roleOf } from '../../protocol/group';
+import { roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
 import { consentText } from '../../protocol/rules/key-changes';
 import { resolved } from '../../protocol/rules/resolve';
 import { keySigner, type Signer } from '../../protocol/signing';
-import { writeTerms } from '../../protocol/terms';
 import { isHash } from '../../protocol/wire';
 import type { LockOutPlan } from '../../store/documents';
 import { GroupWriter } from '../../sync/group-writer';
@@ -23,11 +22,11 @@ import { listedPerson, type NetworkState } from '../../sync/network';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { conversationPages } from '../../sync/node/conversations';
 import { isTemporary } from '../../sync/node/problems';
-import { sendAndStoreOps } from '../../sync/op-sender';
 import { namedBy } from '../../sync/roster';
 import type { Session } from '../../sync/session';
 import { newEntropy, signingKey } from '../keys/words';
 import { changeAsAdmin, explained } from '../network/invitations';
+import { sendLeave } from '../network/leave';
 import { useNewKey } from './carry-over';
 import { HANDOVER_MS, lastLeave } from './groups';
 
@@ -230,18 +229,7 @@ async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
   const place = { id, kind: 'network' } as const;
   if (role === 'admin') await changeAsAdmin(session, place, [{ op: 'add', target: next.address, role }]);
   const { sig } = await next.sign(consentText(id, session.self, next.address));
-  const terms = writeTerms({ successor: unhex(next.address), consent: unhex(sig) });
-  const { heads, own_adds: adds } = await session.api.get<{ heads: string[]; own_adds: string[] }>(
-    `/groups/${id}/invitations?limit=1`,
-  );
-  // Only an admin can reference more ancestors than fit into one op, by signing a chain of ops.
-  const names = role === 'admin' ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
-  await sendAndStoreOps(
-    session,
-    id,
-    [{ op: 'remove', target: session.self, role: 'member', kind: 'network', terms }],
-    names,
-  );
+  await sendLeave(session, { id, role }, { successor: unhex(next.address), consent: unhex(sig) });
 }
 
 /**

@@ -10,8 +10,6 @@ import { dialogId } from '../../protocol/records';
 import type { Succession } from '../../protocol/rules/key-changes';
 import { type Session, wasOwn } from '../../sync/session';
 
-/** The longest chain of replaced keys that is followed. */
-const MAX_CHAIN = 400;
 const NONE: readonly string[] = [];
 
 export class Successors {
@@ -22,7 +20,7 @@ export class Successors {
   private readonly peerOf = computedFor(id => this.tables.chat.get(id)?.peer);
 
   /** The keys that were replaced. */
-  readonly replaced = computedList(() => this.tables.person.ids.value.filter(one => this.hasSuccession(one).value));
+  readonly replaced = computedList(() => this.session.store.personMap.value.replaced);
 
   /** The dialog that should continue each dialog with a replaced key, and its peer. It may not exist yet. */
   readonly continuations: ReadonlySignal<ReadonlyMap<ChatId, { readonly id: ChatId; readonly peer: Address }>> =
@@ -77,10 +75,7 @@ export class Successors {
 
   /** Returns a key and its chain of successors, whether or not the user has accepted them. */
   chain(address: Address): Address[] {
-    const chain = [address];
-    for (let next; chain.length < MAX_CHAIN && (next = this.of(chain.at(-1)!)?.next) && !chain.includes(next);)
-      chain.push(next);
-    return chain;
+    return this.session.store.personMap.value.chain(address);
   }
 
   /** The newest key of a person that the user has accepted. */

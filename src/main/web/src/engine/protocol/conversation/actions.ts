@@ -1,7 +1,7 @@
 /** Decides which actions on a message the user may take, by the rules that other clients apply. */
 import { TEXT } from '../content';
 import { isEditable } from '../extensions';
-import { type ChatFacts, isAdminSince, mayRespond, mayWrite, NOW } from './chat-facts';
+import { type ChatFacts, isAdminSince, mayRespond, mayWrite, NOW, personOf } from './chat-facts';
 import type { MessageView } from './message-view';
 import type { Posted } from './posted';
 
@@ -22,7 +22,10 @@ export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts):
   return {
     react: mayRespond(facts, facts.self, NOW) && isReadable,
     edit: writes && isReadable && isOwn && !isFinal,
-    delete: writes && isShown && (isOwn || isAdminSince(facts, facts.self, NOW)),
+    delete:
+      writes &&
+      isShown &&
+      (isOwn || personOf(facts, message.author) === facts.self || isAdminSince(facts, facts.self, NOW)),
     forward: isReadable,
   };
 }

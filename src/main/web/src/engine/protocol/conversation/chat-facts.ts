@@ -1,6 +1,9 @@
 /** The inputs of the conversation rules: the chat's membership and the local user. */
 import type { Address } from '../../../model';
 import { type GroupState, mayRespond as mayRespondIn, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
+import type { PersonMap } from '../rules/person-map';
+import type { Purgeable, ReceivedPurge } from '../rules/purges';
+import { bySignedTime, type Posted } from './posted';
 
 export interface ChatFacts {
   /** The local user. */
@@ -11,6 +14,26 @@ export interface ChatFacts {
   readonly group?: GroupState | undefined;
   /** Whether the reader has blocked a user. */
   readonly blocked: (user: Address) => boolean;
+  /** Absent in a dialog, over which the network's admins have no power. */
+  readonly roster?: RosterFacts | undefined;
+}
+
+export interface RosterFacts {
+  readonly people: PersonMap;
+  purgesOf(message: Purgeable): readonly Pick<ReceivedPurge, 'id' | 'by' | 'until' | 'receivedAt'>[];
+}
+
+/** Returns the current key of the person who has or had a key. */
+export const personOf = ({ roster }: ChatFacts, key: Address): Address => roster?.people.currentKey(key) ?? key;
+
+export const isPurged = ({ roster }: ChatFacts, message: Purgeable): boolean =>
+  roster !== undefined && roster.purgesOf(message).length > 0;
+
+/** Whether a person's change replaces another one. The newer key wins at any time, since a thief may have the older one. */
+export function supersedes({ roster }: ChatFacts, change: Posted, other: Posted | undefined): boolean {
+  if (!other) return true;
+  const ageOf = ({ author }: Posted): number => roster?.people.confirmedChain(author).length ?? 1;
+  return (ageOf(other) - ageOf(change) || bySignedTime(change, other)) > 0;
 }
 
 /** An HLC timestamp greater than all real ones. */

@@ -3,7 +3,7 @@ import type { MessageId, Time } from '../../../model';
 import { TEXT } from '../content';
 import type { Previous } from '../items';
 import { hlcAt } from '../records';
-import { type ChatFacts, isMember } from './chat-facts';
+import { type ChatFacts, isMember, isPurged } from './chat-facts';
 import { deletesOf, type MessageView } from './message-view';
 import type { Posted } from './posted';
 
@@ -25,6 +25,7 @@ export function gapBefore(
   const hasDisappeared = timer && previous.ts + timer * 1000 <= now;
   if (previous.ts > message.ts || hasDisappeared || has(previous.id)) return undefined;
   if (!isMember(facts, facts.self, hlcAt(previous.ts))) return undefined;
-  const missing = { id: previous.id, author: message.author, encrypted: false };
+  const missing = { ...previous, author: message.author, encrypted: false };
+  if (isPurged(facts, missing)) return undefined;
   return deletesOf(missing, changes(previous.id), facts).length === 0 ? previous : undefined;
 }

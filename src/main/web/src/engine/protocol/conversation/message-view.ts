@@ -4,7 +4,7 @@ import { DAY } from '../../base/time';
 import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
 import { isEditable, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
-import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
+import { type ChatFacts, isAdminSince, isMember, mayWrite, personOf } from './chat-facts';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 import { responsesTo } from './responses';
@@ -14,7 +14,7 @@ export const ADMIN_DELAY_MS = 7 * DAY;
 
 export interface MessageView {
   /**
-   * `hidden`: deleted by an admin, and restored if that admin loses the role. `deleted`: a placeholder is shown.
+   * `hidden`: deleted with another key than the author's, which can still be revoked. `deleted`: a placeholder is shown.
    * `disappeared`: nothing is shown.
    */
   readonly state: 'shown' | 'hidden' | 'deleted' | 'disappeared';
@@ -22,6 +22,8 @@ export interface MessageView {
   readonly content?: Content | undefined;
   /** The admin who has hidden or deleted the message. */
   readonly admin?: Address | undefined;
+  /** Whether the deletion rests on an admin's role, a succession or a purge, which must be checked before erasing. */
+  readonly isRevocable?: true | undefined;
   /** The signed time of the effective edit. */
   readonly editedAt?: Time | undefined;
   readonly reactions: Reactions;
@@ -51,14 +53,22 @@ export function messageView(message: Posted, changes: readonly Posted[], facts: 
   const unchanged = { state: 'shown', ...(disappearsAt && { disappearsAt, eraseAt: disappearsAt }), ...BARE } as const;
   if (message.type !== TEXT) return { ...unchanged, content };
   const deletes = deletesOf(message, changes, facts);
-  if (deletes.length === 0 && !erased) return text ? shown(message, text, changes, facts, disappearsAt) : unchanged;
+  const purges = facts.roster?.purgesOf(message) ?? [];
+  if (deletes.length + purges.length === 0 && !erased)
+    return text ? shown(message, text, changes, facts, disappearsAt) : unchanged;
   const deleted = { state: 'deleted', disappearsAt, eraseAt: disappearsAt, ...BARE } as const;
   if ((erased && !erased.admin) || deletes.some(one => one.author === author)) return deleted;
 
-  const admin = deletes.sort(bySignedTime)[0]?.author ?? erased?.admin;
+  const all = [
+    ...deletes,
+    ...purges.map(({ id, by, until, receivedAt }) => ({ id, author: by, ts: until, receivedAt })),
+  ];
+  const isByAuthor = all.some(one => personOf(facts, one.author) === personOf(facts, author));
+  const admin = isByAuthor ? undefined : (all.sort(bySignedTime)[0]?.author ?? erased?.admin);
+  if (erased) return { ...deleted, admin };
   const finalAt =
-    deletes.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
-  if (erased || finalAt <= now) return { ...deleted, admin };
+    all.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
+  if (finalAt <= now) return { ...deleted, admin, isRevocable: true };
   const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
   return { ...deleted, state: 'hidden', admin, eraseAt: eraseAt === Infinity ? undefined : eraseAt };
 }
@@ -78,7 +88,8 @@ export function deletesOf(
   return changes.filter(one => {
     if (one.content?.type !== DELETE || !one.content.targets.includes(text.id)) return false;
     if (one.isErasure) return one.author === text.author;
-    return mayChange(one, text) && (one.author === text.author || isAdminSince(facts, one.author, one.hlc));
+    const isByAuthor = one.author === text.author || one.author === personOf(facts, text.author);
+    return mayChange(one, text) && (isByAuthor || isAdminSince(facts, one.author, one.hlc));
   });
 }
 
@@ -105,7 +116,8 @@ function shown(
     reactions: reactionsTo(message, changes, facts),
     responses: question && responsesTo(message, question, changes, facts),
     mentionsUser:
-      message.author !== facts.self && !!content.mentions?.some(({ user }) => user === facts.self || user === ALL),
+      personOf(facts, message.author) !== facts.self &&
+      !!content.mentions?.some(({ user }) => personOf(facts, user) === facts.self || user === ALL),
     disappearsAt,
     eraseAt: disappearsAt,
   };

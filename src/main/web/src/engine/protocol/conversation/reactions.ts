@@ -1,6 +1,6 @@
 import type { Address } from '../../../model';
 import { REACTION } from '../content';
-import { type ChatFacts, isHidden, mayRespond } from './chat-facts';
+import { type ChatFacts, isHidden, isPurged, mayRespond, personOf, supersedes } from './chat-facts';
 import { withoutSelectors } from './emoji';
 import { bySignedTime, mayChange, type Posted } from './posted';
 
@@ -30,14 +30,14 @@ export const NO_REACTIONS: Reactions = { counts: [], reactors: [] };
 
 export function reactionsTo(text: Posted, changes: readonly Posted[], facts: ChatFacts): Reactions {
   if (changes.length === 0) return NO_REACTIONS;
-  const latest = new Map<Address, Pick<Posted, 'ts' | 'id'> & Reactor>();
+  const latest = new Map<Address, Posted & Reactor>();
   for (const change of changes) {
-    const { id, ts, author, hlc, content } = change;
+    const { author, hlc, content } = change;
     if (content?.type !== REACTION || content.target !== text.id || !mayChange(change, text)) continue;
-    const other = latest.get(author);
-    if ((other && bySignedTime(change, other) < 0) || !mayRespond(facts, author, hlc) || isHidden(facts, author))
-      continue;
-    latest.set(author, { id, ts, user: author, emoji: content.emoji });
+    if (!mayRespond(facts, author, hlc) || isPurged(facts, change)) continue;
+    const user = personOf(facts, author);
+    if (!isHidden(facts, user) && supersedes(facts, change, latest.get(user)))
+      latest.set(user, { ...change, user, emoji: content.emoji });
   }
   const reactors = [...latest.values()]
     .filter(({ emoji }) => emoji)

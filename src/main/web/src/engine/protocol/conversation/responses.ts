@@ -1,9 +1,9 @@
-/** The responses to one text: a last-write-wins register for each author, kind and sub-key. */
+/** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
 import type { Address, CountedResponse } from '../../../model';
 import { append } from '../../base/lists';
 import { type Response, RESPONSE } from '../content';
 import type { Question } from '../extensions';
-import { type ChatFacts, isHidden, isMember, mayRespond, NOW } from './chat-facts';
+import { type ChatFacts, isHidden, isMember, isPurged, mayRespond, NOW, personOf, supersedes } from './chat-facts';
 import { bySignedTime, mayChange, type Posted } from './posted';
 
 /** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
@@ -40,20 +40,23 @@ export function responsesTo(
   for (const change of changes) {
     const { author, content } = change;
     if (content?.type !== RESPONSE || content.target !== text.id || !mayChange(change, text)) continue;
-    const key = `${author} ${slotOf(content)}`;
-    const other = latest.get(key);
-    if (!other || bySignedTime(change, other) > 0) latest.set(key, change);
+    const key = `${personOf(facts, author)} ${slotOf(content)}`;
+    if (supersedes(facts, change, latest.get(key))) latest.set(key, change);
   }
-  return [...latest.values()].sort(bySignedTime).flatMap(({ author, content }) => {
-    const { kind, subKey, payload, hash } = content as Response;
+  return [...latest.values()].sort(bySignedTime).flatMap(change => {
+    const { kind, subKey, payload, hash } = change.content as Response;
+    const author = personOf(facts, change.author);
     const response = { kind, subKey, payload, author, own: author === facts.self };
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
-    return hash === question.hash && question.allows(response) && isCounted(facts, author) ? response : [];
+    return hash === question.hash && question.allows(response) && isCounted(facts, change) ? response : [];
   });
 }
 
-/**
- * Whether a user's responses are tallied. Those of former members are not, or a user with a new key would vote twice.
- */
-const isCounted = (facts: ChatFacts, user: Address): boolean =>
-  isMember(facts, user) && mayRespond(facts, user, NOW) && !isHidden(facts, user);
+/** Whether a response is tallied. That of a former member is not, or an unconfirmed successor would vote twice. */
+function isCounted(facts: ChatFacts, response: Posted): boolean {
+  const { author, hlc } = response;
+  const person = personOf(facts, author);
+  if (isHidden(facts, person) || isPurged(facts, response)) return false;
+  const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
+  return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
+}

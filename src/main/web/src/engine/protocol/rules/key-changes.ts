@@ -3,20 +3,17 @@
  * All of it is pure.
  */
 import type { Address, ChatId, Time } from '../../../model';
-import { hex } from '../../base/bytes';
+import { hex, unhex } from '../../base/bytes';
 import { append } from '../../base/lists';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
-import { addressIn, hasFlag, limitIn, readTerms, Term } from '../terms';
+import { addressIn, hasFlag, limitIn, readTerms, Term, writeTerms } from '../terms';
 import { removesAnother } from './bans';
+import { PersonMap, type Successor } from './person-map';
 import { resolved } from './resolve';
 
-export interface Succession {
-  /** The successor key; absent if no claim is accepted. */
-  readonly next?: Address | undefined;
-  /** The admin who has confirmed the successor. Without one, only the old key vouches for it. */
-  readonly confirmedBy?: Address | undefined;
+export interface Succession extends Successor {
   /** The other keys that have claimed to be the successor, and their own successors. */
   readonly rivals: readonly Address[];
   /** When the old key left the roster. */
@@ -58,6 +55,9 @@ export class KeyChanges {
   /** The admins' removals of each person, even if the person's adds have since become unauthorized. */
   private readonly bans = new Map<Address, Op[]>();
   private readonly consents = new Map<Op, boolean>();
+  /** The admins' authorized confirmations of a succession, by the old key, oldest first. */
+  private readonly confirmations = new Map<Address, Op[]>();
+  private personMap: PersonMap | undefined;
 
   constructor(
     private readonly network: ChatId,
@@ -77,11 +77,19 @@ export class KeyChanges {
       if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
     }
     this.joinsWithApproval = new Set([...this.withApproval.keys()].flatMap(add => this.joins.get(add) ?? []));
-    const everyone = [...state.authorized]
-      .map(id => byId.get(id)!)
-      .map(({ op, terms }) => (op === 'configure' ? readTerms(terms).get(Term.everyone) : undefined))
+    const configures = [...state.authorized].map(id => byId.get(id)!).filter(({ op }) => op === 'configure');
+    for (const op of configures) {
+      const [old, next] = [addressIn(op, Term.replaces), addressIn(op, Term.successor)];
+      if (old && next && op.author !== old && op.author !== next) append(this.confirmations, old, op);
+    }
+    const everyone = configures
+      .map(({ terms }) => readTerms(terms).get(Term.everyone))
       .findLast(ids => ids && ids.length % ID_BYTES === 0);
     this.groupsForEveryone = hex(everyone ?? new Uint8Array()).match(/.{64}/g) ?? [];
+  }
+
+  get people(): PersonMap {
+    return (this.personMap ??= new PersonMap(new Map(this.claimed.map(old => [old, this.nextOf(old)]))));
   }
 
   /** The keys that have named a successor, or that an invitation replaces. */
@@ -153,6 +161,16 @@ export class KeyChanges {
     const adds = membershipsOf(this.state, key);
     const needsApproval = (join: Grant): boolean => join.until === undefined && this.joinsWithApproval.has(join);
     return adds.length > 0 && adds.every(needsApproval) && !this.isRetired(key);
+  }
+
+  /** The leaves that delete an account. An applicant's does not, since anybody can become one. */
+  get accountDeletions(): Op[] {
+    const revocations = this.state.memberships.flatMap(add =>
+      this.joinsWithApproval.has(add) ? [] : (add.endedBy ?? []),
+    );
+    return [...new Set(revocations)].filter(
+      op => op.op === 'remove' && op.author === op.target && hasFlag(op, Term.erase) && !this.isRetired(op.author),
+    );
   }
 
   /** The links with approval that are not revoked, the newest first. */
@@ -232,15 +250,30 @@ export class KeyChanges {
     return [...new Set(open.map(({ user }) => user))].filter(one => one !== node && !staying.has(one));
   }
 
-  private hasConsent(leave: Op): boolean {
-    if (!this.consents.has(leave)) {
-      const [next, consent] = [successorIn(leave)!, readTerms(leave.terms).get(Term.consent)];
-      const text = consentText(this.network, leave.author, next);
+  /** Whether the successor that a leave or a confirmation names has agreed to succeed the old key. */
+  private hasConsent(old: Address, op: Op): boolean {
+    if (!this.consents.has(op)) {
+      const [next, consent] = [addressIn(op, Term.successor)!, readTerms(op.terms).get(Term.consent)];
+      const text = consentText(this.network, old, next);
       const isSigned =
         consent?.length === SIGNATURE_BYTES && isSignedBy(next, text, { sig: hex(consent), sig_version: 1 });
-      this.consents.set(leave, isSigned && next !== leave.author);
+      this.consents.set(op, isSigned && next !== old);
     }
-    return this.consents.get(leave)!;
+    return this.consents.get(op)!;
+  }
+
+  /** Returns the terms of the `configure` op that confirms a key's only successor. */
+  confirmationOf(old: Address): string {
+    const terms = readTerms(this.leaves.get(old)!.find(leave => this.hasConsent(old, leave))!.terms);
+    return writeTerms({ replaces: unhex(old), successor: terms.get(Term.successor), consent: terms.get(Term.consent) });
+  }
+
+  /** Returns the successor of a key that has left by a lock-out. A confirmation overrides competing leaves. */
+  private appointedSuccessor(old: Address): Successor {
+    const named = this.named(old);
+    const confirmation = named.length > 0 && this.confirmations.get(old)?.findLast(op => this.hasConsent(old, op));
+    if (confirmation) return { next: addressIn(confirmation, Term.successor), confirmedBy: confirmation.author };
+    return named.length === 1 && this.consenting(old).length > 0 ? { next: named[0] } : {};
   }
 
   private named(key: Address): Address[] {
@@ -248,7 +281,8 @@ export class KeyChanges {
   }
 
   private consenting(key: Address): Address[] {
-    return (this.leaves.get(key) ?? []).filter(leave => this.hasConsent(leave)).map(leave => successorIn(leave)!);
+    const claims = this.leaves.get(key)?.concat(this.confirmations.get(key) ?? []) ?? [];
+    return claims.filter(op => this.hasConsent(key, op)).map(op => addressIn(op, Term.successor)!);
   }
 
   /**
@@ -259,17 +293,17 @@ export class KeyChanges {
   }
 
   /** Returns a key's successor, and the admin who has confirmed it. */
-  nextOf(key: Address): Pick<Succession, 'next' | 'confirmedBy'> {
+  nextOf(key: Address): Successor {
     if (!this.isOut(key)) return {};
-    const named = this.named(key);
     const invitations = this.byAdmins(key);
-    if (invitations.length === 0)
-      return named.length === 1 && this.consenting(key).length > 0 ? { next: named[0] } : {};
+    if (invitations.length === 0) return this.appointedSuccessor(key);
     const used = invitations.findLast(({ add }) => this.joins.has(add));
     const joins = this.joins.get(used?.add ?? '') ?? [];
     const next = joins[0]?.user;
     if (!next || joins.some(({ user }) => user !== next)) return {};
-    return joins.some(join => this.isFirst(join)) || named.includes(next) ? { next, confirmedBy: used!.addedBy } : {};
+    return joins.some(join => this.isFirst(join)) || this.consenting(key).includes(next)
+      ? { next, confirmedBy: used!.addedBy }
+      : {};
   }
 
   /** Returns all keys that claim to succeed a key, whether or not the claim is accepted. */

@@ -8,7 +8,7 @@ import type { Environment } from '../../base/environment';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
-import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import type { ChatFacts, RosterFacts } from '../../protocol/conversation/chat-facts';
 import { resolved } from '../../protocol/rules/resolve';
 import { isDeleted, isLate } from '../chat-state';
 import { changeDocument, type Found } from '../database';
@@ -18,6 +18,7 @@ import { retentionDays } from '../retention';
 import { putSigned } from '../signed';
 import type { Store, Written } from '../store';
 import { changedBy } from './outgoing';
+import { tombstoneOf } from './stored';
 import { Update } from './update';
 
 /** Additional data to commit atomically with some messages. */
@@ -37,6 +38,12 @@ interface Context {
   readonly api: { confirmedNow(): Time };
 }
 
+/** Returns what the roster says about the messages of a group. Reactive. */
+export const rosterFacts = (store: Store, group: ChatId): RosterFacts => ({
+  people: store.personMap.value,
+  purgesOf: message => store.purges.value.ofMessage(group, message),
+});
+
 export class Messages {
   private readonly peerOf = computedFor(id => this.session.store.tables.chat.get(id)?.peer);
   private readonly stateOf = computedFor(id => {
@@ -54,7 +61,9 @@ export class Messages {
     const { self, store } = this.session;
     const peer = this.peerOf(id).value;
     const blocked = (user: string): boolean => store.tables.person.get(user)?.blocked === true;
-    return { self, peer, group: peer ? undefined : this.stateOf(id).value, blocked };
+    return peer
+      ? { self, peer, blocked }
+      : { self, group: this.stateOf(id).value, blocked, roster: rosterFacts(store, id) };
   }
 
   /** Like `facts`, but first loads a group's ops from disk. */
@@ -88,6 +97,21 @@ export class Messages {
     });
     if (node) store.tables.node.publish(new Map([['current', node]]));
     return [...(written?.added ?? [])];
+  }
+
+  /** Erases a text without a placeholder. Its tombstone keeps it from being stored later. Idempotent. */
+  async forget(chat: ChatId, text: Pick<Message, 'id' | 'author' | 'ts' | 'hlc'>): Promise<void> {
+    const erased = { hasDisappeared: true } as const;
+    await this.update(chat, async update => {
+      const { storedAs = text.id } = await update.rows.waiting(text.id);
+      if (await update.rows.get(storedAs)) await update.erase(storedAs, erased);
+      else await update.add([tombstoneOf({ ...text, encrypted: true }, erased)]);
+    });
+  }
+
+  /** See {@link Update.reevaluate}. */
+  async reevaluate(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
+    await this.update(chat, update => update.reevaluate(ids));
   }
 
   /** See {@link Update.review}. */

@@ -111,7 +111,10 @@ export function mergeChanges(known: readonly Change[], incoming: readonly Change
 }
 
 /** Reduces an erased message to its tombstone. */
-export const tombstoneOf = ({ id, author, ts, hlc, encrypted, local, attempts }: Message, erased: Erased): Message => ({
+export const tombstoneOf = (
+  { id, author, ts, hlc, encrypted, local, attempts }: Omit<Message, 'type' | 'text' | 'control'>,
+  erased: Erased,
+): Message => ({
   id,
   author,
   ts,
@@ -135,7 +138,10 @@ export const firstReceived = (changes: readonly Change[]): Time =>
 export function dueOf(message: Message, view: MessageView, now: Time, retryAt: Time): Time | undefined {
   if (view.state === 'disappeared') return undefined;
   const final = firstReceived(message.changes?.filter(({ type }) => type === DELETE) ?? []) + ADMIN_DELAY_MS;
-  const due = Math.min(view.eraseAt ?? Infinity, final > now ? final : retryAt);
+  const due = Math.min(
+    view.eraseAt ?? Infinity,
+    final > now && (!view.isRevocable || message.erased) ? final : retryAt,
+  );
   return due === Infinity ? undefined : due;
 }
 

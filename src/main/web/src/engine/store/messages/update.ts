@@ -39,6 +39,8 @@ import { type Saved, Summary } from './summary';
 
 /** How many messages of a chat can wait for the device to fetch their files. */
 const MAX_UNFETCHED = 200;
+/** How many superseded edits of another user's text are remembered, for an admin's purge. */
+const MAX_FOREIGN_EDITS = 16;
 /** How many messages are read and written at the same time. */
 const BATCH = 256;
 
@@ -268,12 +270,11 @@ export class Update {
 
   /** @param seen the changes from which `changes` were chosen */
   private withChanges(message: Message, changes: readonly Change[], seen: readonly Change[]): Message {
-    const { self } = this.facts;
     const isReplacedEdit = ({ id, type, author }: Change): boolean =>
-      type === EDIT && author === self && message.author === self && !changes.some(one => one.id === id);
+      type === EDIT && author === message.author && !changes.some(one => one.id === id);
     const replacedEdits = [
       ...new Set([...(message.replacedEdits ?? []), ...seen.filter(isReplacedEdit).map(({ id }) => id)]),
-    ];
+    ].slice(0, message.author === this.facts.self ? undefined : MAX_FOREIGN_EDITS);
     return { ...message, ...(changes.length > 0 && { changes }), ...(replacedEdits.length > 0 && { replacedEdits }) };
   }
 
@@ -310,10 +311,18 @@ export class Update {
     return unconfirmed;
   }
 
-  /** Erases a text that another device has erased. */
+  /** Schedules the erasure of stored messages anew, after a change of the facts on which their views depend. */
+  async reevaluate(ids: readonly MessageId[]): Promise<void> {
+    await inBatches([...new Set(ids)], async id => {
+      const message = await this.rows.get(id);
+      if (message) await this.save(message, message);
+    });
+  }
+
+  /** Erases a text that another device has erased, or that the user has deleted for themselves. */
   async erase(id: MessageId, erased: Erased): Promise<void> {
     const message = await this.rows.get(id);
-    if (message?.type !== TEXT || message.erased) return;
+    if (message?.type !== TEXT || (message.erased && !erased.hasDisappeared)) return;
     await this.rows.deleteFiles(this.chat.id, message);
     await this.save(message, tombstoneOf(message, erased), true);
   }
@@ -324,7 +333,7 @@ export class Update {
 
   private async save(before: Message | undefined, next: Message, knowsAdmins = false, retryAt = this.now) {
     const view = this.viewOf(next);
-    const erased = !view.admin || knowsAdmins ? erasedOf(view) : undefined;
+    const erased = !view.isRevocable || knowsAdmins ? erasedOf(view) : undefined;
     const after = erased ? tombstoneOf(next, erased) : next;
     const due = dueOf(after, view, this.now, retryAt);
     await this.rows.put(after, due, before);

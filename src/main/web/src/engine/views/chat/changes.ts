@@ -71,6 +71,14 @@ export class Changes {
     await this.withTargets(ids, (actions, targets) => actions.delete(targets));
   }
 
+  async deleteForMe(id: MessageId): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.deleteForMe(target));
+  }
+
+  async report(id: MessageId): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.report(target));
+  }
+
   async forward(id: MessageId, to: readonly string[]): Promise<void> {
     await this.withTargets([id], (actions, [target]) => actions.forward(target, to));
   }

@@ -216,6 +216,14 @@ export class ChatView implements Chat {
     return this.changes.delete(ids);
   }
 
+  deleteForMe(id: MessageId): Promise<void> {
+    return this.changes.deleteForMe(id);
+  }
+
+  report(id: MessageId): Promise<void> {
+    return this.changes.report(id);
+  }
+
   forward(id: MessageId, to: readonly string[]): Promise<void> {
     return this.changes.forward(id, to);
   }

@@ -1,5 +1,7 @@
+import { computed } from '@preact/signals';
 import type { Message } from '../../../model';
 import { computedList } from '../../base/signals';
+import { isMisleading } from '../../protocol/names';
 import { timeOf } from '../../protocol/records';
 import { missingPeriods } from '../../store/coverage';
 import type { Message as Stored } from '../../store/documents';
@@ -7,13 +9,19 @@ import type { ChatScope, Parts } from './scope';
 
 /** The lines of a timeline that are not messages, such as membership changes and expired periods. */
 export class Notices {
-  /** The other readers who have replaced their public key. */
-  private readonly resetBy = computedList(() => {
-    const { store, self } = this.parts.session;
+  private readonly others = computedList(() => {
     const { peer } = this.scope.peek();
     const readers = peer ? [peer] : this.scope.view.members.value.map(({ person }) => person.address);
-    return readers.filter(one => one !== self && store.tables.person.get(one)?.keyChanged);
+    return readers.filter(one => one !== this.parts.session.self);
   });
+  /** The other readers who have replaced their public key. */
+  private readonly resetBy = computedList(() =>
+    this.others.value.filter(one => this.parts.session.store.tables.person.get(one)?.keyChanged),
+  );
+  private readonly renamed = computedList(() =>
+    this.others.value.filter(one => this.parts.session.store.tables.person.get(one)?.formerNames),
+  );
+  private readonly isPurged = computed(() => this.parts.conversation.value.purged);
 
   constructor(
     private readonly scope: ChatScope,
@@ -22,6 +30,7 @@ export class Notices {
 
   /** Returns the notices for the period of the visible messages, unsorted. */
   among(stored: readonly Stored[]): Message[] {
+    if (this.isPurged.value) return [];
     const deletedAt = this.scope.deletedAt.value;
     // A blocked user's membership changes stay visible, since they determine who can read. Their titles and other
     // content are hidden.
@@ -30,13 +39,18 @@ export class Notices {
         stored[0]?.hlc,
         this.scope.view.earlier.value === 'end',
         this.scope.view.later.value ? (stored.at(-1)?.hlc ?? '0') : undefined,
-      ) ?? this.renaming(stored)
+      ) ?? []
     ).filter(
       ({ author, content, time }) =>
         time > deletedAt &&
         (!['title', 'picture', 'description', 'pins'].includes(content.type) || !this.scope.isHidden(author.address)),
     );
-    return [...events, ...[...this.expired(stored), ...this.resets(stored)].filter(({ time }) => time > deletedAt)];
+    return [
+      ...events,
+      ...[...this.expired(stored), ...this.resets(stored), ...this.renames(stored)].filter(
+        ({ time }) => time > deletedAt,
+      ),
+    ];
   }
 
   /**
@@ -73,11 +87,22 @@ export class Notices {
     });
   }
 
-  private renaming(stored: readonly Stored[]): Message[] {
-    const { peer } = this.parts.conversation.value;
-    const former = peer && this.parts.session.store.tables.person.get(peer.address)?.formerName;
-    if (!former || !stored[0] || former.until < timeOf(stored[0].hlc)) return [];
-    const content = { type: 'renamed', from: former.name, to: peer.name } as const;
-    return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
+  /** Returns a notice for each reader's change of name within the window's time range. */
+  private renames(stored: readonly Stored[]): Message[] {
+    if (this.renamed.value.length === 0) return [];
+    const start = (this.scope.view.earlier.value === 'end' ? this.scope.peek().joined : undefined) ?? stored[0]?.hlc;
+    if (!start) return [];
+    const last = this.scope.view.later.value ? timeOf(stored.at(-1)?.hlc ?? '0') : Infinity;
+    const shown = (name: string): string => (isMisleading(name) ? '' : name);
+    return this.renamed.value.flatMap(address => {
+      const { formerNames = [], blocked } = this.parts.session.store.tables.person.get(address)!;
+      const author = this.parts.people.at(address).value;
+      return formerNames.flatMap(({ name, until: time }, i): Message | [] => {
+        if (blocked || time < timeOf(start) || time > last) return [];
+        const to = formerNames[i + 1]?.name ?? author.profileName ?? author.name;
+        const content = { type: 'renamed', from: shown(name), to: shown(to) } as const;
+        return { id: `renamed-${address}-${i}`, author, own: false, time, content, encrypted: false };
+      });
+    });
   }
 }

@@ -17,6 +17,7 @@ import { keySigner } from '../../protocol/signing';
 import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { isUnread, mutedUntil } from '../../store/chat-state';
 import type { Chat } from '../../store/documents';
+import { rosterFacts } from '../../store/messages/messages';
 import { postedOf, viewOf } from '../../store/messages/stored';
 import { Store } from '../../store/store';
 import { Tabs } from '../../store/tabs';
@@ -187,7 +188,8 @@ export class PushReader {
     const keys = new KeyStore(session);
     const reader = new Reader(session, new Opener(session, keys), new GrantReader(session, keys));
     const group = chat.peer ? undefined : await groups.state(chat.id);
-    const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
+    const roster = group && rosterFacts(store, chat.id);
+    const facts = { self, peer: chat.peer, group, roster, blocked: (user: Address) => people.isBlocked(user) };
     const all = await reader.open(chat, await reader.verify(chat, wanted));
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     if (!fetched) return this.erasedAmong(all.map(postedOf), id!);

@@ -1,0 +1,42 @@
+/** Reports a message to the admins of a private network, in an ordinary text to each of them. */
+import { type ChatId, Refusal } from '../../../model';
+import { TEXT } from '../../protocol/content';
+import { clean } from '../../protocol/names';
+import type { Message } from '../../store/documents';
+import { newOutgoing } from '../../store/messages/outgoing';
+import type { People } from '../../sync/people';
+import type { Roster } from '../../sync/roster';
+import { resolved } from '../../protocol/rules/resolve';
+import { storedOps } from '../../sync/op-sender';
+import { acceptDialog, type AcceptParts } from '../actions/accept';
+
+/** The maximum number of admins who receive a report, chosen by seniority. */
+const MAX_RECIPIENTS = 10;
+const QUOTED_CHARS = 500;
+
+export interface ReportParts extends AcceptParts {
+  readonly people: People;
+  readonly roster: Roster;
+}
+
+/** @param words the message as the user sees it, after edits */
+export async function report(parts: ReportParts, chat: ChatId, message: Message, words: string): Promise<void> {
+  const { session, people, roster } = parts;
+  const { self, store, api, env } = session;
+  // The recipients come from the signed ops, since a node could otherwise direct a private message to itself.
+  const changes = await roster.verify();
+  const { admins, create } = resolved(await storedOps(session, roster.id!))!;
+  const excluded = [self, create.author, ...changes.people.chain(message.author)];
+  const recipients = admins.filter(one => changes.isMember(one) && !excluded.includes(one)).slice(0, MAX_RECIPIENTS);
+  if (recipients.length === 0) throw new Refusal({ code: 'no_other_admin' });
+
+  const { name, profileName = name } = people.show(message.author, true);
+  const source = [profileName, store.tables.chat.at(chat).peek()!.title].filter(Boolean).join(' · ');
+  const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
+  // The report has no fixed wording, since the admins' language is unknown.
+  const text = `⚠ ${source}\n${quote && `“${quote}”\n`}${api.base}#purge=${message.id}`;
+  for (const admin of recipients) {
+    const outgoing = newOutgoing(env, await acceptDialog(parts, admin), { type: TEXT, text });
+    await store.tables.outgoing.change(outgoing.id, () => outgoing);
+  }
+}

@@ -1,0 +1,39 @@
+import type { JSX } from 'preact';
+import { Confirm } from '../components/confirm';
+import { present } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { Strip } from '../components/strip';
+import { useParley } from '../shared/context';
+import { t } from '../shared/texts';
+
+export function LeaveClubCard(): JSX.Element | null {
+  if (!useParley().network.value) return null;
+  return (
+    <Card>
+      <Row icon="leave" label={t('leaveClub')} danger onClick={() => present(close => <LeaveClub onClose={close} />)} />
+    </Card>
+  );
+}
+
+/** Leaves the private network, and deletes the user's data on its nodes and on this device. */
+function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
+  const { account, colleagues, network } = useParley();
+  const leave = async (): Promise<void> => {
+    await colleagues.deleteAccount();
+    await account.remove();
+  };
+  return (
+    <Confirm
+      title={t('leaveClub')}
+      text={t('leaveClub.text')}
+      action={t('leaveClub.go')}
+      danger
+      onConfirm={leave}
+      onClose={onClose}
+    >
+      <p class="centered quiet">{t('leaveClub.stays')}</p>
+      {colleagues.unconfirmed.value.some(({ now }) => now.isMe) && <Strip>{t('leaveClub.unconfirmed')}</Strip>}
+      {network.value?.role === 'admin' && <Strip>{t('leaveClub.admin')}</Strip>}
+    </Confirm>
+  );
+}

@@ -1,0 +1,118 @@
+// A lost phone, an impostor and a member who leaves, on phones. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Node, privateNetwork, quickCommand } from '../nodes.mjs';
+import { launch } from './browser.mjs';
+import { expect } from './expect.mjs';
+import { phoneWithPasskeys, withHostName } from './phones.mjs';
+import { chatRow, choose, confirm, press, remove, row, sees, write } from './user.mjs';
+
+const [node] = await privateNetwork(new Node('first', { PARLEY_FIRST_GROUP: 'General' }));
+const home = await withHostName(node);
+const atHome = link => home + /#join=[\w-]+/.exec(link)[0];
+
+let browser, chair, frida, nina, max;
+before(async () => (browser = await launch()));
+after(() => browser?.close());
+
+const inGeneral = page => page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
+const shot = async (page, name) => {
+  await page.waitForTimeout(700);
+  await page.screenshot({ path: `/tmp/m/sh/${name}.png` });
+};
+
+async function join(name, prepare) {
+  const { page } = await phoneWithPasskeys(browser);
+  await prepare?.(page);
+  await page.goto(atHome(await quickCommand(['network', 'invite', '--data', node.data, '--node', node.plainUrl])));
+  await page.getByLabel('Your name').fill(name);
+  await press(page, /^Join/);
+  await inGeneral(page);
+  return page;
+}
+
+test('after a lock-out, one tap of the admin lets her delete her earlier message', async () => {
+  chair = await phoneWithPasskeys(browser);
+  frida = chair.page;
+  await frida.goto(atHome(node.firstLink));
+  await frida.getByLabel('Your name').fill('Frida Holm');
+  await frida.getByLabel('Name of your team or club').fill('Riverside Rowing');
+  await press(frida, /^Create/);
+  await inGeneral(frida);
+  nina = await join('Nina Berg');
+  await write(frida, 'Welcome, Nina');
+  await write(nina, 'My phone number');
+  await write(nina, 'See you on Tuesday');
+  await sees(frida, 'See you on Tuesday');
+  await row(nina, 'Welcome, Nina').getByText('Admin').waitFor();
+  for (const name of ['Back', 'Settings', /^Devices/, /^I lost a device/, 'Lock out my other devices', 'Done'])
+    await press(nina, name);
+  await press(frida, 'Back');
+  await frida.getByRole('button', { name: 'Confirm' }).waitFor();
+  await shot(frida, 'a');
+
+  await press(frida, 'Confirm');
+
+  await chatRow(frida, 'General').click();
+  await chatRow(nina, 'General').click();
+  await write(nina, 'I have a new phone');
+  await sees(frida, 'I have a new phone');
+  await remove(nina, 'My phone number');
+  await expect(row(frida, 'My phone number')).toHaveCount(0);
+  await shot(frida, 'b');
+});
+
+test('a modified client that takes the chair’s name is marked, and the report leads the admin to its message', async () => {
+  max = await join('Frida Holm', page =>
+    page.route(/identity_suffix/, async route =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), suffix_found: false } }),
+    ),
+  );
+  for (const text of ['New bank account for fees', 'Nina is useless', 'BUY COINS']) await write(max, text);
+  await sees(nina, 'BUY COINS');
+  await row(nina, 'New bank account').getByText('copied name').waitFor();
+  await shot(nina, 'c');
+
+  await choose(nina, 'Nina is useless', 'Report');
+  await shot(nina, 'd');
+  await confirm(nina, 'Report');
+
+  await press(frida, 'Back');
+  await chatRow(frida, 'Nina is useless').click();
+  await shot(frida, 'e');
+  await frida.locator('.message a').click();
+  await inGeneral(frida);
+});
+
+test('the nuisance and all his messages are gone in four taps', async () => {
+  await row(frida, 'BUY COINS').press('Shift+F10');
+  chair.taps = 1;
+  await shot(frida, 'f');
+  await frida.getByText('Remove this person…').click();
+  await frida.getByLabel('Delete everything they posted').check();
+  await shot(frida, 'g');
+  await confirm(frida, 'Remove and delete data');
+
+  assert.equal(chair.taps, 4);
+  await expect(row(nina, /bank account|useless|COINS/)).toHaveCount(0);
+  await expect(row(nina, /Deleted by .?Frida Holm/)).toHaveCount(1);
+  await shot(nina, 'h');
+});
+
+test('she leaves and deletes her data, a newcomer sees nothing of hers, and the admin can undo it', async () => {
+  for (const name of ['Back', 'Settings', /^Leave/]) await press(nina, name);
+  await shot(nina, 'i');
+  await press(nina, 'Leave and delete my data');
+  await nina.getByRole('heading', { name: 'You’re logged out' }).waitFor();
+  await expect(row(frida, /Tuesday|new phone/)).toHaveCount(0);
+  const otto = await join('Otto Lind');
+  await sees(otto, 'Welcome, Nina');
+  await expect(otto.getByText(/Nina Berg|Tuesday|new phone/)).toHaveCount(0);
+
+  await frida.goto(`${home}#operator`);
+  await frida.getByRole('button', { name: /^Undo: .*Nina Berg/ }).scrollIntoViewIfNeeded();
+  await shot(frida, 'j');
+  await press(frida, /^Undo: .*Nina Berg/);
+
+  await sees(otto, 'See you on Tuesday');
+});

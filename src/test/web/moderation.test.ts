@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { ADMIN_DELAY_MS } from 'engine/protocol/conversation/message-view';
+import type { StoredPurges } from 'engine/store/documents';
+import type { Parley } from 'model';
+import { ada, admin, confirm, general, gone, inGeneral, lockOut, member, messageIn, node } from './club';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  editDocuments,
+  openGroup,
+  previewIn,
+  restored,
+  rowOf,
+  say,
+  storedIn,
+  texts,
+} from './people';
+import { eventually, until } from './wait.mjs';
+
+after(closeAll);
+
+const ben = await member('Ben');
+
+const undoLast = async () => admin.undoPurge((await admin.overview()).recentPurges[0]!);
+
+/** Reopens a closed browser that has stored its purges a week ago, and has crashed before it could apply them. */
+async function aWeekLater(one: Parley): Promise<Parley> {
+  await editDocuments(one, 'purges', stored => {
+    const active = (stored as StoredPurges).active.map(purge => ({
+      ...purge,
+      receivedAt: purge.receivedAt - ADMIN_DELAY_MS,
+    }));
+    return { active, unswept: active };
+  });
+  return browser(node, databaseOf(one));
+}
+
+test('a removal deletes his posts under all his keys and his listed group, but no private chat, until the undo', async () => {
+  const max = await member('Max');
+  await say(await inGeneral(max), 'Insult');
+  const his = await max.listed.create('group', 'Rude title', true);
+  await ben.listed.join(his);
+  await say(await openGroup(ben, his), 'Stop it');
+  await say(await dialog(max, ben), 'Threat');
+  const direct = await dialog(ben, max);
+  const threat = await messageIn(direct, 'Threat');
+  await lockOut(max);
+  await say(await inGeneral(max), 'Spam');
+  const chat = await inGeneral(ben);
+  await Promise.all([messageIn(chat, 'Insult'), messageIn(chat, 'Spam')]);
+  await admin.purge({ messages: [threat.id], chats: [direct.id] });
+
+  const groups = (await admin.leftovers(addressOf(max))).groups.map(({ id }) => id);
+  await admin.remove(addressOf(max), { purge: true, groups });
+
+  const deleters = () =>
+    chat.messages.value.flatMap(({ content }) => (content.type === 'deleted' ? content.admin?.name : []));
+  await eventually(() => assert.deepEqual(deleters(), ['Ada', 'Ada']));
+  await eventually(() =>
+    assert.deepEqual(
+      [general, his, direct.id].map(id => previewIn(ben, id)),
+      ['deleted', 'deleted', 'Threat'],
+    ),
+  );
+  assert.deepEqual([rowOf(ben, his)!.title, rowOf(ben, his)!.purged], ['', true]);
+  assert.ok((await ben.listed.list()).every(({ id }) => id !== his));
+
+  await undoLast();
+
+  await messageIn(chat, 'Insult');
+  await eventually(() => assert.deepEqual([previewIn(ben, his), rowOf(ben, his)!.role], ['Stop it', 'member']));
+});
+
+test('a device erases a purged text after a week, but not one whose purge was undone while it was away', async () => {
+  const cem = await member('Cem');
+  const chat = await inGeneral(cem);
+  await say(await inGeneral(ben), 'To be erased', 'To be restored');
+  for (const text of ['To be erased', 'To be restored']) {
+    await admin.purge({ messages: [(await messageIn(chat, text)).id] });
+    await gone(chat, text);
+  }
+  await closeTabs(cem);
+  assert.match(await storedIn(cem), /To be erased/);
+  await undoLast();
+
+  const again = await aWeekLater(cem);
+
+  await until(async () => !(await storedIn(again)).includes('To be erased'), 'the erasure');
+  await messageIn(await inGeneral(again), 'To be restored');
+});
+
+test('after she has left and deleted her data, a newcomer sees nothing of her two accounts, until the undo', async () => {
+  const nina = await member('Nina');
+  const old = addressOf(nina);
+  await say(await inGeneral(nina), 'Old account');
+  await lockOut(nina);
+  await confirm(nina);
+  await say(await inGeneral(nina), 'New account');
+  const atBen = await inGeneral(ben);
+  await messageIn(atBen, 'New account');
+  await say(atBen, 'Farewell');
+
+  await nina.colleagues.deleteAccount();
+
+  await Promise.all([gone(atBen, 'Old account'), gone(atBen, 'New account')]);
+  const otto = await member('Otto');
+  const atOtto = await inGeneral(otto);
+  await messageIn(atOtto, 'Farewell');
+  for (const key of [old, addressOf(nina)]) assert.equal((await otto.people.lookUp(key)).name, '');
+  assert.doesNotMatch(await storedIn(otto), /(Old|New) account/);
+
+  await undoLast();
+
+  await Promise.all([messageIn(atBen, 'Old account'), messageIn(atOtto, 'Old account')]);
+});
+
+test('a private message is reported with its author, and never to that author', async () => {
+  const eve = await member('Eve');
+  await say(await dialog(eve, ben), 'I know where you live');
+  const chat = await dialog(ben, eve);
+
+  await chat.report((await messageIn(chat, 'I know where you live')).id);
+
+  const inbox = await dialog(ada, ben);
+  await eventually(() => assert.match(texts(inbox).join(), /Eve\n“I know where you live”/));
+  await say(inbox, 'From the only admin');
+  const withAdmin = await dialog(ben, ada);
+  await assert.rejects(withAdmin.report((await messageIn(withAdmin, 'From the only admin')).id), /no_other_admin/);
+});
+
+test('a message that is deleted for oneself is erased on all own devices, also on later ones, and on no other', async () => {
+  const uma = await member('Uma');
+  const [phone, laptop, atBen] = [
+    await inGeneral(uma),
+    await inGeneral(await restored(uma, node)),
+    await inGeneral(ben),
+  ];
+  await say(atBen, 'Unpleasant', 'Pleasant');
+  await messageIn(laptop, 'Unpleasant');
+
+  await phone.deleteForMe((await messageIn(phone, 'Unpleasant')).id);
+
+  await Promise.all([gone(phone, 'Unpleasant'), gone(laptop, 'Unpleasant')]);
+  assert.doesNotMatch(await storedIn(uma), /Unpleasant/);
+  const tablet = await inGeneral(await restored(uma, node));
+  await messageIn(tablet, 'Pleasant');
+  await gone(tablet, 'Unpleasant');
+  assert.ok(texts(atBen).includes('Unpleasant'));
+});

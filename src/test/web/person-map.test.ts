@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { pollFormat, voteFor } from 'engine/features/polls/format';
+import { marksOf, type NameClaim } from 'engine/protocol/name-conflicts';
+import { PersonMap } from 'engine/protocol/rules/person-map';
+import { keyChangesOf } from 'engine/protocol/rules/key-changes';
+import type { Chat, Parley } from 'model';
+import { ada, admin, confirm, gone, inGeneral, lockOut, member, messageIn, node } from './club';
+import { addressOf, closeAll, openGroup, say, texts } from './people';
+import { apiOf, claimName, newAdmin, newcomer } from './private-network';
+import { votesIn } from './votes';
+import { eventually, until } from './wait.mjs';
+
+after(closeAll);
+
+const ben = await member('Ben');
+
+const lastPoll = (chat: Chat) => chat.messages.value.findLast(votesIn)!;
+const counted = (chat: Chat, voters: string[][]) =>
+  eventually(() => assert.deepEqual(votesIn(lastPoll(chat))!.byOption, voters));
+
+/** Returns a member who has voted for the first option of a new poll, and has written a text. */
+async function voter(name: string): Promise<Parley> {
+  const one = await member(name);
+  const chat = await inGeneral(one);
+  await chat.respond(
+    await chat.send(pollFormat.encode({ question: name, options: ['Yes', 'No'], several: false })),
+    voteFor([0]),
+  );
+  await say(chat, `From ${name}`);
+  await counted(await inGeneral(ben), [[addressOf(one)], []]);
+  return one;
+}
+
+test('votes, the name and the right to delete pass on when an admin confirms the succession, and not before', async () => {
+  const nina = await voter('Nina');
+  await lockOut(nina);
+  const [atNina, atBen] = [await inGeneral(nina), await inGeneral(ben)];
+  const text = await messageIn(atNina, 'From Nina');
+  await counted(atBen, [[], []]);
+  assert.equal(atNina.can(text).delete, false);
+
+  await confirm(nina);
+
+  await counted(atBen, [[addressOf(nina)], []]);
+  await atNina.respond(lastPoll(atNina).id, voteFor([1]));
+  await counted(atBen, [[], [addressOf(nina)]]);
+  await nina.account.rename('Nina Berg');
+  await until(async () => (await messageIn(atBen, 'From Nina')).author.name === 'Nina Berg', 'her name');
+  assert.deepEqual([atNina.can(text).delete, atNina.can(text).edit], [true, false]);
+  await atNina.delete([text.id]);
+  await gone(atBen, 'From Nina');
+});
+
+test('a thief who names his own successor gains nothing, and the owner gets all back by an admin’s link', async () => {
+  const thief = await voter('Dora');
+  const stolen = addressOf(thief);
+  await lockOut(thief);
+  const [atThief, atBen] = [await inGeneral(thief), await inGeneral(ben)];
+
+  await atThief.delete([(await messageIn(atThief, 'From Dora')).id]);
+  await say(atThief, 'After the delete');
+  await messageIn(atBen, 'After the delete');
+  await counted(atBen, [[], []]);
+  await thief.colleagues.deleteAccount();
+
+  await gone(atBen, 'After the delete');
+  assert.ok(texts(atBen).includes('From Dora'));
+  const owner = await newcomer('Dora', await admin.replace(stolen));
+  const atOwner = await inGeneral(owner);
+  await counted(atBen, [[addressOf(owner)], []]);
+  await until(async () => (await messageIn(atOwner, 'From Dora')).own, 'her own text');
+  assert.equal((await ben.people.lookUp(addressOf(owner))).nameMark, undefined);
+});
+
+test('the successor of an admin cannot confirm itself', async () => {
+  const thief = await newAdmin('Kim', ada);
+  const stolen = addressOf(thief);
+  await lockOut(thief);
+  const api = await apiOf(thief, node);
+  const { id } = await api.get<{ id: string }>('/network');
+  const { ops, heads } = await api.get<any>(`/groups/${id}/ops?limit=500`);
+  const terms = keyChangesOf(id, ops)!.confirmationOf(stolen);
+
+  const op = { ...ops.at(-1), op_id: 'f'.repeat(64), op: 'configure', role: 'member', prev: heads, terms };
+  const confirmedBy = (author: string) =>
+    keyChangesOf(id, [...ops, { ...op, author, target: author }])!.nextOf(stolen).confirmedBy;
+
+  assert.deepEqual([thief, ben, ada].map(addressOf).map(confirmedBy), [undefined, undefined, addressOf(ada)]);
+});
+
+test('a private group shows one line for a lock-out, and not that she has left', async () => {
+  const eva = await member('Eva');
+  const id = await ben.groups.create('group', 'Committee', [addressOf(eva)]);
+  await say(await openGroup(eva, id), 'Hello');
+  const chat = await openGroup(ben, id);
+  const lines = () => texts(chat).slice(texts(chat).indexOf('Hello') + 1);
+
+  await lockOut(eva);
+
+  await eventually(() => assert.deepEqual([lines(), chat.replacements.value.length], [['new_account'], 1]));
+  await ben.lostDevice.replaceIn(id, chat.replacements.value[0]!);
+  await eventually(() => assert.deepEqual([lines(), chat.members.value.length], [['new_account'], 2]));
+});
+
+test('who takes a known name is marked and announced; a newcomer cannot tell, and marks both', async () => {
+  const max = await member('Max');
+  await say(await inGeneral(max), 'Pay me');
+  const atBen = await inGeneral(ben);
+  await until(async () => (await messageIn(atBen, 'Pay me')).author.name === 'Max', 'his name');
+  const marksAt = (chat: Chat) =>
+    [ada, max]
+      .map(one => chat.members.value.find(({ person }) => person.address === addressOf(one))!.person)
+      .map(one => [one.nameMark, one.admin]);
+
+  await claimName(max, node, '\u0410da');
+
+  await eventually(() =>
+    assert.deepEqual(marksAt(atBen), [
+      [undefined, true],
+      ['taken', undefined],
+    ]),
+  );
+  assert.deepEqual(atBen.messages.value.at(-1)!.content, { type: 'renamed', from: 'Max', to: '\u0410da' });
+  await ben.people.setNickname(addressOf(ada), 'Chair');
+  assert.equal(marksAt(atBen)[1]![0], 'taken');
+  const atNew = await inGeneral(await member('Newcomer'));
+  await eventually(() =>
+    assert.deepEqual(marksAt(atNew), [
+      ['shared', true],
+      ['shared', undefined],
+    ]),
+  );
+  assert.equal((await ada.colleagues.namesakes()).length, 2);
+  await admin.remove(addressOf(max));
+  await until(async () => (await messageIn(atNew, 'Pay me')).author.nameMark === 'former', 'his mark');
+  assert.ok(atNew.members.value.every(({ person }) => person.outside || !person.nameMark));
+});
+
+test('meeting the impostor first does not make the owner of a name suspect', () => {
+  const claim = (person: string, seen: number, notBefore: number): NameClaim => ({
+    person,
+    seen,
+    notBefore,
+    standing: 'member',
+  });
+
+  assert.deepEqual([...marksOf([claim('impostor', 10, 0), claim('owner', 20, 5)]).values()], ['shared', 'shared']);
+  assert.deepEqual([...marksOf([claim('owner', 10, 0), claim('impostor', 20, 15)])], [['impostor', 'taken']]);
+});
+
+test('rights stop at an unconfirmed step, sanctions do not, and a cycle ends', () => {
+  const map = new PersonMap(
+    new Map(
+      Object.entries({
+        a: { next: 'b', confirmedBy: 'x' },
+        b: { next: 'c' },
+        c: { next: 'd', confirmedBy: 'x' },
+        y: { next: 'z', confirmedBy: 'x' },
+        z: { next: 'y', confirmedBy: 'x' },
+      }),
+    ),
+  );
+
+  assert.deepEqual(
+    ['a', 'b', 'c', 'y'].map(key => map.currentKey(key)),
+    ['b', 'b', 'd', 'z'],
+  );
+  assert.deepEqual([map.earlierKeys('d'), map.unconfirmedKeys('d')], [['a', 'b', 'c'], ['b']]);
+});
