@@ -6,7 +6,7 @@ import { PersonMap } from 'engine/protocol/rules/person-map';
 import { keyChangesOf } from 'engine/protocol/rules/key-changes';
 import type { Chat, Parley } from 'model';
 import { ada, admin, confirm, gone, inGeneral, lockOut, member, messageIn, node } from './club';
-import { addressOf, closeAll, openGroup, say, texts } from './people';
+import { addressOf, closeAll, dialog, openGroup, rowOf, say, texts } from './people';
 import { apiOf, claimName, newAdmin, newcomer } from './private-network';
 import { votesIn } from './votes';
 import { eventually, until } from './wait.mjs';
@@ -101,6 +101,22 @@ test('a private group shows one line for a lock-out, and not that she has left',
   await eventually(() => assert.deepEqual([lines(), chat.replacements.value.length], [['new_account'], 1]));
   await ben.lostDevice.replaceIn(id, chat.replacements.value[0]!);
   await eventually(() => assert.deepEqual([lines(), chat.members.value.length], [['new_account'], 2]));
+});
+
+test('a private chat continues by itself once an admin has confirmed, unless the old account was verified', async () => {
+  const lea = await member('Lea');
+  await say(await dialog(ben, lea), 'Before');
+  await say(await dialog(ada, lea), 'Before');
+  await ada.people.setVerified(addressOf(lea), true);
+  await lockOut(lea);
+
+  await confirm(lea);
+
+  const id = await ben.people.dialog(addressOf(lea));
+  await until(() => rowOf(ben, id)?.last && !rowOf(ben, id)!.newAccount, 'the continued chat');
+  const chat = await dialog(ben, lea);
+  await eventually(() => assert.deepEqual(texts(chat), ['Before', 'new_account']));
+  assert.ok((await dialog(ada, lea)).conversation.value.newAccount);
 });
 
 test('who takes a known name is marked and announced; a newcomer cannot tell, and marks both', async () => {

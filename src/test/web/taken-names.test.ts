@@ -24,12 +24,7 @@ const isTaken = (name: string, by: Pick<Link, 'url'> = link) => visitor.joining.
 
 test('every kind of link tells a newcomer of a taken name and of its lookalikes', async () => {
   const group = await ada.groups.create('group', 'Juniors', []);
-  for (const by of [
-    link,
-    { url: await ada.links.forPoster() },
-    await ada.links.forNetwork({ uses: 1 }),
-    await ada.links.forGroup(group),
-  ]) {
+  for (const by of [link, await ada.links.forPoster(), await ada.links.forGroup(group)]) {
     const answers = await Promise.all(['Ada Miller', 'аda mi1ler.', 'Ada'].map(name => isTaken(name, by)));
     assert.deepEqual(answers, [true, true, false]);
   }

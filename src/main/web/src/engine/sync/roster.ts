@@ -236,6 +236,8 @@ export class Roster {
         continue;
       edits.set(address, (old): Person => ({ ...old!, ...derived }));
       if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
+      if (known.nickname && succession?.isCosigned && !known.succession?.isCosigned)
+        await people.change(succession.next!, old => ({ ...old, nickname: old.nickname ?? known.nickname }));
     }
     // Extend blocks to successor keys, transitively, so that a new key cannot evade a block.
     for (const address of blocked) {

@@ -23,6 +23,7 @@ export const titleOf = (chat: Pick<Conversation, 'peer' | 'title' | 'purged'>): 
   chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.purged ? t('chat.purged') : chat.title;
 
 const COLOURS = 8;
+const MARK_TONES = { taken: 'alarm', shared: 'warn', former: 'quiet' };
 
 /** A class that sets `--name-colour`. The same person always has the same one. */
 export const colourOf = ({ address, current = address }: Person): string =>
@@ -37,7 +38,7 @@ export function Name({ person, marks }: { person: Person; marks?: boolean }): JS
     <span class="person-name">
       <bdi class="name">{plainName(person)}</bdi>
       {person.nameMark && (
-        <span class={person.nameMark === 'former' ? 'name-mark quiet' : 'name-mark warn'}>
+        <span class={`name-mark ${MARK_TONES[person.nameMark]}`}>
           {person.nameMark !== 'former' && <Icon name="alert" inline />} {t(`nameMark.${person.nameMark}`)}
         </span>
       )}

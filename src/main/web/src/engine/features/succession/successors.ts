@@ -68,9 +68,13 @@ export class Successors {
     return this.hasSuccession(address).value ? this.tables.person.get(address)!.succession : undefined;
   }
 
+  /** Whether dialogs continue with a key's successor. A cosigned one needs no tap, unless the user had verified the key. */
   isAccepted(old: Address): boolean {
-    const next = this.of(old)?.next;
-    return this.former.value.includes(old) || (next !== undefined && this.tables.person.get(old)!.continuedAs === next);
+    if (this.former.value.includes(old)) return true;
+    const { next, isCosigned } = this.of(old) ?? {};
+    if (next === undefined) return false;
+    const { continuedAs, checked } = this.tables.person.get(old)!;
+    return continuedAs === next || (isCosigned === true && !checked);
   }
 
   /** Returns a key and its chain of successors, whether or not the user has accepted them. */

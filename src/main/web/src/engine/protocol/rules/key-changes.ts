@@ -272,7 +272,10 @@ export class KeyChanges {
   private appointedSuccessor(old: Address): Successor {
     const named = this.named(old);
     const confirmation = named.length > 0 && this.confirmations.get(old)?.findLast(op => this.hasConsent(old, op));
-    if (confirmation) return { next: addressIn(confirmation, Term.successor), confirmedBy: confirmation.author };
+    if (confirmation) {
+      const next = addressIn(confirmation, Term.successor)!;
+      return { next, confirmedBy: confirmation.author, ...(named.includes(next) && { isCosigned: true }) };
+    }
     return named.length === 1 && this.consenting(old).length > 0 ? { next: named[0] } : {};
   }
 

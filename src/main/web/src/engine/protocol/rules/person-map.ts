@@ -12,6 +12,8 @@ export interface Successor {
   readonly next?: Address | undefined;
   /** The admin who has confirmed the successor. Without one, only the old key vouches for it. */
   readonly confirmedBy?: Address | undefined;
+  /** Whether both the old key and an admin vouch for the successor. An admin alone can replace anybody. */
+  readonly isCosigned?: true | undefined;
 }
 
 export class PersonMap {
