@@ -16,10 +16,6 @@ before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 const inGeneral = page => page.locator('.chat-header').getByRole('heading', { name: 'General' }).waitFor();
-const shot = async (page, name) => {
-  await page.waitForTimeout(700);
-  await page.screenshot({ path: `/tmp/m/sh/${name}.png` });
-};
 
 async function join(name, prepare) {
   const { page } = await phoneWithPasskeys(browser);
@@ -49,7 +45,6 @@ test('after a lock-out, one tap of the admin lets her delete her earlier message
     await press(nina, name);
   await press(frida, 'Back');
   await frida.getByRole('button', { name: 'Confirm' }).waitFor();
-  await shot(frida, 'a');
 
   await press(frida, 'Confirm');
 
@@ -59,7 +54,6 @@ test('after a lock-out, one tap of the admin lets her delete her earlier message
   await sees(frida, 'I have a new phone');
   await remove(nina, 'My phone number');
   await expect(row(frida, 'My phone number')).toHaveCount(0);
-  await shot(frida, 'b');
 });
 
 test('a modified client that takes the chair’s name is marked, and the report leads the admin to its message', async () => {
@@ -71,15 +65,12 @@ test('a modified client that takes the chair’s name is marked, and the report 
   for (const text of ['New bank account for fees', 'Nina is useless', 'BUY COINS']) await write(max, text);
   await sees(nina, 'BUY COINS');
   await row(nina, 'New bank account').getByText('copied name').waitFor();
-  await shot(nina, 'c');
 
   await choose(nina, 'Nina is useless', 'Report');
-  await shot(nina, 'd');
   await confirm(nina, 'Report');
 
   await press(frida, 'Back');
   await chatRow(frida, 'Nina is useless').click();
-  await shot(frida, 'e');
   await frida.locator('.message a').click();
   await inGeneral(frida);
 });
@@ -87,21 +78,17 @@ test('a modified client that takes the chair’s name is marked, and the report 
 test('the nuisance and all his messages are gone in four taps', async () => {
   await row(frida, 'BUY COINS').press('Shift+F10');
   chair.taps = 1;
-  await shot(frida, 'f');
   await frida.getByText('Remove this person…').click();
   await frida.getByLabel('Delete everything they posted').check();
-  await shot(frida, 'g');
   await confirm(frida, 'Remove and delete data');
 
   assert.equal(chair.taps, 4);
   await expect(row(nina, /bank account|useless|COINS/)).toHaveCount(0);
   await expect(row(nina, /Deleted by .?Frida Holm/)).toHaveCount(1);
-  await shot(nina, 'h');
 });
 
 test('she leaves and deletes her data, a newcomer sees nothing of hers, and the admin can undo it', async () => {
   for (const name of ['Back', 'Settings', /^Leave/]) await press(nina, name);
-  await shot(nina, 'i');
   await press(nina, 'Leave and delete my data');
   await nina.getByRole('heading', { name: 'You’re logged out' }).waitFor();
   await expect(row(frida, /Tuesday|new phone/)).toHaveCount(0);
@@ -110,8 +97,6 @@ test('she leaves and deletes her data, a newcomer sees nothing of hers, and the 
   await expect(otto.getByText(/Nina Berg|Tuesday|new phone/)).toHaveCount(0);
 
   await frida.goto(`${home}#operator`);
-  await frida.getByRole('button', { name: /^Undo: .*Nina Berg/ }).scrollIntoViewIfNeeded();
-  await shot(frida, 'j');
   await press(frida, /^Undo: .*Nina Berg/);
 
   await sees(otto, 'See you on Tuesday');

@@ -31,7 +31,9 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
       onConfirm={leave}
       onClose={onClose}
     >
-      <p class="centered quiet">{t('leaveClub.stays')}</p>
+      <Card>
+        <Row label={<small>{t('leaveClub.stays')}</small>} />
+      </Card>
       {colleagues.unconfirmed.value.some(({ now }) => now.isMe) && <Strip>{t('leaveClub.unconfirmed')}</Strip>}
       {network.value?.role === 'admin' && <Strip>{t('leaveClub.admin')}</Strip>}
     </Confirm>
