@@ -4,8 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
+import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.network.Club;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.TestNetwork;
+import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.Reader;
@@ -81,6 +84,45 @@ class ListedGroupCommandsTest {
 
   private static JsonObject json(Result result) {
     return new JsonObject(result.out());
+  }
+
+  @Test
+  void an_admin_undoes_a_removal_with_data_and_an_account_deletion() {
+    arrives("ben");
+    arrives("mara");
+    run("ben", "chat send General insult");
+    run("mara", "chat send General goodbye");
+    assertThat(run("ada", "chat read General").out()).contains("insult", "goodbye");
+
+    assertThat(attempt("ada", "network remove ben --with-data").code()).isNotZero();
+    assertThat(attempt("mara", "network delete-account").code()).isNotZero();
+    run("ada", "network remove ben --with-data --yes");
+    run("mara", "network delete-account --yes");
+    assertThat(run("ada", "chat read General").out()).doesNotContain("insult", "goodbye");
+    assertThat(run("ada", "network undo").out()).contains("purge by", "account deletion by");
+
+    for (String line : run("ada", "network undo --json").out().lines().toList()) {
+      String undo = "network undo " + new JsonObject(line).getString("op_id");
+      run("ada", undo);
+      assertThat(attempt("ada", undo).err()).contains("no such purge");
+    }
+    assertThat(run("ada", "chat read General").out()).contains("insult", "goodbye");
+  }
+
+  @Test
+  void the_root_key_confirms_the_successor_of_an_admin() {
+    ChatClientImpl dora = club.person("Dora", Role.ADMIN);
+    SigningKey next = SigningKey.random();
+    club.succeed(dora, next);
+    String keys = dora.address() + " " + next.address();
+
+    assertThat(asRoot("network confirm").out()).contains(keys, "Dora");
+    assertThat(attempt("ada", "network confirm " + next.address()).code()).isEqualTo(2);
+    assertThat(attempt("ada", "network confirm " + next.address() + " " + dora.address()).err())
+        .contains("has not named");
+    asRoot("network confirm " + keys);
+
+    assertThat(asRoot("network confirm").out()).isEmpty();
   }
 
   private JsonObject listed(String user, String title) {

@@ -59,9 +59,12 @@ public final class NetworkCommand extends Command {
     subcommand("add", () -> new AddCommand(this));
     subcommand("remove", () -> new RemoveCommand(this));
     subcommand("replace", () -> new ReplaceCommand(this));
+    subcommand("confirm", () -> new ConfirmCommand(this));
     subcommand("status", () -> new StatusCommand(this));
     subcommand("set", () -> new SetCommand(this));
     subcommand("purge", () -> new PurgeCommand(this));
+    subcommand("undo", () -> new UndoCommand(this));
+    subcommand("delete-account", () -> new DeleteAccountCommand(this));
   }
 
   void print(Session session, NewLink made) {
@@ -76,16 +79,22 @@ public final class NetworkCommand extends Command {
 
   /** Runs a subcommand. An admin then also revokes the links that have ended. */
   void run(Command command, Consumer<Session> action) {
+    runWithoutHousekeeping(command, action.andThen(NetworkCommand::runHousekeeping));
+  }
+
+  void runWithoutHousekeeping(Command command, Consumer<Session> action) {
     try (BlockingClient link = access.open()) {
       Network network = link.await(NetworkClient.of(link.client()).get());
-      Session session = new Session(command, link, network, json.get());
-      action.accept(session);
-      command.out().flush();
-      if (network.isAdmin()) {
-        session.orWarn(
-            LinkClient.of(link.client()).runHousekeeping(network.id()),
-            "Ended links were not revoked");
-      }
+      action.accept(new Session(command, link, network, json.get()));
+    }
+  }
+
+  private static void runHousekeeping(Session session) {
+    session.command().out().flush();
+    if (session.network().isAdmin()) {
+      session.orWarn(
+          LinkClient.of(session.link().client()).runHousekeeping(session.network().id()),
+          "Ended links were not revoked");
     }
   }
 }

@@ -43,7 +43,8 @@ final class PurgeCommand extends Command implements Runnable {
   PurgeCommand(NetworkCommand parent) {
     super(
         "Delete messages, files, chats or what some keys have written from all nodes.",
-        "Devices keep what they have. A purge removes nobody from the network.");
+        "Devices hide it in groups, except for --strangers, and keep their dialogs.",
+        "`parley network undo` restores it for 7 days. A purge removes nobody from the network.");
     this.parent = parent;
   }
 

@@ -7,11 +7,13 @@ import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.cli.shell.Argument;
 import dev.parley.cli.shell.Command;
 import dev.parley.cli.shell.Failure;
+import dev.parley.cli.shell.Printable;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NetworkNode;
+import dev.parley.client.network.Purge;
 import dev.parley.protocol.Address;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
@@ -39,6 +41,10 @@ final class RemoveCommand extends Command implements Runnable {
       flag(
           "--alone",
           "Keep the link that a person joined with, or the other nodes of a node's link.");
+  private final Argument<Boolean> withData =
+      flag(
+          "--with-data",
+          "Also purge what this person has written under any key, and their listed groups.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
   RemoveCommand(NetworkCommand parent) {
@@ -46,7 +52,7 @@ final class RemoveCommand extends Command implements Runnable {
         "Remove a person or a node, decline somebody who waits, or revoke a link.",
         "The link that they joined with stops working, unless it needs approval. Other nodes that joined with it are removed too.",
         "People leave all listed groups, and with --key the closed groups in which you are an admin.",
-        "What they have written stays; `parley network purge` deletes it.");
+        "What they have written stays, unless you give --with-data.");
     this.parent = parent;
   }
 
@@ -55,6 +61,9 @@ final class RemoveCommand extends Command implements Runnable {
     if (removeInvitees.get() && alone.get()) {
       throw wrongUsage("give either --throw-out or --alone");
     }
+    if (withData.get() && (removeInvitees.get() || alone.get())) {
+      throw wrongUsage("--with-data cannot be combined with --throw-out or --alone");
+    }
     parent.run(this, session -> run(session, new People(session).resolve(who.get())));
   }
 
@@ -62,6 +71,10 @@ final class RemoveCommand extends Command implements Runnable {
     Network network = session.network();
     if (target.equals(network.root())) {
       throw new Failure("this is the root key, which can't be removed");
+    }
+    if (withData.get()) {
+      removeWithData(session, target);
+      return;
     }
     Set<Address> successors = session.link().await(session.admin().successorsOf(target));
     if (!successors.isEmpty() && !removeInvitees.get()) {
@@ -90,6 +103,23 @@ final class RemoveCommand extends Command implements Runnable {
     if (!removed.isEmpty() && !isSelf(session, target)) {
       removeFromGroups(session, removed);
     }
+  }
+
+  private void removeWithData(Session session, Address person) {
+    Purge data = session.link().await(session.admin().dataOf(person));
+    if (!yes.get()) {
+      show(session, data.authors());
+      session.link().await(session.admin().listedGroups()).stream()
+          .filter(group -> data.chats().contains(group.chat()))
+          .forEach(group -> err().println("the group " + Printable.quoted(group.title())));
+      confirm("Remove this person, and delete all data of these keys and groups?");
+    }
+    session
+        .links(yes.get())
+        .confirmingJoins(client -> NetworkClient.of(client).removeWithData(person, data));
+    print(session, "removed", person);
+    err().println("To restore the data within 7 days: parley network undo");
+    removeFromGroups(session, Set.copyOf(data.authors()));
   }
 
   private static boolean isSelf(Session session, Address key) {

@@ -11,11 +11,11 @@ import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.UntrustedResponseException;
-import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.http.Retries;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
@@ -74,7 +74,7 @@ final class ChatReader {
 
   /** Returns a view of the store, using shared settings that the caller has already read. */
   StoreView view(Blocking blocking) {
-    return new StoreView(storage, blocking, client::knownGroupState, nowMs());
+    return new StoreView(storage, blocking, chat -> sync.facts(chat, blocking::hides), nowMs());
   }
 
   /** Returns the current blocking filter, after applying any change of the shared settings. */
@@ -282,18 +282,26 @@ final class ChatReader {
   }
 
   /**
-   * Erases expired messages, and those whose deletion by an admin has become final. Failures are
-   * retried on the next run.
+   * Erases expired messages, and those whose takedown has become final. Failures are retried on the
+   * next run.
    */
   void eraseDue() {
-
+    tryToFetch(sync::schedulePurgedTexts);
     eraseExpired();
-    tryToFetch(
-        () ->
-            storage
-                .history()
-                .groupsToCheck(confirmedNowMs())
-                .forEach(group -> tryToFetch(() -> eraseHidden(group))));
+    tryToFetch(this::eraseTakenDown);
+  }
+
+  private void eraseTakenDown() {
+    List<Hash> groups = storage.history().groupsToCheck(confirmedNowMs());
+    if (groups.isEmpty()) {
+      return;
+    }
+    // Fetches the roster first, since it may have cancelled a purge or a confirmation. If it is
+    // permanently unreadable, the last known one decides.
+    if (client.knownNetwork() == null
+        || !Retries.isTemporary(tryToFetch(() -> await(client.readKeyChanges())))) {
+      groups.forEach(group -> tryToFetch(() -> eraseHidden(group)));
+    }
   }
 
   private void confirmTimeIfDue() {
@@ -313,9 +321,7 @@ final class ChatReader {
       storage
           .history()
           .eraseHidden(
-              group,
-              ChatFacts.ofGroup(self, client.knownGroupState(group), user -> false),
-              confirmedNowMs());
+              group, sync.facts(new Recipient.Group(group), user -> false), confirmedNowMs());
     }
   }
 }

@@ -60,36 +60,26 @@ final class StoreView {
   private final ChatStorageImpl storage;
   private final History history;
   private final Address self;
-  private final Function<Hash, @Nullable GroupState> groups;
+  private final Function<Recipient, ChatFacts> factsOf;
   private final Map<Recipient, ChatFacts> facts = new HashMap<>();
   private final Map<Recipient, Boolean> hasHistory = new HashMap<>();
   private final Map<Recipient, StoredChat> chats = new HashMap<>();
 
-  /**
-   * @param groups returns the last known state of a group, or null
-   */
   StoreView(
       ChatStorageImpl storage,
       Blocking blocking,
-      Function<Hash, @Nullable GroupState> groups,
+      Function<Recipient, ChatFacts> factsOf,
       long nowMs) {
     this.storage = storage;
     this.history = storage.history();
     this.self = blocking.self();
     this.blocking = blocking;
-    this.groups = groups;
+    this.factsOf = factsOf;
     this.nowMs = nowMs;
   }
 
   ChatFacts facts(Recipient chat) {
-    return facts.computeIfAbsent(
-        chat,
-        any ->
-            ChatFacts.of(
-                self,
-                chat,
-                chat instanceof Recipient.Group it ? groups.apply(it.chat()) : null,
-                blocking::hides));
+    return facts.computeIfAbsent(chat, factsOf);
   }
 
   private StoredChat stored(Recipient chat) {

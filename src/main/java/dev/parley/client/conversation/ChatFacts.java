@@ -2,7 +2,10 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.People;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param blocked whether the local user has blocked a user
  */
 public record ChatFacts(
-    Address self, @Nullable Address peer, @Nullable GroupState group, Predicate<Address> blocked) {
+    Address self,
+    @Nullable Address peer,
+    @Nullable GroupState group,
+    Predicate<Address> blocked,
+    RosterFacts roster) {
 
   public static ChatFacts of(
       Address self, Recipient chat, @Nullable GroupState group, Predicate<Address> blocked) {
@@ -25,13 +32,38 @@ public record ChatFacts(
   }
 
   public static ChatFacts ofDialog(Address self, Address peer, Predicate<Address> blocked) {
-    return new ChatFacts(self, peer, null, blocked);
+    return new ChatFacts(self, peer, null, blocked, RosterFacts.NONE);
   }
 
   public static ChatFacts ofGroup(
       Address self, @Nullable GroupState group, Predicate<Address> blocked) {
     return new ChatFacts(
-        self, null, group == null || group.group() == null ? null : group, blocked);
+        self,
+        null,
+        group == null || group.group() == null ? null : group,
+        blocked,
+        RosterFacts.NONE);
+  }
+
+  public ChatFacts with(RosterFacts facts) {
+    return new ChatFacts(self, peer, group, blocked, facts);
+  }
+
+  People people() {
+    return roster.people();
+  }
+
+  List<Takedown> purgesOf(Hash id, Address author, long ts) {
+    return roster.purges().covering(roster.chat(), id, author, ts);
+  }
+
+  boolean isPurged(Posted change) {
+    return !purgesOf(change.id(), change.author(), change.ts()).isEmpty();
+  }
+
+  /** Whether a user may take down the texts of another key, as an admin or as its current key. */
+  boolean mayTakeDown(Address user, long hlc, Address author) {
+    return isAdminSince(user, hlc) || people().currentKey(author).equals(user);
   }
 
   /**
@@ -75,7 +107,7 @@ public record ChatFacts(
    * its history.
    */
   boolean isHidden(Address user) {
-    return peer == null && blocked.test(user);
+    return peer == null && blocked.test(people().currentKey(user));
   }
 
   private boolean isInDialog(Address user) {

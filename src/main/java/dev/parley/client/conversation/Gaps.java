@@ -38,6 +38,7 @@ public final class Gaps {
     if (previous.ts() > message.ts()
         || hasDisappeared
         || has.test(previous.id())
+        || !facts.purgesOf(previous.id(), message.author(), previous.ts()).isEmpty()
         || !facts.wasMember(facts.self(), Hlc.of(previous.ts(), 0))) {
       return Optional.empty();
     }

@@ -9,7 +9,9 @@ import dev.parley.client.content.Poll;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,7 @@ public record MessageView(
     long disappearsAt,
     long eraseAt) {
 
-  /** How long a device keeps a text that an admin has deleted. */
+  /** How long a device keeps a text that was purged, or deleted by another key. */
   public static final Duration ADMIN_DELAY = Duration.ofDays(7);
 
   private static final Content NOTHING = Content.Text.of("");
@@ -44,7 +46,8 @@ public record MessageView(
   public enum State {
     SHOWN,
     /**
-     * Deleted by an admin, but not yet erased. The message reappears if that admin loses the role.
+     * Taken down, but not yet erased. The message reappears if the takedown is cancelled or becomes
+     * unauthorized.
      */
     HIDDEN,
     /** A placeholder is shown instead of the message. */
@@ -60,6 +63,12 @@ public record MessageView(
    */
   public static MessageView of(
       Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
+    return of(message, List.of(message.id()), changes, facts, now);
+  }
+
+  /** Computes the view of a message with several attempts, any of whose ids a purge may name. */
+  public static MessageView of(
+      Posted message, List<Hash> ids, Collection<Posted> changes, ChatFacts facts, long now) {
     if (!message.isText()) {
       return new MessageView(
           State.SHOWN, message.content(), null, 0, ReactionsImpl.NONE, VotesImpl.NONE, false, 0, 0);
@@ -70,7 +79,10 @@ public record MessageView(
       return gone(State.DISAPPEARED, null, disappearsAt, 0);
     }
     List<Posted> deletes = deletes(message.id(), message, changes, facts);
-    if (deletes.isEmpty() && erased == null) {
+    List<Takedown> takedowns = new ArrayList<>();
+    deletes.forEach(delete -> takedowns.add(Takedown.of(delete)));
+    ids.forEach(id -> takedowns.addAll(facts.purgesOf(id, message.author(), message.ts())));
+    if (takedowns.isEmpty() && erased == null) {
       return shown(message, changes, facts, disappearsAt);
     }
     if (erased != null && erased.admin() == null
@@ -78,12 +90,11 @@ public record MessageView(
       return gone(State.DELETED, null, disappearsAt, disappearsAt);
     }
     Address admin =
-        deletes.stream()
-            .min(Posted.BY_SIGNED_TIME)
-            .map(Posted::author)
-            .orElseGet(() -> requireNonNull(erased).admin());
+        takedowns.isEmpty()
+            ? requireNonNull(erased).admin()
+            : adminAmong(takedowns, message, facts);
     long finalAt =
-        deletes.stream().mapToLong(Posted::receivedAt).min().orElse(0) + ADMIN_DELAY.toMillis();
+        takedowns.stream().mapToLong(Takedown::receivedAt).min().orElse(0) + ADMIN_DELAY.toMillis();
     if (erased != null || finalAt <= now) {
       return gone(State.DELETED, admin, disappearsAt, disappearsAt);
     }
@@ -99,6 +110,14 @@ public record MessageView(
     return state == State.DELETED || state == State.DISAPPEARED
         ? new Posted.Erased(state == State.DISAPPEARED, admin, disappearsAt)
         : null;
+  }
+
+  /** Returns who took a text down first; null if its author is among those who did. */
+  private static @Nullable Address adminAmong(
+      List<Takedown> takedowns, Posted text, ChatFacts facts) {
+    return takedowns.stream().anyMatch(one -> facts.people().isSamePerson(one.by(), text.author()))
+        ? null
+        : Collections.min(takedowns, Takedown.BY_SIGNED_TIME).by();
   }
 
   /**
@@ -120,7 +139,7 @@ public record MessageView(
                     ? delete.erases() || delete.mayChange(text)
                     : !delete.erases()
                         && delete.mayChange(text)
-                        && facts.isAdminSince(delete.author(), delete.hlc()))
+                        && facts.mayTakeDown(delete.author(), delete.hlc(), text.author()))
         .toList();
   }
 
@@ -160,7 +179,10 @@ public record MessageView(
       text = text.withMarkup(validMentions(text.markup(), edit == null ? message : edit, facts));
     }
     boolean mentionsUser =
-        !message.author().equals(facts.self()) && text.markup().mentions(facts.self());
+        !facts.people().isSamePerson(message.author(), facts.self())
+            && text.markup().mentions().stream()
+                .anyMatch(
+                    one -> one.isAll() || facts.people().isSamePerson(one.user(), facts.self()));
     Reactions reactions = ReactionsImpl.of(message, changes, facts);
     Votes votes = poll == null ? VotesImpl.NONE : VotesImpl.of(message, poll, changes, facts);
     long editedAt = edit == null ? 0 : edit.ts();

@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.membership.People;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
 import java.util.Comparator;
@@ -60,6 +61,15 @@ public record Posted(
   /** The last-write-wins order of conflicting changes. */
   public static final Comparator<Posted> BY_SIGNED_TIME =
       Comparator.comparingLong(Posted::ts).thenComparing(Posted::id);
+
+  /**
+   * Orders the changes of one person. A later key wins whatever the times, since the thief of an
+   * earlier one can choose them.
+   */
+  static Comparator<Posted> precedence(People people) {
+    return Comparator.<Posted>comparingInt(change -> -people.stepsToCurrentKey(change.author()))
+        .thenComparing(BY_SIGNED_TIME);
+  }
 
   /**
    * The tombstone of an erased text, stored with its id, author and times.

@@ -24,8 +24,12 @@ public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implemen
           && reaction.target().equals(text.id())
           && change.mayChange(text)
           && facts.mayRespond(change.author(), change.hlc())
+          && !facts.isPurged(change)
           && !facts.isHidden(change.author())) {
-        latest.merge(change.author(), change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME));
+        latest.merge(
+            facts.people().currentKey(change.author()),
+            change,
+            BinaryOperator.maxBy(Posted.precedence(facts.people())));
       }
     }
     if (latest.isEmpty()) {
@@ -35,7 +39,10 @@ public record ReactionsImpl(List<Count> counts, List<Reactor> reactors) implemen
         latest.values().stream()
             .filter(change -> !change.content().text().isEmpty())
             .sorted(Posted.BY_SIGNED_TIME)
-            .<Reactor>map(change -> new ReactorImpl(change.author(), change.content().text()))
+            .<Reactor>map(
+                change ->
+                    new ReactorImpl(
+                        facts.people().currentKey(change.author()), change.content().text()))
             .toList();
     return new ReactionsImpl(count(reactors, facts.self()), reactors);
   }

@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.content.Content;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.membership.People;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** The responses to one text: a last-write-wins register for each author, kind and sub-key. */
+/** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
 public final class Responses {
 
   /**
@@ -19,7 +20,7 @@ public final class Responses {
    */
   public static final int MAX_PER_AUTHOR = 512;
 
-  private record Register(Address author, int kind, Bytes subKey) {}
+  private record Register(Address person, int kind, Bytes subKey) {}
 
   private Responses() {}
 
@@ -32,12 +33,16 @@ public final class Responses {
   }
 
   /** Returns the responses among one target's changes that no later one replaces, oldest first. */
-  public static List<Posted> latest(Collection<Posted> changes) {
+  public static List<Posted> latest(Collection<Posted> changes, People people) {
     Map<Register, Posted> latest = new HashMap<>();
     for (Posted change : changes) {
       in(change.content())
-          .map(response -> new Register(change.author(), response.kind(), response.subKey()))
-          .ifPresent(key -> latest.merge(key, change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME)));
+          .map(
+              response ->
+                  new Register(
+                      people.currentKey(change.author()), response.kind(), response.subKey()))
+          .ifPresent(
+              key -> latest.merge(key, change, BinaryOperator.maxBy(Posted.precedence(people))));
     }
     return latest.values().stream().sorted(Posted.BY_SIGNED_TIME).toList();
   }

@@ -29,26 +29,34 @@ record VotesImpl(List<List<Address>> byOption, List<Integer> own) implements Vot
     // Votes must match the poll's hash, since its author could reuse the id for another poll by
     // sending a repeat.
     Hash pollHash = poll.hash();
-    for (Posted vote : Responses.latest(applicable)) {
+    for (Posted vote : Responses.latest(applicable, facts.people())) {
       if (!(vote.content() instanceof Content.Vote content)) {
         continue;
       }
       List<Integer> options = content.options();
-      if (content.pollHash().equals(pollHash)
-          && poll.allows(options)
-          && mayVote(facts, vote.author())) {
-        options.forEach(option -> byOption.get(option).add(vote.author()));
-        own = vote.author().equals(facts.self()) ? options : own;
+      if (content.pollHash().equals(pollHash) && poll.allows(options) && counts(vote, facts)) {
+        Address voter = facts.people().currentKey(vote.author());
+        options.forEach(option -> byOption.get(option).add(voter));
+        own = voter.equals(facts.self()) ? options : own;
       }
     }
     return new VotesImpl(byOption.stream().map(List::copyOf).toList(), own);
   }
 
+  private static boolean counts(Posted vote, ChatFacts facts) {
+    Address author = vote.author();
+    boolean isEligible =
+        mayVote(facts, author)
+            || mayVote(facts, facts.people().currentKey(author))
+                && facts.wasMember(author, vote.hlc());
+    return isEligible && !facts.isHidden(author) && !facts.isPurged(vote);
+  }
+
   /**
-   * Whether a user may vote. Only current members may, or a user who has changed keys would have
-   * two votes.
+   * Whether a key may vote. Only current members may, or a user with an unconfirmed new key would
+   * have two votes.
    */
   private static boolean mayVote(ChatFacts facts, Address user) {
-    return facts.isMember(user) && facts.mayRespond(user, Actions.NOW) && !facts.isHidden(user);
+    return facts.isMember(user) && facts.mayRespond(user, Actions.NOW);
   }
 }

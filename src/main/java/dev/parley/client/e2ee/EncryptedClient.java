@@ -26,12 +26,14 @@ import dev.parley.client.http.Results.MemberPageImpl;
 import dev.parley.client.http.Results.MessagePageImpl;
 import dev.parley.client.http.Results.SentImpl;
 import dev.parley.client.network.KeyChanges;
+import dev.parley.client.network.SignedPurge;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.People;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
@@ -395,6 +397,18 @@ public final class EncryptedClient {
   /** Returns the locally known removals and key changes in the roster. Blocks on disk I/O. */
   public KeyChanges knownKeyChanges() {
     return roster.known();
+  }
+
+  /** Returns the locally known confirmed successions. Blocks on disk I/O. */
+  public People knownPeople() {
+    return roster.forReading().changes().people();
+  }
+
+  /**
+   * Returns the locally known purges and account deletions that are in force. Blocks on disk I/O.
+   */
+  public List<SignedPurge> knownPurges() {
+    return roster.forReading().purges();
   }
 
   /** The id of the roster of this device's network. Blocks on disk I/O. */

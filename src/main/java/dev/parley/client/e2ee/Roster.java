@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.network.KeyChanges;
+import dev.parley.client.network.SignedPurge;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
 import java.util.ArrayList;
@@ -16,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  *     at that node
  */
 record Roster(
-    List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, @Nullable String cursor) {
+    List<MemberOp> ops,
+    KeyChanges changes,
+    List<SignedPurge> purges,
+    List<MemberOp> removals,
+    @Nullable String cursor) {
 
   static final Roster NONE = of(List.of(), GroupState.of(List.of()));
 
@@ -28,10 +33,10 @@ record Roster(
         .filter(
             op -> state.bans().contains(op.key()) && !state.membership(op.target()).hasEndedGrant())
         .forEach(removals::add);
-    return new Roster(ops, changes, removals, null);
+    return new Roster(ops, changes, SignedPurge.inForce(ops, state, changes), removals, null);
   }
 
   Roster at(@Nullable String nodeCursor) {
-    return new Roster(ops, changes, removals, nodeCursor);
+    return new Roster(ops, changes, purges, removals, nodeCursor);
   }
 }

@@ -175,6 +175,10 @@ final class VerifiedGroups {
     return entry == null ? VerifiedGroup.of(disk.read(chat), ResolvedOps.NONE) : entry.ops.group();
   }
 
+  boolean isInMemory(Hash chat) {
+    return memory.get(chat) != null;
+  }
+
   /** Returns the locally stored ops of a group, without a request. */
   History known(Hash chat) {
     Entry entry = memory.get(chat);

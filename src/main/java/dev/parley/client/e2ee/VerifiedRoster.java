@@ -96,6 +96,15 @@ final class VerifiedRoster {
     return view();
   }
 
+  /** Returns the roster for displaying messages, including the ops of events. Makes no request. */
+  Roster forReading() {
+    Hash network = network();
+    if (network != null && groups.isInMemory(network)) {
+      applyStoredOps();
+    }
+    return view();
+  }
+
   /**
    * Applies the user's own ops and those of events, even if the node refuses to list the roster.
    */

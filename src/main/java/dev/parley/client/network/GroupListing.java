@@ -1,8 +1,10 @@
 package dev.parley.client.network;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A listed group, as a node reports it to one user.
@@ -10,6 +12,7 @@ import java.util.Locale;
  * @param kind {@link ChatKind#CHANNEL} for an announcement group
  * @param title not escaped
  * @param members the number of members, including admins
+ * @param creator the member who asked for the group, if a member did
  * @param forEveryone whether new members of the network join it automatically
  */
 public record GroupListing(
@@ -18,6 +21,7 @@ public record GroupListing(
     String title,
     int members,
     int admins,
+    @Nullable Address creator,
     boolean forEveryone,
     State state) {
 

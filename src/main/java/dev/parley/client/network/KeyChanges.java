@@ -7,10 +7,12 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.GroupGraph;
 import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
+import dev.parley.protocol.membership.People;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Term;
 import java.util.ArrayDeque;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,11 @@ public final class KeyChanges {
   /** The admins' invitations that replace each key, oldest first. */
   private final Map<Address, List<Replacement>> replacements;
 
+  /** The youngest confirmation of each key that has named a successor. */
+  private final Map<Address, NewKey> confirmations;
+
+  private final People people;
+
   /** The joins through links that require approval. */
   private final Set<Hash> requests;
 
@@ -62,6 +70,7 @@ public final class KeyChanges {
       GroupState state,
       Map<Address, Map<Address, Boolean>> successors,
       Map<Address, List<Replacement>> replacements,
+      Map<Address, NewKey> confirmations,
       Set<Hash> requests,
       Set<Address> banned) {
     this.banned = banned;
@@ -69,6 +78,12 @@ public final class KeyChanges {
     this.state = state;
     this.successors = successors;
     this.replacements = replacements;
+    this.confirmations = confirmations;
+    this.people =
+        new People(
+            steps()
+                .filter(step -> step.confirmedBy() != null)
+                .collect(Collectors.toMap(NewKey::old, NewKey::key)));
   }
 
   public static KeyChanges of(List<MemberOp> ops) {
@@ -114,7 +129,28 @@ public final class KeyChanges {
             .filter(op -> state.bans().contains(op.key()))
             .map(MemberOp::target)
             .collect(Collectors.toSet());
-    return new KeyChanges(state, successors, replacements, requests(ops, state), banned);
+    Map<Address, NewKey> confirmations = confirmations(ops, state);
+    confirmations.keySet().retainAll(successors.keySet());
+    return new KeyChanges(
+        state, successors, replacements, confirmations, requests(ops, state), banned);
+  }
+
+  private static Map<Address, NewKey> confirmations(List<MemberOp> ops, GroupState state) {
+    Map<Address, NewKey> youngest = new HashMap<>();
+    List<GroupOp> all = ops.stream().map(GroupOp::of).toList();
+    if (all.stream().allMatch(op -> op.confirms() == null)) {
+      return youngest;
+    }
+    GroupGraph graph = new GroupGraph(all);
+    for (int i = graph.size() - 1; i >= 0; i--) {
+      GroupOp op = graph.op(i);
+      Address old = op.confirms();
+      if (old != null && !youngest.containsKey(old) && state.authorized().contains(op.id())) {
+        Optional.ofNullable(Consent.confirmedSuccessor(ops.get(0).chat(), op))
+            .ifPresent(key -> youngest.put(old, new NewKey(old, key, op.author())));
+      }
+    }
+    return youngest;
   }
 
   private static Set<Hash> requests(List<MemberOp> ops, GroupState state) {
@@ -212,11 +248,41 @@ public final class KeyChanges {
 
   /** Returns all keys that have a successor, ordered by address. */
   public List<NewKey> all() {
+    return steps().flatMap(step -> newKey(step.old()).stream()).toList();
+  }
+
+  /** Returns each key that has a next key, ordered by address. */
+  private Stream<NewKey> steps() {
     return Stream.concat(successors.keySet().stream(), replacements.keySet().stream())
         .distinct()
         .sorted()
-        .flatMap(old -> newKey(old).stream())
+        .filter(old -> wasIn(old) && !isIn(old))
+        .flatMap(old -> Stream.ofNullable(next(old)));
+  }
+
+  public People people() {
+    return people;
+  }
+
+  /** Whether an admin's invitation replaces a key, which overrides every confirmation. */
+  boolean isReplaced(Address key) {
+    return replacements.containsKey(key);
+  }
+
+  /** Returns the named successors that await an admin's confirmation, including disputed ones. */
+  List<NewKey> unconfirmed() {
+    return successors.keySet().stream()
+        .sorted()
+        .filter(old -> wasIn(old) && !isReplaced(old) && !confirmations.containsKey(old))
+        .flatMap(old -> agreeing(old).map(key -> new NewKey(old, key, null)))
         .toList();
+  }
+
+  /** Returns the keys whose chain of next keys leads to a key, whether confirmed or not. */
+  Set<Address> predecessors(Address key) {
+    Map<Address, List<NewKey>> byNext = steps().collect(Collectors.groupingBy(NewKey::key));
+    return reachable(
+        List.of(key), next -> byNext.getOrDefault(next, List.of()).stream().map(NewKey::old));
   }
 
   public Optional<NewKey> newKey(Address old) {
@@ -253,6 +319,9 @@ public final class KeyChanges {
               one -> newcomers(old, one).findAny().map(key -> new NewKey(old, key, one.admin())))
           .orElse(null);
     }
+    if (confirmations.containsKey(old)) {
+      return confirmations.get(old);
+    }
     Map<Address, Boolean> named = successors.getOrDefault(old, Map.of());
     return named.size() == 1
         ? agreeing(old).findAny().map(key -> new NewKey(old, key, null)).orElse(null)
@@ -285,12 +354,21 @@ public final class KeyChanges {
 
   /** Returns the transitive successors of some keys, whether confirmed or not. */
   public Set<Address> followers(Collection<Address> keys) {
+    return reachable(keys, this::directFollowers);
+  }
+
+  private Stream<Address> directFollowers(Address old) {
+    Stream<Address> replacing =
+        replacements.getOrDefault(old, List.of()).stream().flatMap(one -> newcomers(old, one));
+    Stream<Address> confirmed = Stream.ofNullable(confirmations.get(old)).map(NewKey::key);
+    return Stream.concat(agreeing(old), Stream.concat(confirmed, replacing));
+  }
+
+  private static Set<Address> reachable(
+      Collection<Address> keys, Function<Address, Stream<Address>> edges) {
     Set<Address> found = new LinkedHashSet<>();
     for (Deque<Address> open = new ArrayDeque<>(keys); !open.isEmpty(); ) {
-      Address old = open.pop();
-      Stream<Address> replacing =
-          replacements.getOrDefault(old, List.of()).stream().flatMap(one -> newcomers(old, one));
-      Stream.concat(agreeing(old), replacing).filter(found::add).forEach(open::add);
+      edges.apply(open.pop()).filter(found::add).forEach(open::add);
     }
     found.removeAll(keys);
     return found;

@@ -9,6 +9,7 @@ import dev.parley.client.MemberPage;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.UntrustedResponseException;
+import dev.parley.client.groups.GroupClientImpl;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
@@ -35,7 +36,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the node's lists of links, members and groups. They need none of a group's ops. */
+/**
+ * Reads the node's lists of links, members and groups. Only {@link #rosterOps} needs a group's ops.
+ */
 final class ListReader {
 
   private static final int PAGE = 500;
@@ -167,6 +170,14 @@ final class ListReader {
                 "/network/successors" + SignedRequests.page(PAGE / 2, after),
                 json -> new Page<>(ResponseReader.plainOps(json, network), json.getString("next"))),
         op -> GroupOp.of(op).successor() != null);
+  }
+
+  /** Downloads the verified ops of the roster, including the leaves that name a successor. */
+  List<MemberOp> rosterOps(Hash network) {
+    return await(client.groups().history(network, GroupClientImpl.History.NONE))
+        .with(successors(network))
+        .requireComplete()
+        .ops();
   }
 
   /** Fetches the network's listed groups; empty at a node that is not private. */

@@ -60,7 +60,14 @@ final class ListedGroupCalls {
       setForEveryone(made.chat(), true);
     }
     return new GroupListing(
-        made.chat(), kind, title, made.members(), made.admins(), forEveryone, made.state());
+        made.chat(),
+        kind,
+        title,
+        made.members(),
+        made.admins(),
+        made.creator(),
+        forEveryone,
+        made.state());
   }
 
   void join(Hash group) {

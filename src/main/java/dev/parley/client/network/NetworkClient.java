@@ -1,6 +1,7 @@
 package dev.parley.client.network;
 
 import static dev.parley.client.Procedures.await;
+import static dev.parley.client.RefusedException.Reason.NOT_ALLOWED;
 import static dev.parley.client.RefusedException.Reason.NOT_FOUND;
 import static java.util.Objects.requireNonNull;
 
@@ -14,12 +15,15 @@ import dev.parley.client.Receipt;
 import dev.parley.client.RefusedException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.NodeList;
+import dev.parley.crypto.Consent;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.GroupOp;
+import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.NetworkSettings;
@@ -364,9 +368,10 @@ public final class NetworkClient {
   }
 
   /**
-   * Makes all nodes delete and reject records. Devices keep their copies. A large purge needs
-   * several ops, and returns the receipt of the first. Purging an author also covers up to 9 000
-   * groups that the author has created and no other member has used.
+   * Makes all nodes delete and reject records. Devices hide and then erase their copies in groups,
+   * and keep those in dialogs. A large purge needs several ops, and returns the receipt of the
+   * first. Purging an author also covers up to 9 000 groups that the author has created and no
+   * other member has used.
    */
   public Future<Receipt> purge(Purge purge) {
     if (purge.isEmpty()) {
@@ -378,6 +383,102 @@ public final class NetworkClient {
           Purge whole = purge.withChats(lists.unusedGroups(purge.authors()));
           List<Change> ops = whole.split().stream().map(Change::purge).toList();
           return await(client.groups().sender().sendAll(network.id(), ops));
+        });
+  }
+
+  /**
+   * Returns what {@link #removeWithData} should purge: the records of a person's later and earlier
+   * keys, and the listed groups that these keys have created. Show it to the admin first, since
+   * only the node vouches for a group's creator, and an unconfirmed successor may be a thief.
+   */
+  public Future<Purge> dataOf(Address person) {
+    return procedures.call(() -> removal(person).data());
+  }
+
+  /**
+   * Removes a person and all successors, and purges the result of {@link #dataOf}. It also works
+   * for a former member, so it can be repeated after a failure.
+   */
+  public Future<Receipt> removeWithData(Address person, Purge data) {
+    return procedures.call(
+        () -> {
+          removal(person).withSuccessors();
+          return await(purge(data));
+        });
+  }
+
+  /**
+   * Leaves the network, and makes all nodes delete the user's messages, files and identity, also
+   * under confirmed earlier keys. An admin can {@link #undo} the deletion for seven days.
+   */
+  public Future<Receipt> deleteAccount() {
+    return send(
+        network -> {
+          if (client.address().equals(network.root())) {
+            throw new RefusedException(NOT_ALLOWED, "the root key is not an account");
+          }
+          return Change.remove(client.address(), Role.MEMBER)
+              .withTerms(Terms.NONE.with(Term.ERASE));
+        });
+  }
+
+  /** Returns the purges and account deletions that are in force, oldest first. */
+  public Future<List<SignedPurge>> purges() {
+    return procedures.call(
+        () -> {
+          List<MemberOp> ops = lists.rosterOps(lists.requireNetwork().id());
+          GroupState state = GroupState.of(ops);
+          return SignedPurge.inForce(ops, state, KeyChanges.of(ops, state));
+        });
+  }
+
+  /**
+   * Cancels some of the {@link #purges}. Admins only. Nodes restore what they have deleted in the
+   * last seven days. Nobody becomes a member again.
+   */
+  public Future<Receipt> undo(List<Hash> ids) {
+    List<Hash> copy = List.copyOf(ids);
+    return procedures.call(
+        () -> {
+          if (copy.isEmpty()
+              || !await(purges()).stream().map(SignedPurge::id).toList().containsAll(copy)) {
+            throw new RefusedException(NOT_FOUND, "no such purge or account deletion is in force");
+          }
+          List<Change> ops = Purge.cancelling(copy).stream().map(Change::purge).toList();
+          return await(client.groups().sender().sendAll(lists.requireNetwork().id(), ops));
+        });
+  }
+
+  /** Returns the successors that old keys have named, and that no admin has confirmed. */
+  public Future<List<NewKey>> unconfirmedSuccessors() {
+    return procedures.call(
+        () -> KeyChanges.of(lists.rosterOps(lists.requireNetwork().id())).unconfirmed());
+  }
+
+  /**
+   * Vouches that a key and the successor that it has named are one person. The successor then has
+   * the old key's votes, and can delete its data. Admins only, and not for their own key.
+   */
+  public Future<Receipt> confirmSuccessor(Address old, Address successor) {
+    return send(
+        network -> {
+          if (successor.equals(client.address())) {
+            throw new RefusedException(
+                NOT_ALLOWED, "another admin or the root key must confirm your new key");
+          }
+          List<MemberOp> ops = lists.rosterOps(network.id());
+          if (KeyChanges.of(ops).isReplaced(old)) {
+            throw new RefusedException(NOT_ALLOWED, "an admin's link has replaced " + old);
+          }
+          return ops.stream()
+              .filter(op -> op.author().equals(old) && successor.equals(GroupOp.of(op).successor()))
+              .filter(Consent::isGiven)
+              .findAny()
+              .map(leave -> Change.configure(Consent.confirmationOf(leave)))
+              .orElseThrow(
+                  () ->
+                      new RefusedException(
+                          NOT_FOUND, old + " has not named " + successor + " as its successor"));
         });
   }
 }

@@ -139,6 +139,7 @@ final class NetworkResponses {
         json.getString("title", ""),
         RecordJson.number(json, "members").intValue(),
         RecordJson.number(json, "admins").intValue(),
+        json.getValue("creator") == null ? null : Address.parse(text(json, "creator")),
         json.getBoolean("everyone", false),
         RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
   }

@@ -58,6 +58,13 @@ public record Purge(
     return ops;
   }
 
+  /** Returns the terms of the ops that cancel some purges or account deletions. */
+  static List<Terms> cancelling(List<Hash> ids) {
+    List<Terms> ops = new ArrayList<>();
+    split(Term.CANCELS, ids, ops);
+    return ops;
+  }
+
   private static void split(Term term, List<? extends Bytes> all, List<Terms> ops) {
     int each = (Limits.TERMS_BYTES - TERM_HEAD) / term.length();
     Chunks.of(all, each).forEach(some -> ops.add(Terms.NONE.with(term, some)));

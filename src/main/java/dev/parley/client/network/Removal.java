@@ -191,6 +191,36 @@ final class Removal {
   }
 
   /**
+   * Returns the records of all the target's keys, and the listed groups that these have created.
+   */
+  Purge data() {
+    KeyChanges changes = KeyChanges.of(rosterOps());
+    if (target.equals(network.root()) || isSelf()) {
+      throw new RefusedException(
+          NOT_ALLOWED, "neither your own key nor the root key can be removed with its data");
+    } else if (!changes.wasIn(target)) {
+      throw new RefusedException(NOT_FOUND, target + " has never been in this network");
+    }
+    List<Address> keys =
+        Stream.concat(
+                withFollowers(List.of(target), changes), changes.predecessors(target).stream())
+            .distinct()
+            .toList();
+    List<Hash> groups =
+        lists.listedGroups().stream()
+            .filter(group -> group.creator() != null && keys.contains(group.creator()))
+            .map(GroupListing::chat)
+            .toList();
+    return new Purge(List.of(), groups, keys, false);
+  }
+
+  /** Removes the target and all its successors, unless they are out already. */
+  void withSuccessors() {
+    revokeOwnLinks();
+    lockOut();
+  }
+
+  /**
    * Removes the target and its successors until none is left, since a thief can race the removal by
    * naming another successor.
    */

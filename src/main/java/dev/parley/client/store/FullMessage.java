@@ -42,7 +42,7 @@ public record FullMessage(Posted posted, List<StoredMessage> attempts, List<Post
   }
 
   public MessageView view(ChatFacts facts, long nowMs) {
-    return MessageView.of(posted, changes, facts, nowMs);
+    return MessageView.of(posted, ids(), changes, facts, nowMs);
   }
 
   /**

@@ -10,11 +10,13 @@ import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.conversation.Responses;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.network.Purge;
 import dev.parley.client.store.StoredMessage.Kind;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.membership.People;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -132,7 +134,8 @@ public final class History {
    */
   private void limitResponses(StoredMessage response) {
     List<StoredMessage> all = rows.responsesIfMoreThan(Responses.MAX_PER_AUTHOR, response);
-    List<Posted> latest = Responses.latest(all.stream().map(StoredMessage::posted).toList());
+    List<Posted> latest =
+        Responses.latest(all.stream().map(StoredMessage::posted).toList(), People.NONE);
     Set<Hash> kept =
         latest.stream()
             .skip(Math.max(0, latest.size() - Responses.MAX_PER_AUTHOR))
@@ -235,7 +238,25 @@ public final class History {
     return database.read(() -> !rows.due(nowMs).isEmpty());
   }
 
-  /** The groups with a delete that is final now, if its author is still an admin. */
+  /** Schedules an erasure check of the texts of a group that some purges may cover. */
+  public void checkPurged(Hash group, List<Purge> purges, long nowMs) {
+    Set<Address> authors =
+        purges.stream().flatMap(purge -> purge.authors().stream()).collect(Collectors.toSet());
+    database.change(
+        () -> {
+          if (purges.stream().anyMatch(purge -> purge.chats().contains(group))) {
+            rows.setDueByAuthor(group, null, nowMs);
+          }
+          rows.authorsAmong(group, authors)
+              .forEach(author -> rows.setDueByAuthor(group, author, nowMs));
+          purges.stream()
+              .flatMap(purge -> purge.messages().stream())
+              .flatMap(id -> Stream.ofNullable(anyAttempt(group, id)))
+              .forEach(row -> rows.setDue(row, nowMs));
+        });
+  }
+
+  /** The groups with a delete or a purge that is final now, if it is still in force. */
   public List<Hash> groupsToCheck(long nowMs) {
     return database.read(
         () ->
@@ -246,7 +267,7 @@ public final class History {
                 .toList());
   }
 
-  /** Erases the messages of one of the {@link #groupsToCheck} that its admins have deleted. */
+  /** Erases the messages of one of the {@link #groupsToCheck} that were taken down. */
   public void eraseHidden(Hash group, ChatFacts current, long nowMs) {
     eraseDue(row -> row.chat().equals(group), current, nowMs);
   }

@@ -10,7 +10,10 @@ import dev.parley.protocol.Hash;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -188,6 +191,30 @@ final class MessageTable {
         "UPDATE messages SET erase_at = ?1 WHERE id = ?2 AND erase_at IS NOT ?1",
         timeMs == 0 ? null : timeMs,
         tag(message));
+  }
+
+  /**
+   * Schedules an erasure check of the visible messages of one author, or of all if that is null.
+   */
+  void setDueByAuthor(Hash chat, @Nullable Address author, long timeMs) {
+    database.update(
+        "UPDATE messages SET erase_at = ? WHERE chat = ? AND kind = ? AND author = coalesce(?, author)",
+        timeMs,
+        cipher.tag(chat),
+        Kind.SHOWN.ordinal(),
+        author == null ? null : cipher.tag(chat, author));
+  }
+
+  /** Returns the candidates who have a message in a chat, by one scan of its index. */
+  List<Address> authorsAmong(Hash chat, Set<Address> candidates) {
+    Map<Long, Address> byTag = new HashMap<>();
+    candidates.forEach(author -> byTag.put(cipher.tag(chat, author), author));
+    return byTag.isEmpty()
+        ? List.of()
+        : database.query(
+            "SELECT DISTINCT author FROM messages WHERE chat = ?",
+            row -> byTag.get(row.getLong(1)),
+            cipher.tag(chat));
   }
 
   /** Returns the local sequence number of the most recently stored message. */

@@ -9,12 +9,15 @@ import dev.parley.client.ClosedException;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.RosterFacts;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.client.http.NodeList;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.Position;
+import dev.parley.client.store.PurgeLog;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
@@ -35,6 +38,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
@@ -64,6 +68,7 @@ public final class DeviceSync {
   private final ParleyClientImpl plain;
   private final Address self;
   private final LostJoins lostJoins;
+  private final PurgeLog purges;
 
   /** For each chat, the event stream connection during which it was up to date. */
   private final Map<Recipient, Long> current =
@@ -81,9 +86,29 @@ public final class DeviceSync {
     this.plain = client.plain();
     this.self = plain.address();
     this.api = new ReplicaApi(plain);
-    this.ingest = new Ingest(client, storage);
+    this.purges = new PurgeLog(storage);
+    this.ingest = new Ingest(client, storage, chat -> facts(chat, user -> false));
     this.reupload = new Reupload(this);
     this.lostJoins = new LostJoins(client, api, storage);
+  }
+
+  /** Returns the context of a chat's rules from the locally known ops, without a request. */
+  public ChatFacts facts(Recipient chat, Predicate<Address> blocked) {
+    if (!(chat instanceof Recipient.Group group)) {
+      return ChatFacts.of(self, chat, null, blocked);
+    }
+    return ChatFacts.ofGroup(self, client.knownGroupState(group.chat()), blocked)
+        .with(
+            new RosterFacts(
+                group.chat(),
+                client.knownPeople(),
+                purges.update(client.knownPurges(), plain.nowMs())));
+  }
+
+  /** Schedules the erasure of the texts whose purge can no longer be undone. */
+  public void schedulePurgedTexts() {
+    purges.update(client.knownPurges(), plain.nowMs());
+    purges.scheduleErasure(plain.nowMs());
   }
 
   /** Starts a sync pass over a chat, fetching the ops of an unknown group first. */

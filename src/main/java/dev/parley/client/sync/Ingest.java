@@ -23,6 +23,7 @@ import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.Message;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,10 @@ final class Ingest {
   private final EncryptedClient client;
   private final ChatStorageImpl storage;
   private final Address self;
+  private final Function<Recipient, ChatFacts> factsOf;
 
-  Ingest(EncryptedClient client, ChatStorageImpl storage) {
+  Ingest(EncryptedClient client, ChatStorageImpl storage, Function<Recipient, ChatFacts> factsOf) {
+    this.factsOf = factsOf;
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();
@@ -57,12 +60,11 @@ final class Ingest {
   boolean ingestDecrypted(
       Recipient chat, List<ReadMessage> opened, Consumer<StoredChat> inTransaction) {
     long nowMs = client.plain().nowMs();
-    GroupState group =
-        chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
+    ChatFacts facts = factsOf.apply(chat);
     SharedSettings settings = storage.shared().read();
     List<ReadMessage> kept =
         opened.stream()
-            .filter(read -> isKept(chat, read.record(), group, settings, nowMs))
+            .filter(read -> isKept(chat, read.record(), facts.group(), settings, nowMs))
             .toList();
     boolean hasChanged =
         storage.write(
@@ -78,8 +80,7 @@ final class Ingest {
                   .map(ReadMessage::record)
                   .filter(record -> isOwnAndRecent(record, nowMs))
                   .forEach(storage.signed()::put);
-              return store(
-                  chat, kept, ChatFacts.of(self, chat, group, user -> false), inTransaction);
+              return store(chat, kept, facts, inTransaction);
             });
     shareTimer(chat, kept);
     return hasChanged;
@@ -175,9 +176,7 @@ final class Ingest {
               .toList();
       if (!records.isEmpty()) {
         List<ReadMessage> opened = await(client.openAll(chat, records));
-        GroupState group =
-            chat instanceof Recipient.Group it ? client.knownGroupState(it.chat()) : null;
-        ChatFacts facts = ChatFacts.of(self, chat, group, user -> false);
+        ChatFacts facts = factsOf.apply(chat);
         hasChanged |= storage.write(() -> store(chat, opened, facts, stored -> {}));
         shareTimer(chat, opened);
       }

@@ -7,6 +7,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Poll;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
@@ -66,7 +67,10 @@ class ManyVotesTest {
     ChatStorageImpl storage = ChatStorageImpl.inMemory();
     StoreView view =
         new StoreView(
-            storage, new Blocking(ADMIN, Set.of(), SharedSettings.NONE), chat -> state, NOW);
+            storage,
+            new Blocking(ADMIN, Set.of(), SharedSettings.NONE),
+            chat -> ChatFacts.ofGroup(ADMIN, state, user -> false),
+            NOW);
     Poll days = Poll.of("Day?", List.of("Sat", "Sun"));
     StoredMessage poll = message(ADMIN, Content.Text.of(days));
     List<StoredMessage> all = new ArrayList<>();

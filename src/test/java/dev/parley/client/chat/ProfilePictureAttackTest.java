@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ProfilePictureAttackTest {
 
-  private static final byte[] PICTURE = png(512, 512, "IDAT", 4_000);
+  static final byte[] PICTURE = png(512, 512, "IDAT", 4_000);
 
   private static final List<byte[]> HOSTILE =
       List.of(

@@ -737,10 +737,28 @@ class ListedGroupsTest {
     await().until(() -> ben.now().get("/conversations").status() == 200);
 
     TestUser next = network.changeKey(ben);
+    network.confirm(ada, ben, next);
     enter(next);
     awaitUpkeep();
 
     assertThat(roleOf(next)).isEqualTo(Role.MEMBER);
+  }
+
+  @Test
+  void a_successor_is_an_admin_only_while_the_succession_is_confirmed() {
+    TestUser next = network.changeKey(ben);
+    enter(next);
+    awaitUpkeep();
+    assertThat(roleOf(next)).isEqualTo(Role.MEMBER);
+
+    network.confirm(ada, ben, next);
+    awaitRole(next, Role.ADMIN);
+
+    network.confirm(ada, ben, network.stranger());
+    awaitRole(next, Role.MEMBER);
+
+    network.confirm(ada, ben, next);
+    awaitRole(next, Role.ADMIN);
   }
 
   @Test
@@ -750,8 +768,9 @@ class ListedGroupsTest {
     List<Hash> before = members().heads();
     change(ben, juniors, OpType.ADD, mara.address(), Role.ADMIN, Terms.NONE);
     TestUser next = network.changeKey(mara);
+    network.confirm(ada, mara, next);
     enter(next);
-    awaitUpkeep();
+    awaitRole(next, Role.ADMIN);
 
     undo(ada, ben.address(), Role.MEMBER, before);
     awaitUpkeep();

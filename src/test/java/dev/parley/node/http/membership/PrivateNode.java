@@ -27,6 +27,7 @@ import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Signed;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.SigningString;
+import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -186,6 +187,13 @@ final class PrivateNode implements AutoCloseable {
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     awaitRefusal(old);
     return successor;
+  }
+
+  /** An admin confirms the successor of a key. */
+  void confirm(TestUser by, TestUser old, TestUser successor) {
+    Terms terms =
+        Consent.terms(roster.id(), old.address(), successor.key).with(Term.REPLACES, old.address());
+    change(by, roster, OpType.CONFIGURE, by.address(), Role.MEMBER, terms);
   }
 
   static void awaitRefusal(TestUser user) {
