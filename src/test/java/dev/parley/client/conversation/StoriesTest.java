@@ -55,12 +55,13 @@ class StoriesTest {
         });
   }
 
-  /** The story's own ops and its messages. */
+  /** The story's own ops, its messages and its purges. */
   private static List<Object> arrivals(Story story) {
     List<MemberOp> ops = story.ops();
     List<Object> arrivals =
         new ArrayList<>(ops.subList(ops.size() - story.json().path("ops").size(), ops.size()));
     arrivals.addAll(story.messages());
+    arrivals.addAll(story.purges());
     return arrivals;
   }
 

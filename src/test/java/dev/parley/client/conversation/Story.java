@@ -13,6 +13,7 @@ import dev.parley.client.content.Poll;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.store.StoredMessage;
+import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -65,6 +66,10 @@ record Story(JsonNode json) {
   private static final NodeId NODE =
       NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm");
   private static final Signature UNSIGNED = Signature.parse("01".repeat(Signature.LENGTH));
+
+  private static final Address ROOT = SigningKey.of(id(99).toArray()).address();
+
+  record ReceivedPurge(MemberOp op, long receivedAt) {}
 
   private static JsonNode read() {
     try {
@@ -142,6 +147,66 @@ record Story(JsonNode json) {
     return ops;
   }
 
+  /** A roster with the story's confirmed successions, in which everybody may purge. */
+  List<MemberOp> roster() {
+    if (!json.has("successors") && !json.has("purges")) {
+      return List.of();
+    }
+    List<MemberOp> ops = new ArrayList<>();
+    ops.add(
+        MemberOp.create(
+            ChatKind.NETWORK, Bytes.of(new byte[Limits.NONCE_BYTES]), "", signed(ROOT, 1)));
+    KEYS.forEach(
+        key -> ops.add(after(ops, OpType.ADD, key.address(), Terms.NONE, signed(ROOT, 1))));
+    for (Map.Entry<String, JsonNode> step : json.path("successors").properties()) {
+      Address old = user(step.getKey());
+      Terms consent =
+          Consent.terms(ops.get(0).chat(), old, KEYS.get(USERS.indexOf(step.getValue().asText())));
+      MemberOp leave = after(ops, OpType.REMOVE, old, consent, signed(old, 1));
+      ops.add(leave);
+      ops.add(after(ops, OpType.CONFIGURE, ROOT, Consent.confirmationOf(leave), signed(ROOT, 1)));
+    }
+    return ops;
+  }
+
+  List<ReceivedPurge> purges() {
+    return map(json.path("purges"), this::purge);
+  }
+
+  private ReceivedPurge purge(JsonNode purge) {
+    Address by = user(purge.get("by").asText());
+    long ts = purge.get("ts").asLong();
+    Terms terms =
+        Terms.NONE
+            .with(Term.RECORDS, Story.<Hash>map(purge.path("records"), one -> id(one.asInt())))
+            .with(
+                Term.AUTHORS, Story.<Address>map(purge.path("authors"), one -> user(one.asText())))
+            .with(Term.CHATS, purge.has("chat") ? chat().chat(reader()) : Bytes.EMPTY);
+    return new ReceivedPurge(
+        after(roster(), OpType.PURGE, by, terms, signed(by, ts)),
+        purge.path("received").asLong(ts));
+  }
+
+  private static MemberOp after(
+      List<MemberOp> roster, OpType type, Address target, Terms terms, Signed signed) {
+    MemberOp last = roster.get(roster.size() - 1);
+    return MemberOp.of(
+        last.chat(),
+        target,
+        type,
+        Role.ADMIN,
+        ChatKind.NETWORK,
+        Bytes.EMPTY,
+        "",
+        List.of(last.key()),
+        terms,
+        signed);
+  }
+
+  private static Signed signed(Address author, long ts) {
+    return new Signed(author, ts, NODE, SigningString.PLAIN, UNSIGNED, Hlc.of(ts, 0));
+  }
+
   private MemberOp op(JsonNode op, Map<String, Hash> ids) {
     ChatKind kind = ChatKind.valueOf(upper(json.get("chat").asText()));
     OpType type = OpType.valueOf(upper(op.get("op").asText()));
@@ -171,13 +236,7 @@ record Story(JsonNode json) {
             "",
             map(op.get("prev"), name -> ids.get(name.asText())),
             op.has("timer") ? terms.with(Term.TIMER, op.get("timer").asLong()) : terms,
-            new Signed(
-                user(op.get("author").asText()),
-                ts,
-                NODE,
-                SigningString.PLAIN,
-                UNSIGNED,
-                Hlc.of(ts, 0)));
+            signed(user(op.get("author").asText()), ts));
     ids.put(op.get("name").asText(), made.key());
     return made;
   }

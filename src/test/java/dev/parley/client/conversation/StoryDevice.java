@@ -12,10 +12,12 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.content.Content;
+import dev.parley.client.e2ee.PinnedNetwork;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FullMessage;
 import dev.parley.client.store.History;
 import dev.parley.client.store.StoredMessage;
+import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.MemberOp;
@@ -38,6 +40,7 @@ final class StoryDevice implements AutoCloseable {
   private final Recipient chat;
   private final Hash chatId;
   private final ChatClientImpl client;
+  private final DeviceSync sync;
   private long nowMs;
 
   StoryDevice(Story story) {
@@ -45,7 +48,13 @@ final class StoryDevice implements AutoCloseable {
     chatId = chat.chat(story.reader());
     ClientOptions options =
         ClientOptions.of(NO_NODE, story.readerKey()).withClock(() -> Instant.ofEpochMilli(nowMs));
+    List<MemberOp> roster = story.roster();
+    if (!roster.isEmpty()) {
+      PinnedNetwork.set(storage.groups(), roster.get(0).chat());
+    }
     client = ChatClientImpl.of(ParleyClientImpl.blocking(options), storage);
+    sync = new DeviceSync(client.encrypted(), storage);
+    roster.forEach(client.encrypted()::keepGroupOp);
     story.blocked().forEach(user -> await(client.block(user)));
     storage
         .chats()
@@ -63,15 +72,20 @@ final class StoryDevice implements AutoCloseable {
     History history = storage.history();
     if (record instanceof MemberOp op) {
       client.encrypted().keepGroupOp(op);
+    } else if (record instanceof Story.ReceivedPurge purge) {
+      nowMs = purge.receivedAt();
+      client.encrypted().keepGroupOp(purge.op());
+      sync.schedulePurgedTexts();
+      nowMs = timeMs;
     } else {
       history.add(List.of((StoredMessage) record), facts(), nowMs);
     }
+    sync.schedulePurgedTexts();
     history.eraseHidden(chatId, facts(), nowMs);
   }
 
   private ChatFacts facts() {
-    return ChatFacts.of(
-        client.address(), chat, client.encrypted().knownGroupState(chatId), user -> false);
+    return sync.facts(chat, user -> false);
   }
 
   List<ChatMessage> messages() {
