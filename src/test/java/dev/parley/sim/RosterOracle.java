@@ -1,5 +1,7 @@
 package dev.parley.sim;
 
+import dev.parley.client.network.KeyChanges;
+import dev.parley.client.network.SignedPurge;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
@@ -18,6 +20,7 @@ import dev.parley.protocol.records.Term;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What the ops of one store say of its roster and its purges, computed slowly and literally. */
 final class RosterOracle {
@@ -25,6 +28,10 @@ final class RosterOracle {
   private final Hash network;
   private final List<MemberOp> ops;
   private final List<MemberOp> purges;
+
+  /** The account deletions as a client computes them, with which the stores must agree. */
+  private final List<SignedPurge> deletions;
+
   private final Set<Address> known = new HashSet<>();
 
   RosterOracle(InlineStore store, Hash network) {
@@ -34,7 +41,18 @@ final class RosterOracle {
     List<MemberOp> roster = ops.stream().filter(op -> op.chat().equals(network)).toList();
     Set<Hash> ids = new HashSet<>(GroupState.of(roster).authorized());
     List<MemberOp> counting = roster.stream().filter(op -> ids.contains(op.key())).toList();
-    purges = counting.stream().filter(op -> op.type() == OpType.PURGE).toList();
+    List<MemberOp> all = counting.stream().filter(op -> op.type() == OpType.PURGE).toList();
+    purges =
+        all.stream()
+            .filter(
+                op ->
+                    all.stream()
+                        .noneMatch(other -> other.terms().ids(Term.CANCELS).contains(op.key())))
+            .toList();
+    deletions =
+        SignedPurge.inForce(roster, GroupState.of(roster), KeyChanges.of(roster)).stream()
+            .filter(SignedPurge::isAccountDeletion)
+            .toList();
     counting.stream()
         .filter(op -> op.type() == OpType.ADD || op.type() == OpType.CREATE)
         .forEach(op -> known.add(op.target()));
@@ -44,13 +62,22 @@ final class RosterOracle {
   boolean mayLose(SignedRecord record) {
     if (record instanceof ReadMark mark) {
       // A higher position may have replaced it, and be taken for its earlier signed time.
-      return purges.stream().anyMatch(purge -> names(purge, mark.author()) || takes(purge, mark));
+      return purges.stream().anyMatch(purge -> names(purge, mark.author()) || takes(purge, mark))
+          || deletionsOf(mark).findAny().isPresent();
     }
     return isTaken(record);
   }
 
   private boolean isTaken(SignedRecord record) {
-    return purges.stream().anyMatch(purge -> takes(purge, record));
+    return purges.stream().anyMatch(purge -> takes(purge, record))
+        || !(record instanceof MemberOp)
+            && deletionsOf(record)
+                .anyMatch(deletion -> record.signed().originTs() <= deletion.until());
+  }
+
+  private Stream<SignedPurge> deletionsOf(SignedRecord record) {
+    return deletions.stream()
+        .filter(deletion -> deletion.scope().authors().contains(record.author()));
   }
 
   private boolean takes(MemberOp purge, SignedRecord record) {

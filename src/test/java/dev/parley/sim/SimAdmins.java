@@ -1,5 +1,6 @@
 package dev.parley.sim;
 
+import dev.parley.crypto.Consent;
 import dev.parley.crypto.Signatures;
 import dev.parley.node.bus.OptionalReply;
 import dev.parley.node.bus.Query;
@@ -11,6 +12,7 @@ import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.FileRecord;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.SignedRecord;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
@@ -36,6 +38,7 @@ final class SimAdmins {
   private final List<Holder> juniors = new ArrayList<>();
   private final List<Holder> formerAdmins = new ArrayList<>();
   private final SimLinks links;
+  private final List<Hash> purges = new ArrayList<>();
   private boolean stopped;
 
   SimAdmins(World world, SimRoster roster, SimUsers users) {
@@ -83,12 +86,13 @@ final class SimAdmins {
       case 0 -> links.makeAsAdmin(machine, anyAdmin());
       case 1 -> links.makeAsNode(machine);
       case 2 -> changeMember(machine);
-      case 3, 4, 5 -> purge(machine);
+      case 3, 4, 5 -> purgeOrCancel(machine);
       case 6 -> dismiss(machine);
       case 7, 8 -> strangers.flood(machine);
+      case 13 -> deleteAccount(machine);
       case 9 -> comeBack(machine);
       case 10 -> changeNode(machine);
-      case 11, 12, 13 -> links.makeForGroup(machine, anyAdmin());
+      case 11, 12 -> links.makeForGroup(machine, anyAdmin());
       case 14, 15, 16, 17, 18 -> links.join();
       default -> links.revoke(machine, anyAdmin());
     }
@@ -145,11 +149,52 @@ final class SimAdmins {
     roster.sendAfterAll(machine, op, stored -> roster.count("node", stored));
   }
 
-  private void purge(SimMachine machine) {
+  private void purgeOrCancel(SimMachine machine) {
+    Terms terms =
+        !purges.isEmpty() && random.nextInt(3) == 0
+            ? Terms.NONE.with(Term.CANCELS, world.oneOf(purges))
+            : anyPurge(machine);
     roster.sendAfterAll(
         machine,
-        Draft.purge(anyAdmin().user(), anyPurge(machine)),
-        op -> roster.count("purge", op));
+        Draft.purge(anyAdmin().user(), terms),
+        op -> {
+          purges.add(op.key());
+          roster.count(terms.has(Term.CANCELS) ? "cancellation" : "purge", op);
+        });
+  }
+
+  /** A user deletes her account, often as the successor of another key. */
+  private void deleteAccount(SimMachine machine) {
+    SimUser user = users.anybody();
+    SimUser old = users.anybody();
+    if (!old.equals(user) && random.nextBoolean()) {
+      MemberOp lockOut =
+          leave(
+              world.oneOf(world.honestUp()),
+              old,
+              Consent.terms(roster.id(), old.address(), user.key()));
+      SimUser admin = anyAdmin().user();
+      Draft confirmation =
+          new Draft(
+              admin,
+              OpType.CONFIGURE,
+              admin.address(),
+              Role.MEMBER,
+              Consent.confirmationOf(lockOut),
+              null);
+      roster.count(
+          "confirmation", roster.push(machine, confirmation, machine.store().heads(roster.id())));
+    }
+    MemberOp deletion = leave(machine, user, Terms.NONE.with(Term.ERASE));
+    purges.add(deletion.key());
+    roster.count("account deletion", deletion);
+  }
+
+  private MemberOp leave(SimMachine machine, SimUser user, Terms terms) {
+    return roster.push(
+        machine,
+        Draft.remove(user, user.address(), Role.MEMBER).with(terms),
+        machine.store().heads(roster.id()));
   }
 
   private Terms anyPurge(SimMachine machine) {
