@@ -7,6 +7,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.membership.Grant;
+import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.membership.Membership;
 import dev.parley.protocol.records.Domain;
@@ -36,8 +37,8 @@ final class Memberships {
     }
     groups.forEach(
         (chat, ops) -> {
-          String wanted = shown(GroupState.of(ops));
-          String found = shown(machine.store(), chat, GroupState.of(ops));
+          String wanted = shown(ops);
+          String found = shown(machine.store(), chat, ops);
           if (!wanted.equals(found)) {
             chronicle.broken(
                 "%s shows of group %s: %s instead of: %s"
@@ -46,21 +47,27 @@ final class Memberships {
         });
   }
 
-  private static String shown(GroupState state) {
-    TreeMap<Address, Membership> members = members(state);
+  private static String shown(List<MemberOp> ops) {
+    TreeMap<Address, Membership> members = members(ops);
     if (members.isEmpty()) {
       return "nobody";
     }
-    StringBuilder text = new StringBuilder(state.group().title());
+    StringBuilder text = new StringBuilder(GroupState.of(ops).group().title());
     members.forEach(
         (user, its) ->
             text.append(' ').append(user).append(' ').append(its.role()).append(its.since()));
     return text.toString();
   }
 
-  static TreeMap<Address, Membership> members(GroupState state) {
+  static TreeMap<Address, Membership> members(List<MemberOp> ops) {
+    GroupState state = GroupState.of(ops);
     TreeMap<Address, Membership> members = new TreeMap<>(state.users());
     members.values().removeIf(user -> !user.isMember() || isOut(user, state));
+
+    // A key that has named a successor is retired, whatever adds it has.
+    ops.stream()
+        .filter(op -> GroupOp.of(op).successor() != null)
+        .forEach(op -> members.remove(op.author()));
     return members;
   }
 
@@ -73,8 +80,8 @@ final class Memberships {
             .allMatch(grant -> state.limitedOps().contains(grant.seniority().op()));
   }
 
-  private static String shown(InlineStore store, Hash chat, GroupState state) {
-    TreeMap<Address, Membership> members = members(state);
+  private static String shown(InlineStore store, Hash chat, List<MemberOp> ops) {
+    TreeMap<Address, Membership> members = members(ops);
     if (members.isEmpty()) {
       return "nobody";
     }

@@ -10,7 +10,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.membership.GroupState;
+import dev.parley.protocol.membership.GroupOp;
 import dev.parley.protocol.membership.Membership;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.MemberOp;
@@ -164,16 +164,22 @@ final class SimListedGroups {
         StoreSnapshot.records(machine.store(), Domain.MEMBERS, 0).stream()
             .map(MemberOp.class::cast)
             .collect(Collectors.groupingBy(MemberOp::chat));
-    Map<Address, Membership> people = Memberships.members(GroupState.of(ops.get(roster.id())));
+    Map<Address, Membership> people = Memberships.members(ops.get(roster.id()));
     for (Listed group : groups) {
       if (group.node().isHostile()) {
         continue;
       }
       Map<Address, Membership> members =
-          Memberships.members(GroupState.of(ops.getOrDefault(group.chat(), List.of())));
+          Memberships.members(ops.getOrDefault(group.chat(), List.of()));
       members.remove(group.node().signer().address());
-      // The node leaves a key alone that no op of the roster names.
-      members.keySet().retainAll(ops.get(roster.id()).stream().map(MemberOp::target).toList());
+      // The node leaves a key alone that no op of the roster adds.
+      members
+          .keySet()
+          .retainAll(
+              ops.get(roster.id()).stream()
+                  .filter(op -> GroupOp.of(op).isAdd())
+                  .map(MemberOp::target)
+                  .toList());
       members.forEach(
           (user, its) -> {
             boolean isSenior = its.isAdmin() && its.seniorGrant().seniority().depth() == 1;
