@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { converged, directory, NodeProcess, parley, privateNetwork } from '../../nodes.mjs';
 import { expect } from '../expect.mjs';
-import { chatRow, joinAndMessageInviter, moveToNewAddress, press, sees, start, write } from '../user.mjs';
+import { chatRow, joinAndMessageInviter, moveToNewAddress, press, sees, write } from '../user.mjs';
 import { device, firstAdmin, hostName, httpsNode, inviteFriend, join, removeHostName, texts } from './harness.mjs';
 
 const KEY = ['--key', 'dan.json', '--passphrase-file', 'passphrase'];
