@@ -36,6 +36,8 @@ test('a member cannot take the name of another, until that one is out', async ()
   assert.equal(ben.me.value!.name, 'Ben');
 
   await (await ada.admin()).remove(addressOf(eva));
+  // The removal has revoked her link.
+  link = await ada.links.forNetwork({ uses: 20 });
 
   assert.equal(await isTaken('Eva'), false);
   await ben.account.rename('Eva');

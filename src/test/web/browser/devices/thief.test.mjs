@@ -112,6 +112,7 @@ test('an admin undoes a thief who was first', async () => {
   await eve.page.getByRole('heading', { name: 'Come back with a new account' }).waitFor();
   await press(eve.page, 'Continue');
   await eve.page.getByText('You have a new account').waitFor();
+  await press(eve.page, 'Done');
   await ada.page.goto(a.url);
   await putBack('Sailing', 'You confirmed this');
   await tell(ada, eve, 'Sailing', 'after');
