@@ -37,6 +37,9 @@ public final class Purger {
    */
   private static final int RESTORE_REST = 10;
 
+  /** Limits the cooldown, since the clock may have jumped during the pass. */
+  private static final long MAX_RESTORE_REST_MS = 300_000;
+
   /** Applies a restored record as if it came from a peer. */
   public interface Writer {
     Outcome apply(SignedRecord record) throws RocksDBException;
@@ -217,7 +220,7 @@ public final class Purger {
     }
     if (restore.isDone()) {
       long now = nowMs.getAsLong();
-      restedAtMs = now + RESTORE_REST * (now - restoreBeganMs);
+      restedAtMs = now + Math.min(RESTORE_REST * (now - restoreBeganMs), MAX_RESTORE_REST_MS);
       restoreAtMs = restore.restoredCreate() ? 0 : restoreAtMs;
       if (restore.restored() > 0) {
         LOG.info("restored {} records that no purge covers any more", restore.restored());
