@@ -131,7 +131,7 @@ test('a device that has missed a delete brings no pinned text back, and a text w
     await goOffline(await synced(await reopened(cem)));
   });
 
-  assert.equal(await renewals(deleted), 1);
+  await until(async () => (await renewals(deleted)) === 0, 'that the admin erases her renewal');
   const mara = await addNewcomer(group);
   await sees(await synced(mara), group, 'hello');
   await closeTabs(mara);

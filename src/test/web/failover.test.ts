@@ -259,7 +259,9 @@ describe('a private network of two nodes', () => {
     let hangs = false;
     const firstId = signal('');
     const { rui, atRui, atAda } = await talk(context, incoming => {
-      if (hangs && incoming.method === 'POST' && incoming.url!.endsWith('/messages') && !firstId.value) {
+      // The device also posts its shared settings, to the user's own dialog.
+      const isToAda = incoming.url!.endsWith(`${addressOf(ada)}/messages`);
+      if (hangs && incoming.method === 'POST' && isToAda && !firstId.value) {
         void incoming.toArray().then(body => {
           const { control, ...fields } = JSON.parse(Buffer.concat(body).toString());
           const chat = { chat_id: atAda.id, kind: 'dm', peer: addressOf(ada) };
@@ -267,7 +269,7 @@ describe('a private network of two nodes', () => {
           firstId.value = messageId(addressOf(rui), Number(incoming.headers['x-ts']), content);
         });
       }
-      return hangs && (firstId.value !== '' || incoming.url!.endsWith('/messages'));
+      return hangs && (firstId.value !== '' || isToAda);
     });
 
     hangs = true;

@@ -83,7 +83,7 @@ async function pageAuthor(): Promise<Author> {
 
 async function terminalAuthor(): Promise<Author> {
   const { address, chat } = await terminalUser(server);
-  await chat('join', (await networkLink()).url!, '--name', 'Ada');
+  await chat('join', (await networkLink()).url!, '--name', `Ada ${address!.slice(-8)}`);
   return {
     address: address!,
     async say(id, ...lines) {
@@ -140,7 +140,7 @@ export async function shownAt(one: Parley, chat: ChatId): Promise<() => string> 
   const opened = await openGroup(one, chat);
   return () =>
     texts(opened)
-      .filter(text => !['member', 'history', 'timer', 'title'].includes(text))
+      .filter(text => !['member', 'history', 'timer', 'title', 'renamed'].includes(text))
       .join();
 }
 

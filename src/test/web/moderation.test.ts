@@ -69,6 +69,8 @@ test('a removal deletes his posts under all his keys and his listed group, but n
   );
   assert.deepEqual([rowOf(ben, his)!.title, rowOf(ben, his)!.purged], ['', true]);
   assert.ok((await ben.listed.list()).every(({ id }) => id !== his));
+  assert.ok(chat.messages.value.every(({ author }) => author.name !== 'Max'));
+  assert.equal(rowOf(ben, direct.id)!.peer!.name, 'Max');
 
   await undoLast();
 

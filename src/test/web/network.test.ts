@@ -422,10 +422,7 @@ test('a reported message is purged, and so is all of a member who is removed wit
   );
 
   await (await openGroup(max, id)).report(first!);
-  await until(
-    () => ada.conversations.value.some(one => previewIn(ada, one.id)?.includes(`#purge=${first}`)),
-    'the report',
-  );
+  await until(() => ada.conversations.value.some(one => previewIn(ada, one.id)?.startsWith('⚠ Eve')), 'the report');
   await admin.purge({ messages: [first!] });
   assert.deepEqual([await isStored(first!), await isStored(second!)], [false, true]);
 

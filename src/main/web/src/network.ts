@@ -240,6 +240,8 @@ export interface RecentPurge {
   readonly authors: readonly Person[];
   /** The titles of the deleted groups; an empty one if this device does not know it. */
   readonly groups: readonly string[];
+  /** The author of a single deleted message, if this device has it. */
+  readonly messageAuthor?: Person;
 }
 
 export interface Purge {

@@ -70,7 +70,7 @@ test('a modified client that takes the chair’s name is marked, and the report 
   await confirm(nina, 'Report');
 
   await press(frida, 'Back');
-  await chatRow(frida, 'Nina is useless').click();
+  await chatRow(frida, 'Frida Holm · General').click();
   await frida.locator('.message a').click();
   await inGeneral(frida);
 });
@@ -98,6 +98,7 @@ test('she leaves and deletes her data, a newcomer sees nothing of hers, and the 
 
   await frida.goto(`${home}#operator`);
   await press(frida, /^Undo: .*Nina Berg/);
+  await confirm(frida, 'Undo');
 
   await sees(otto, 'See you on Tuesday');
 });

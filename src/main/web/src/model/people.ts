@@ -33,6 +33,8 @@ export interface Person {
   readonly blocked?: true;
   /** Whether the person is not a member of the private network. */
   readonly outside?: true;
+  /** Whether a former member's data is deleted. The name is then shown only to admins and in a dialog's title. */
+  readonly deleted?: true;
   /** Whether this is a lost account that was replaced. Such an account is never shown as verified. */
   readonly replaced?: true;
 }

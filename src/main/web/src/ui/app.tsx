@@ -2,6 +2,7 @@ import { computed, effect } from '@preact/signals';
 import { type ComponentChildren, type JSX, render } from 'preact';
 import { useErrorBoundary } from 'preact/hooks';
 import type { Parley } from '../model';
+import { reportedIn } from '../report-link';
 import { followAppName } from './app-name';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
@@ -71,7 +72,7 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
 function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.hash);
-  const purge = /^#purge=([0-9a-f]{64})$/.exec(location.hash)?.[1];
+  const purge = reportedIn(location.hash);
   const share = /^#share=([0-9a-f-]{36})$/.exec(location.hash)?.[1];
   if (share) fetchShare(share);
   if (location.hash === '#operator') replace({ at: 'operator' });

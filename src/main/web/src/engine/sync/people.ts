@@ -116,8 +116,8 @@ export class People {
    */
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
-    const { blocked, ts } = this.session.store.tables.person.get(address)!;
-    if (this.session.store.purges.value.ofAuthor(address, ts).length > 0) return undefined;
+    if (this.isPurged(address)) return undefined;
+    const { blocked } = this.session.store.tables.person.get(address)!;
     const isKnown = this.isColleague(address) || address === this.session.self || this.isContact(address);
     return !blocked && (isKnown || this.isApplicant(address)) ? this.chosenPicture(address).value : undefined;
   });
@@ -142,6 +142,12 @@ export class People {
     private readonly isContact: (address: Address) => boolean,
   ) {}
 
+  /** Whether a purge covers the identity that this device has of a key. */
+  private isPurged(address: Address): boolean {
+    const { purges, tables } = this.session.store;
+    return purges.value.ofAuthor(address, tables.person.get(address)?.ts ?? 0).length > 0;
+  }
+
   private isApplicant(address: Address): boolean {
     return this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address) === true;
   }
@@ -164,6 +170,8 @@ export class People {
   /** Builds a key's view model with the name and picture that its person has today. */
   private showAsCurrent(address: Address): Person {
     const person = this.show(address);
+    if (person.outside && !person.isMe && this.isPurged(address))
+      return { ...person, name: '', profileName: undefined, nameMark: undefined, deleted: true };
     const current = person.replaced ? this.session.store.personMap.value.currentKey(address) : address;
     if (current === address) return person;
     const { name, profileName, nameMark, picture, admin } = this.show(current);

@@ -148,7 +148,7 @@ export class Conversations {
     return {
       id,
       kind: kind === 'dm' ? 'dialog' : kind,
-      ...(peer && { peer: this.people.at(peer).value }),
+      ...(peer && { peer: this.people.at(peer).value.deleted ? this.people.show(peer) : this.people.at(peer).value }),
       title,
       ...(picture && this.listOf(id).value === 'accepted' && { picture }),
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
@@ -289,7 +289,7 @@ export class Conversations {
     const members = [...membersOf(state).keys()];
     const without = members.filter(member => {
       const person = this.session.store.tables.person.get(member);
-      return person !== undefined && person.asked > 0 && !keyOf(identityOf(person));
+      return person !== undefined && person.asked > 0 && !person.out && !keyOf(identityOf(person));
     });
     return { state: 'encrypted', without: without.map(member => this.people.at(member).value) };
   }

@@ -25,9 +25,7 @@ function askToPurge(admin: Admin, what: Purge, title: string, text: string): voi
 
 /** People who have written on the nodes, but are not in the network. */
 export function Outsiders({ admin, overview }: { admin: Admin; overview: Overview }): JSX.Element | null {
-  const { storedByStrangers } = overview;
-  // An account with a confirmed successor is part of that person.
-  const outsiders = overview.outsiders.filter(({ person }) => !person.current);
+  const { outsiders, storedByStrangers } = overview;
   const [showsAll, setShowsAll] = useState(false);
   if (outsiders.length === 0) return null;
   const size = bytes(storedByStrangers);

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
-import type { MessageId } from '../../model';
+import type { Reported } from '../../report-link';
+import { PersonFlag } from '../components/flag';
+import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { showInChat } from '../files/show-in-chat';
 import { ConfirmPurge } from '../network/moderation-sheets';
@@ -7,8 +9,11 @@ import { chatText, t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { openChat } from '../shared/open-chat';
+import { Name } from '../shared/person';
 import { replace, route } from '../shared/route';
 import { useLoad } from '../shared/use-load';
+import { usePerson } from '../shared/use-person';
+import { askToRemovePerson } from './remove';
 
 const close = (): void => replace({ at: 'operator' });
 
@@ -18,12 +23,13 @@ export function PurgeLink(): JSX.Element | null {
   const at = route.value;
   if (at.at !== 'operator' || !at.purge) return null;
   if (!isAdmin) return <Sheet title={chatText('report.link')} text={t('reported.adminsOnly')} onClose={close} />;
-  return <ReportedMessage key={at.purge} id={at.purge} />;
+  return <ReportedMessage key={at.purge.message} {...at.purge} />;
 }
 
 /** Opens the message itself if the admin can read it, since the reporter can write anything beside the link. */
-function ReportedMessage({ id }: { id: MessageId }): JSX.Element {
+function ReportedMessage({ message: id, author }: Reported): JSX.Element {
   const parley = useParley();
+  const person = usePerson(author);
   const { value: isUnreadable, problem } = useLoad(async () => {
     const chat = await (await parley.admin()).chatOf(id);
     if (!chat) return true;
@@ -39,6 +45,18 @@ function ReportedMessage({ id }: { id: MessageId }): JSX.Element {
       title={chatText('report.link')}
       text={t('reported.unreadable')}
       onClose={close}
-    />
+    >
+      {person && !person.isMe && (
+        <Card>
+          <Row
+            picture={<PersonFlag person={person} size={36} />}
+            label={<Name person={person} />}
+            detail={chatText('remove.fromClub')}
+            arrow
+            onClick={() => askToRemovePerson(person)}
+          />
+        </Card>
+      )}
+    </ConfirmPurge>
   );
 }

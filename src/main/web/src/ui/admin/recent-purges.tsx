@@ -1,16 +1,34 @@
 import type { JSX } from 'preact';
 import type { Admin, RecentPurge } from '../../network';
 import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { present } from '../components/modal';
 import { Row } from '../components/row';
 import { BoardCard } from '../operator/board';
 import { chatText, t } from '../operator/texts';
 import { describeDeleted, someNames } from '../shared/descriptions';
+import { nameOf } from '../shared/person';
 import { clock, date } from '../shared/time';
-import { change, showError } from './changes';
+import { change } from './changes';
 
-function describe({ authors, groups }: RecentPurge): string {
+function describe({ authors, groups, messageAuthor }: RecentPurge): string {
   if (authors.length > 0) return t('recent.authors', { names: someNames(authors) });
+  if (messageAuthor) return t('recent.message', { name: nameOf(messageAuthor) });
   return groups.length > 0 ? groups.filter(Boolean).join(', ') || chatText('chat.purged') : chatText('message.deleted');
+}
+
+function askToUndo(admin: Admin, purge: RecentPurge): void {
+  const isOwnWish = purge.authors.some(({ address }) => address === purge.by.address);
+  present(close => (
+    <Confirm
+      title={describe(purge)}
+      text={t(isOwnWish ? 'recent.ownWish' : 'recent.visible')}
+      action={chatText('toast.undo')}
+      danger={isOwnWish}
+      onConfirm={() => change(admin.undoPurge(purge), t('recent.undone'))}
+      onClose={close}
+    />
+  ));
 }
 
 /** The purges and account deletions that an admin can still undo. */
@@ -31,7 +49,7 @@ export function RecentPurges({ admin, purges }: { admin: Admin; purges: readonly
               look="soft"
               compact
               aria-label={`${chatText('toast.undo')}: ${describe(purge)}`}
-              onClick={() => void change(admin.undoPurge(purge), t('recent.undone')).catch(showError)}
+              onClick={() => askToUndo(admin, purge)}
             >
               {chatText('toast.undo')}
             </Button>

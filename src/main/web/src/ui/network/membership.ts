@@ -1,3 +1,4 @@
+import { signal } from '@preact/signals';
 import type { Parley } from '../../model';
 
 /** Whether the server itself is no longer in its network. */
@@ -14,3 +15,6 @@ export const isOutside = ({ problems }: Parley): boolean => problems.value.some(
 /** Whether the server has forgotten that this account joined. */
 export const isJoinLost = ({ problems }: Parley): boolean =>
   problems.value.some(problem => problem.code === 'not_invited' && problem.lost);
+
+/** Set once the user has deleted their account in this tab. */
+export const hasLeftClub = signal(false);

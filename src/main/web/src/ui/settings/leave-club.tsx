@@ -3,6 +3,7 @@ import { Confirm } from '../components/confirm';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Strip } from '../components/strip';
+import { hasLeftClub } from '../network/membership';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 
@@ -20,6 +21,7 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
   const { account, colleagues, network } = useParley();
   const leave = async (): Promise<void> => {
     await colleagues.deleteAccount();
+    hasLeftClub.value = true;
     await account.remove();
   };
   return (

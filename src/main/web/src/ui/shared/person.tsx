@@ -6,7 +6,8 @@ import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
 import { t } from './texts';
 
-const plainName = ({ name, blocked }: Person): string => name || t(blocked ? 'person.blocked' : 'person.unknown');
+const plainName = ({ name, blocked, deleted }: Person): string =>
+  name || t(deleted ? 'person.deleted' : blocked ? 'person.blocked' : 'person.unknown');
 
 /** A person's name as plain text, with its mark. A warning sign comes first, where truncation cannot remove it. */
 export function nameOf(person: Person): string {

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
-import type { Address, ChatId, MessageId } from '../../model';
+import type { Address, ChatId } from '../../model';
+import type { Reported } from '../../report-link';
 
 /**
  * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the
@@ -19,7 +20,7 @@ export type Route =
    * The pages of admins and operators. Only admins have another page than `server`. `purge` is a reported message,
    * which the page offers to remove.
    */
-  | { readonly at: 'operator'; readonly page?: 'server'; readonly purge?: MessageId }
+  | { readonly at: 'operator'; readonly page?: 'server'; readonly purge?: Reported }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string }
   /** The destination of an account move, opened by the user's client at another server. */

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { type Reported, reportedIn, reportFragment } from '../../report-link';
 import { openLinkIn } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import type { Span } from '../shared/find-words';
@@ -26,13 +27,13 @@ function InviteLink({ href, children }: { href: string; children: ComponentChild
 }
 
 /** Renders the link of a report so that it opens in this client, whichever server the reporter uses. */
-function ReportLink({ message }: { message: string }): JSX.Element {
+function ReportLink({ reported }: { reported: Reported }): JSX.Element {
   const open = (event: MouseEvent): void => {
     event.preventDefault();
-    go({ at: 'operator', purge: message });
+    go({ at: 'operator', purge: reported });
   };
   return (
-    <a href={`#purge=${message}`} onClick={open}>
+    <a href={reportFragment(reported)} onClick={open}>
       {t('report.link')}
     </a>
   );
@@ -54,11 +55,11 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
   for (const { start, end, href, label } of findLinks(text)) {
     if (isCut && end + NEAR_CUT >= text.length) continue;
     const inner = label ?? piece(start, end);
-    const reported = /#purge=([0-9a-f]{64})$/.exec(href)?.[1];
+    const reported = reportedIn(href);
     parts.push(
       piece(shown, start),
       reported ? (
-        <ReportLink message={reported} />
+        <ReportLink reported={reported} />
       ) : href.includes('#join=') ? (
         <InviteLink href={href}>{inner}</InviteLink>
       ) : (

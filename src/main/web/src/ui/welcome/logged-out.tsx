@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { Button } from '../components/button';
+import { hasLeftClub } from '../network/membership';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Step } from './frame';
@@ -9,7 +10,7 @@ export function LoggedOut(): JSX.Element {
   if (move?.step === 'ready')
     return <Step icon="check" title={t('move.done')} text={t('move.done.text', { other: new URL(move.to).host })} />;
   return (
-    <Step icon="check" title={t('loggedOut.title')} text={t('loggedOut.text')}>
+    <Step icon="check" title={t('loggedOut.title')} text={t(hasLeftClub.value ? 'leaveClub.done' : 'loggedOut.text')}>
       <Button onClick={() => location.reload()}>{t('loggedOut.again')}</Button>
     </Step>
   );

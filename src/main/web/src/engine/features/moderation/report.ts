@@ -1,5 +1,6 @@
 /** Reports a message to the admins of a private network, in an ordinary text to each of them. */
 import { type ChatId, Refusal } from '../../../model';
+import { reportFragment } from '../../../report-link';
 import { TEXT } from '../../protocol/content';
 import { clean } from '../../protocol/names';
 import type { Message } from '../../store/documents';
@@ -33,8 +34,9 @@ export async function report(parts: ReportParts, chat: ChatId, message: Message,
   const { name, profileName = name } = people.show(message.author, true);
   const source = [profileName, store.tables.chat.at(chat).peek()!.title].filter(Boolean).join(' · ');
   const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
+  const link = api.base + reportFragment({ message: message.id, author: message.author });
   // The report has no fixed wording, since the admins' language is unknown.
-  const text = `⚠ ${source}\n${quote && `“${quote}”\n`}${api.base}#purge=${message.id}`;
+  const text = [`⚠ ${source}`, quote && `“${quote}”`, link].filter(Boolean).join('\n');
   for (const admin of recipients) {
     const outgoing = newOutgoing(env, await acceptDialog(parts, admin), { type: TEXT, text });
     await store.tables.outgoing.change(outgoing.id, () => outgoing);

@@ -17,7 +17,6 @@ import type { LostAccount, Replacement, ReplaceOptions } from '../../../successi
 import { uint, unhex } from '../../base/bytes';
 import { within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
-import { ADMIN_DELAY_MS } from '../../protocol/conversation/message-view';
 import { roleOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
 import type { KeyChanges } from '../../protocol/rules/key-changes';
@@ -31,6 +30,7 @@ import { type Change, type SendOptions, storedOps } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
 import { listedGroups } from '../listed/listing';
 import { purgeTerms } from '../moderation/purge-terms';
+import { recentPurges } from '../moderation/recent-purges';
 import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
@@ -157,11 +157,13 @@ export class AdminActions implements Admin {
         ...strangers.authors.map(author => ({ ...author, standing: 'stranger' as const })),
       ]
         .filter(({ address }) => isAddress(address))
+        // An account with a confirmed successor is part of that person.
+        .filter(({ address }) => (verified?.people.currentKey(address) ?? address) === address)
         .sort((a, b) => b.bytes - a.bytes)
         .slice(0, MAX_OUTSIDERS);
       await this.parts.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
       const all = outsiders.map(({ address, standing, bytes }): Outsider => ({
-        person: this.parts.people.at(address).peek(),
+        person: this.parts.people.show(address),
         standing: standing === 'former' && verified?.followersOf(address).length ? 'replaced' : standing,
         stored: bytes,
       }));
@@ -170,7 +172,7 @@ export class AdminActions implements Admin {
         nodes: nodes.map(node => nodeOf(node, nodes, { ...former, strangers: storedByStrangers })),
         storedByStrangers,
         outsiders: all.filter(one => !isLink(one)),
-        recentPurges: this.recentPurges(),
+        recentPurges: await recentPurges(this.parts),
       };
     });
   }
@@ -447,28 +449,6 @@ export class AdminActions implements Admin {
 
   async undoPurge({ id }: RecentPurge): Promise<void> {
     await this.change([this.own('purge', { terms: writeTerms({ cancels: unhex(id) }) })]);
-  }
-
-  private recentPurges(): RecentPurge[] {
-    const { store, env } = this.session;
-    const person = (key: Address) => this.parts.people.show(key, true);
-    const isNewest = (key: Address, _: number, keys: readonly Address[]): boolean =>
-      !store.personMap
-        .peek()
-        .chain(key)
-        .slice(1)
-        .some(next => keys.includes(next));
-    return store.purges
-      .peek()
-      .all.filter(({ until }) => env.now() - until < ADMIN_DELAY_MS)
-      .reverse()
-      .map(({ id, by, until, authors, chats }) => ({
-        id,
-        by: person(by),
-        time: Math.min(until, env.now()),
-        authors: authors.filter(isNewest).map(person),
-        groups: chats.map(chat => store.tables.chat.at(chat).peek()?.title ?? ''),
-      }));
   }
 
   async chatOf(message: MessageId): Promise<ChatId | undefined> {

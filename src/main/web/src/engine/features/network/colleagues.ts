@@ -110,8 +110,10 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
     return storages.get(listing)!;
   }
 
-  private inviterOf({ inviter, added_by: author }: WireColleague): Address | undefined {
+  private inviterOf({ address, inviter, added_by: author }: WireColleague): Address | undefined {
     const by = inviter ?? author;
+    // A successor joins by an invitation of the person's own earlier key.
+    if (this.parts.session.store.personMap.peek().chain(by).includes(address)) return undefined;
     return isAddress(by) && by !== this.parts.network.roster?.root ? by : undefined;
   }
 

@@ -1,6 +1,7 @@
 /** Connects stored messages to the rules of a conversation. Everything here is pure. */
 import { kindOf } from '../../../file-format';
 import type { Address, MessageId, Time } from '../../../model';
+import { reportedIn } from '../../../report-link';
 import {
   type Content,
   contentIn,
@@ -154,7 +155,8 @@ export function previewOf(message: Message, view: MessageView): Preview {
   const { state, content, admin, disappearsAt } = view;
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
   const whole = words.text ?? (type === TEXT ? '' : message.text);
-  const { text, mentioned } = lineOf({ ...words, text: whole });
+  // The chat list must not keep showing the insult that a report quotes.
+  const { text, mentioned } = lineOf(reportedIn(whole) ? { text: whole.split('\n')[0]! } : { ...words, text: whole });
   return {
     id,
     ...(local && { local }),
