@@ -131,10 +131,25 @@ test('a device that has missed a delete brings no pinned text back, and a text w
     await goOffline(await synced(await reopened(cem)));
   });
 
-  await until(async () => (await renewals(deleted)) === 0, 'that the admin erases her renewal');
+  assert.equal(await renewals(deleted), 1);
   const mara = await addNewcomer(group);
   await sees(await synced(mara), group, 'hello');
   await closeTabs(mara);
+});
+
+test('an account deletion reaches the copies that others have made of her pinned text', async () => {
+  const nina = await colleague('Nina');
+  const group = await admin.groups.create('group', 'Club', [addressOf(nina)], true);
+  const pin = await pinned(group, 'my number', nina);
+  await goOffline(nina);
+  await passDays(100);
+  assert.equal((await allRecords(group, addressOfPin(pin))).length, 1);
+
+  const again = await synced(await reopened(nina));
+  await again.colleagues.deleteAccount();
+
+  await until(async () => (await allRecords(group, addressOfPin(pin))).length === 0, 'the purge');
+  await closeTabs(again);
 });
 
 test('an admin is told of a pin that no device has renewed in time', async () => {

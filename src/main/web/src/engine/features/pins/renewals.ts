@@ -1,9 +1,8 @@
 /** Reads and posts renewals: copies of the signed records of a pinned text and of its last edit. */
 import type { Address, MessageId, Time } from '../../../model';
-import { fromJson } from '../../base/bytes';
-import { chunks } from '../../base/lists';
+import { fromJson, hex, unhex } from '../../base/bytes';
 import { keepValid } from '../../base/pace';
-import { DELETE, EDIT, MAX_TARGETS, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
+import { EDIT, NOT_FOR_READING, RENEWAL } from '../../protocol/content';
 import { isBefore, isCursor } from '../../protocol/cursors';
 import { pathOf } from '../../protocol/records';
 import { checkMessage, require, signedMessageOf, type WireMessage } from '../../protocol/wire';
@@ -32,6 +31,9 @@ export interface Copy {
  * A pseudo-recipient derived from a pin, by which a node can filter that pin's renewals. Nobody has its private key.
  */
 const addressOf = (pin: MessageId): Address => `0x${pin.slice(0, 40)}`;
+
+/** A pseudo-recipient that marks a copy of an author's record, so that a purge of the author covers it. */
+const copyMarkOf = (author: Address): Address => `0x${hex(unhex(author).map(byte => ~byte))}`;
 
 export class Renewals {
   constructor(
@@ -89,26 +91,9 @@ export class Renewals {
   }
 
   async post(pin: MessageId, record: WireMessage): Promise<void> {
-    const fields = { msg_type: RENEWAL, text: JSON.stringify(record), control: new Uint8Array(), to: [addressOf(pin)] };
+    const to = [addressOf(pin), copyMarkOf(record.author)].sort();
+    const fields = { msg_type: RENEWAL, text: JSON.stringify(record), control: new Uint8Array(), to };
     await postUnshown(this.session, this.chat, fields, {});
-  }
-
-  /** Makes the nodes erase the user's own renewals of a pin. Nobody else can. */
-  async erase(pin: MessageId): Promise<void> {
-    const { env, self } = this.session;
-    for await (const page of this.pages(`to=${addressOf(pin)}`)) {
-      const own = page.filter(
-        ({ author, msg_type, to }) => author === self && msg_type === RENEWAL && to?.includes(addressOf(pin)),
-      );
-      const ids = (await keepValid(env, own, renewal => checkMessage(renewal, self))).map(({ msg_id }) => msg_id);
-      for (const erases of chunks(ids.sort(), MAX_TARGETS))
-        await postUnshown(
-          this.session,
-          this.chat,
-          { msg_type: DELETE, text: '', control: new Uint8Array(), erases },
-          {},
-        );
-    }
   }
 
   private verified(record: WireMessage | null): WireMessage {

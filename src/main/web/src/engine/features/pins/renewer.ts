@@ -60,19 +60,6 @@ export class PinRenewer {
     await session.store.tables.chat.change(id, old => old && { ...old, pinCheck });
   }
 
-  /** Erases the user's renewals of those texts that are erased, since each holds a copy. They may be unpinned by now. */
-  async eraseRenewals(everPinned: readonly Pin[]): Promise<void> {
-    const { erasedPins = [] } = this.chat;
-    for (const id of new Set(everPinned.map(pin => pin.id))) {
-      if (erasedPins.includes(id) || !(await this.isDeleted(id))) continue;
-      await this.renewals.erase(id);
-      await this.parts.session.store.tables.chat.change(
-        this.chat.id,
-        old => old && { ...old, erasedPins: [...(old.erasedPins ?? []), id] },
-      );
-    }
-  }
-
   /** Whether a text is erased for everybody. One that leaves no placeholder may be deleted for the user alone. */
   private async isDeleted(id: MessageId): Promise<boolean> {
     const { erased } = (await this.stored({ id })) ?? {};

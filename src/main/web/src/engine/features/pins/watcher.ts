@@ -37,12 +37,8 @@ export function watchPins(parts: JobContext, end: AbortSignal): () => void {
     if (!ops.some(pinsIn)) return undefined;
     const { pins = [] } = (await groups.state(id)) ?? {};
     const old = pins.filter(({ ts }) => ts < dueBefore);
-    const everPinned = ops.flatMap(op => pinsIn(op) ?? []).filter(({ ts }) => ts < dueBefore);
-    if (everPinned.length > 0) {
-      const renewer = new (await import('./renewer')).PinRenewer(parts, chats.at(id).peek()!, dueBefore);
-      if (old.length > 0) await renewer.run(old);
-      await renewer.eraseRenewals(everPinned);
-    }
+    if (old.length > 0)
+      await new (await import('./renewer')).PinRenewer(parts, chats.at(id).peek()!, dueBefore).run(old);
     return pins.length > 0 ? HOUR : undefined;
   });
 

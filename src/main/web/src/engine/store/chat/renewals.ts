@@ -3,8 +3,6 @@ import type { MessageId, Time } from '../../../model';
 /** Written by `features/pins`. The key exchange reads which records are renewed. */
 export interface RenewalFields {
   readonly pinCheck?: PinCheck | undefined;
-  /** The erased texts whose renewals by the user are erased too. */
-  readonly erasedPins?: readonly MessageId[] | undefined;
 }
 
 /** The last time that this device has compared a group's old pins with the node. */

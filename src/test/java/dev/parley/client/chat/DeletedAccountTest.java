@@ -118,8 +118,14 @@ class DeletedAccountTest {
     return ada.storage().history().find(general.chat(), oldText).posted().erased() != null;
   }
 
-  /** Returns the records of some users in the exports of both nodes, except for ops. */
+  /** Returns the records of some users in the exports of both nodes, except for ops and grants. */
   private List<SignedRecord> exported(ChatClientImpl... users) {
+    return exportedWithGrants(users).stream()
+        .filter(record -> !(record instanceof Message it && it.directive().isAddressed()))
+        .toList();
+  }
+
+  private List<SignedRecord> exportedWithGrants(ChatClientImpl... users) {
     List<SignedRecord> records = new ArrayList<>();
     for (String node : NODES) {
       StoreOptions options =
@@ -296,7 +302,7 @@ class DeletedAccountTest {
     post(dora, "question");
     assertThat(texts(ada, general)).contains("question");
     await(ada.send(general, Outgoing.of("answer").withConcern(WriteConcern.COMMITTED)));
-    assertThat(exported(ada))
+    assertThat(exportedWithGrants(ada))
         .as("Ada's own grants")
         .noneMatch(
             record -> record instanceof Message it && it.directive().to().contains(ada.address()));

@@ -55,7 +55,7 @@ public final class Purges {
 
   private final Set<Hash> chats = new HashSet<>();
 
-  /** For each author, the last signed time that is covered. */
+  /** For each author that an admin has purged, the last signed time that is covered. */
   private final Map<Address, Long> authors = new HashMap<>();
 
   private final long strangersUntil;
@@ -67,7 +67,6 @@ public final class Purges {
 
   private Purges(List<MemberOp> ops, Map<Address, Long> deletedAccounts) {
     this.deletedAccounts = deletedAccounts;
-    authors.putAll(deletedAccounts);
     this.ops = List.copyOf(ops);
     long strangers = NEVER;
     for (MemberOp op : ops) {
@@ -105,8 +104,34 @@ public final class Purges {
     if (record instanceof ReadMark mark && chats.contains(mark.chat())) {
       return true;
     }
-    return record.signed().originTs() <= authors.getOrDefault(record.author(), NEVER)
-        || isOfStranger(record, context);
+    return isOfPurgedAuthor(record) || isOfStranger(record, context);
+  }
+
+  private boolean isOfPurgedAuthor(SignedRecord record) {
+    long signed = record.signed().originTs();
+    if (!(record instanceof Message message) || !message.directive().isAddressed()) {
+      return signed <= coveredUntil(record.author());
+    }
+    // An account deletion spares addressed messages, since other people need the keys in grants.
+    return signed <= authors.getOrDefault(record.author(), NEVER)
+        || message.directive().to().stream().anyMatch(to -> signed <= coveredUntil(complement(to)));
+  }
+
+  private long coveredUntil(Address author) {
+    return Math.max(
+        authors.getOrDefault(author, NEVER), deletedAccounts.getOrDefault(author, NEVER));
+  }
+
+  /**
+   * Inverts all bits. A message that holds a copy of a user's record is addressed to that user's
+   * complement.
+   */
+  private static Address complement(Address address) {
+    byte[] bytes = address.view().clone();
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) ~bytes[i];
+    }
+    return Address.of(bytes);
   }
 
   /**
@@ -181,11 +206,11 @@ public final class Purges {
 
   /** Whether the purges cover records of this author, in any chat. */
   boolean coversAuthor(Address key, Context context) {
-    return authors.containsKey(key) || coversStrangers() && context.isStranger(key);
+    return coveredUntil(key) != NEVER || coversStrangers() && context.isStranger(key);
   }
 
   /** Whether any purge selects records by author, and so can affect any chat. */
   boolean coversByAuthor() {
-    return coversStrangers() || !authors.isEmpty();
+    return coversStrangers() || !authors.isEmpty() || !deletedAccounts.isEmpty();
   }
 }
