@@ -153,6 +153,26 @@ test('who takes a known name is marked and announced; a newcomer cannot tell, an
   assert.ok(atNew.members.value.every(({ person }) => person.outside || !person.nameMark));
 });
 
+test('a retired key reserves no name for its successor, but a lost account keeps its own', async () => {
+  const knows = (one: Parley, name: string) =>
+    until(async () => (await ben.people.lookUp(addressOf(one))).name === name, name);
+  const marks = (...keys: string[]) => Promise.all(keys.map(async key => (await ben.people.lookUp(key)).nameMark));
+  const moe = await member('Vera');
+  await knows(moe, 'Vera');
+  await lockOut(moe);
+  await knows(moe, 'Vera');
+  await moe.account.rename('Moe');
+  await knows(moe, 'Moe');
+  const vera = await member('Vera');
+  await knows(vera, 'Vera');
+  await admin.replace(addressOf(vera));
+  await until(async () => (await ben.people.lookUp(addressOf(vera))).replaced, 'the replacement');
+
+  await claimName(moe, node, 'Vera');
+
+  await eventually(async () => assert.deepEqual(await marks(addressOf(vera), addressOf(moe)), [undefined, 'taken']));
+});
+
 test('meeting the impostor first does not make the owner of a name suspect', () => {
   const claim = (person: string, seen: number, notBefore: number): NameClaim => ({
     person,

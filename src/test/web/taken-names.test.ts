@@ -25,8 +25,10 @@ const isTaken = (name: string, by: Pick<Link, 'url'> = link) => visitor.joining.
 test('every kind of link tells a newcomer of a taken name and of its lookalikes', async () => {
   const group = await ada.groups.create('group', 'Juniors', []);
   for (const by of [link, await ada.links.forPoster(), await ada.links.forGroup(group)]) {
-    const answers = await Promise.all(['Ada Miller', 'аda mi1ler.', 'Ada'].map(name => isTaken(name, by)));
-    assert.deepEqual(answers, [true, true, false]);
+    const answers = await Promise.all(
+      ['Ada Miller', 'аda mi1ler.', '\u13aada \u039ciller (Chair) ✓', 'Ada'].map(name => isTaken(name, by)),
+    );
+    assert.deepEqual(answers, [true, true, true, false]);
   }
 });
 
@@ -59,7 +61,7 @@ test('the terminal refuses taken names, and publishes the same digest', async ()
   const { chat } = await terminalUser(node);
   await assert.rejects(chat('join', link.url!, '--name', 'Ada Mi11er'), /Another member has this name/);
   await chat('join', link.url!, '--name', 'Jörn');
-  await assert.rejects(chat('name', 'ada miller'), /Another member has this name/);
+  await assert.rejects(chat('name', '\u13aada \u039ciller (Chair) ✓'), /Another member has this name/);
   await chat('name', 'JÖRN');
   assert.equal(await isTaken('Jom'), true);
 });

@@ -14,6 +14,8 @@ export interface NewAccount {
 
 export interface Replacement extends NewAccount {
   readonly now: Person;
+  /** The name under which this device first knew the old account, if that has changed. A thief may have renamed it. */
+  readonly knownAs?: string;
 }
 
 /** A current member or node that was granted its role by a former account of the user. */

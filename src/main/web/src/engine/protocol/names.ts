@@ -21,7 +21,7 @@ export const isName = (text: string): boolean => text !== '' && text === text.tr
 const HOMOGLYPHS = new Map(
   [
     'aаαɑ',
-    'bьЬ',
+    'bьв',
     'cсϲ',
     'dԁ',
     'eеєҽ',
@@ -47,16 +47,26 @@ const HOMOGLYPHS = new Map(
   ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
 );
 
-/** The skeleton of a name: names that look alike have the same one. */
-export function skeleton(name: string): string {
+/** Capitals of other alphabets that look like Latin ones, although their lower case does not. */
+const CAPITALS = new Map(
+  'AᎪꓮ BΒᏴꓐ CᏟꓚ DᎠꓓ EΕᎬꓰ FϜꓝ GԌᏀꓖ HΗᎻꓧ Iǀꓲ JᎫꓙ KᏦꓗ LᏞꓡ MΜϺᎷꓟ NΝꓠ Oꓳ PᏢꓑ RᎡᏒꓣ SՏᏚꓢ TᎢꓔ Uꓴ VᏙꓦ WᎳᏔꓪ Xꓫ YΥᎩꓬ ZΖᏃꓜ'
+    .split(' ')
+    .flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
+);
+
+/** The skeleton of a name: names that look alike have the same one. A note or a symbol at the end makes no new name. */
+export const skeleton = (name: string): string =>
+  lettersOf(name).replace(/(?<=[\p{L}\p{N}])[\p{S}\p{P}]*(\p{Ps}.*)?$/u, '');
+
+/** Maps the characters of a name to those that they look like. */
+function lettersOf(name: string): string {
   const letters = name
     .normalize('NFKD')
     .replace(BLANK, '')
     .replace(/[\p{M}\p{Cf}\p{Default_Ignorable_Code_Point}\s]/gu, '')
     // Ignore trailing punctuation, which is easy to overlook.
     .replace(/(.)[\p{P}\p{Sk}]+$/u, '$1')
-    // The Greek capital looks like a Y, but its small letter like a u.
-    .replace(/Υ/g, 'Y')
+    .replace(/\P{ASCII}/gu, letter => CAPITALS.get(letter) ?? letter)
     .toLowerCase();
   return Array.from(letters, letter => HOMOGLYPHS.get(letter) ?? letter)
     .join('')
@@ -75,7 +85,7 @@ const reserved = signal(ENGLISH);
 export function reserveNames(names: readonly string[], mark: string): void {
   reserved.value = {
     names: [...ENGLISH.names, ...names.map(name => skeleton(name).replace(/\p{P}/gu, ''))],
-    marks: [...ENGLISH.marks, skeleton(mark).replace(/\p{P}/gu, '')],
+    marks: [...ENGLISH.marks, lettersOf(mark).replace(/\p{P}/gu, '')],
   };
 }
 
@@ -87,9 +97,9 @@ const IN_BRACKETS = /\p{Ps}([^\p{Ps}\p{Pe}]*)/gu;
 /**
  * Whether a name is invisible or could spoof the UI: a reserved name, also before a colon, a part of a shortened
  * address, a numeric tag, or the suffix "(you)".
- * @param letters the name's skeleton, if the caller has it already
  */
-export function isMisleading(name: string, letters = skeleton(name)): boolean {
+export function isMisleading(name: string): boolean {
+  const letters = lettersOf(name);
   const { names, marks } = reserved.value;
   const words = [/:.*|[^a-z\d]/g, /:.*|[^\p{L}\d]/gu].map(others => letters.replace(others, ''));
   if (letters === '' || words.some(word => names.includes(word))) return true;

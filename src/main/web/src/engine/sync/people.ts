@@ -23,6 +23,8 @@ const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
 const MAX_FORMER_NAMES = 8;
+/** How long a lost account keeps its name: the lifetime of the link that replaces it. */
+const REPLACEMENT_MS = 7 * DAY;
 
 const identities = new Cache<string, Identity | undefined>(10_000);
 
@@ -86,7 +88,7 @@ export class People {
   private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
   private readonly shownName = computedFor(address => {
     const name = this.chosenName(address).value;
-    return !this.nickname(address).value && isMisleading(name, this.skeleton(address).value) ? '' : name;
+    return !this.nickname(address).value && isMisleading(name) ? '' : name;
   });
 
   private readonly profileSkeleton = computedFor(address => skeleton(nameOf(this.identity(address).value)));
@@ -104,9 +106,10 @@ export class People {
 
   /** The end of a key's chain of successors. Even an unconfirmed one keeps the name: a thief had it with the old key too. */
   private readonly newestKey = computedFor(address => this.session.store.personMap.value.chain(address).at(-1)!);
-  private readonly mark = computedFor(address =>
-    this.marks.value.get(this.skeleton(address).value)?.get(this.newestKey(address).value),
-  );
+  private readonly mark = computedFor(address => {
+    const marks = this.marks.value.get(this.skeleton(address).value);
+    return marks?.get(address) ?? marks?.get(this.newestKey(address).value);
+  });
 
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
   private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
@@ -152,15 +155,22 @@ export class People {
     return this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address) === true;
   }
 
+  private standingOf(key: Address): NameClaim['standing'] {
+    if (this.isApplicant(key)) return 'applicant';
+    const { succession } = this.session.store.tables.person.get(key)!;
+    const awaitsReplacement =
+      succession && !succession.next && this.session.env.now() - succession.time < REPLACEMENT_MS;
+    return awaitsReplacement || !this.isOutside(key).value ? 'member' : 'former';
+  }
+
   private claimOf(key: Address, name: string): NameClaim {
     const known = this.session.store.tables.person.get(key)!;
-    const person = this.newestKey(key).value;
-    const hasName = [this.skeleton, this.profileSkeleton].some(of => of(person).value === name);
-    const standing = this.isApplicant(person)
-      ? 'applicant'
-      : hasName && !this.isOutside(person).value
-        ? 'member'
-        : 'former';
+    const hasKeptName = (later: Address): boolean =>
+      this.profileSkeleton(later).value === name && !this.session.store.tables.person.get(later)!.named?.notBefore;
+    const successors = this.session.store.personMap.value.chain(key).slice(1);
+    // Otherwise a retired key could reserve a name for its successor.
+    const person = successors.every(hasKeptName) ? this.newestKey(key).value : key;
+    const standing = this.standingOf(person);
     // A nickname says nothing about who had a name first.
     if (name !== this.profileSkeleton(key).value) return { person, standing, seen: Number.MAX_VALUE, notBefore: 0 };
     const { seen, notBefore } = nameHistoryOf(known);

@@ -15,8 +15,8 @@ export function ConfirmSuccessor({ change }: { change: Replacement }): JSX.Eleme
   const parley = useParley();
   const { busy, problem, run } = useAction();
   const disabled = !useClickGuard() || busy;
-  const { before, now } = change;
-  const name = nameOf(before);
+  const { before, now, knownAs } = change;
+  const name = knownAs ?? nameOf(before);
   const confirm = async (): Promise<void> => {
     await (await parley.admin()).confirm(change);
     showToast(`${t('they.newAccount', { author: name })} ${t('newAccount.confirmedByYou')}`);
@@ -36,7 +36,7 @@ export function ConfirmSuccessor({ change }: { change: Replacement }): JSX.Eleme
     <>
       <Strip icon="person" actions={actions}>
         {t('newAccount.ask', { name })}{' '}
-        {now.name && now.name !== before.name && t('newAccount.named', { name: nameOf(now) })}
+        {now.name && now.name !== (knownAs ?? before.name) && t('newAccount.named', { name: nameOf(now) })}
       </Strip>
       <ErrorMessage of={problem} />
     </>

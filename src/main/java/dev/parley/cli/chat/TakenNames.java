@@ -20,7 +20,7 @@ final class TakenNames {
     if (name.isBlank() || !isMember(node)) {
       return false;
     }
-    String skeleton = Homoglyphs.of(name);
+    String skeleton = Homoglyphs.skeleton(name);
     List<Address> people = node.await(node.chat().network().people());
     List<Address> holders =
         node.await(node.client().identities(people)).values().stream()
@@ -28,7 +28,7 @@ final class TakenNames {
                 identity ->
                     IdentityBlob.parse(identity.blob())
                         .flatMap(IdentityBlob::name)
-                        .map(Homoglyphs::of)
+                        .map(Homoglyphs::skeleton)
                         .filter(skeleton::equals)
                         .isPresent())
             .map(Identity::author)

@@ -16,7 +16,7 @@ public final class Homoglyphs {
   private static final List<String> TWINS =
       List.of(
           "aаαɑ",
-          "bьЬ",
+          "bьв",
           "cсϲ",
           "dԁ",
           "eеєҽ",
@@ -50,29 +50,51 @@ public final class Homoglyphs {
       "[\\p{M}\\p{Cf}\\p{Z}\\s\\x{115F}\\x{1160}\\x{2065}\\x{2800}\\x{3164}\\x{FFA0}"
           + "\\x{FFF0}-\\x{FFF8}\\x{E0000}-\\x{E0FFF}]";
 
-  private static final Map<Integer, String> LATIN = new HashMap<>();
+  private static final Map<Integer, String> LATIN = index(TWINS);
 
-  static {
-    for (String twins : TWINS) {
-      twins.codePoints().forEach(letter -> LATIN.put(letter, twins.substring(0, 1)));
-    }
-  }
+  /** Capitals of other alphabets that look like Latin ones, although their lower case does not. */
+  private static final Map<Integer, String> CAPITALS =
+      index(
+          List.of(
+              "AᎪꓮ", "BΒᏴꓐ", "CᏟꓚ", "DᎠꓓ", "EΕᎬꓰ", "FϜꓝ", "GԌᏀꓖ", "HΗᎻꓧ", "Iǀꓲ", "JᎫꓙ", "KᏦꓗ",
+              "LᏞꓡ", "MΜϺᎷꓟ", "NΝꓠ", "Oꓳ", "PᏢꓑ", "RᎡᏒꓣ", "SՏᏚꓢ", "TᎢꓔ", "Uꓴ", "VᏙꓦ", "WᎳᏔꓪ", "Xꓫ",
+              "YΥᎩꓬ", "ZΖᏃꓜ"));
+
+  private static final Pattern SUFFIX =
+      Pattern.compile("(?<=[\\p{L}\\p{N}])[\\p{S}\\p{P}]*(\\p{Ps}.*)?$");
 
   private Homoglyphs() {}
 
+  /**
+   * Returns the form in which taken names are compared. A note or a symbol at the end makes no new
+   * name.
+   */
+  public static String skeleton(String name) {
+    return SUFFIX.matcher(of(name)).replaceFirst("");
+  }
+
+  private static String toLatin(String text, Map<Integer, String> latin) {
+    return text.codePoints()
+        .mapToObj(letter -> latin.getOrDefault(letter, Character.toString(letter)))
+        .collect(Collectors.joining());
+  }
+
+  private static Map<Integer, String> index(List<String> entries) {
+    Map<Integer, String> latin = new HashMap<>();
+    for (String twins : entries) {
+      twins.codePoints().forEach(letter -> latin.put(letter, twins.substring(0, 1)));
+    }
+    return Map.copyOf(latin);
+  }
+
   /** Normalizes a name, so that names that look alike give the same string. */
   public static String of(String name) {
-    return Normalizer.normalize(name, Form.NFKD)
-        .replaceAll(INVISIBLE, "")
-        // Strips trailing punctuation, which is easy to overlook.
-        .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1")
-        // Maps the Greek capital upsilon to Y before lowercasing, which would make it look like a
-        // u.
-        .replace('Υ', 'Y')
-        .toLowerCase(Locale.ROOT)
-        .codePoints()
-        .mapToObj(letter -> LATIN.getOrDefault(letter, Character.toString(letter)))
-        .collect(Collectors.joining())
+    String visible =
+        Normalizer.normalize(name, Form.NFKD)
+            .replaceAll(INVISIBLE, "")
+            // Strips trailing punctuation, which is easy to overlook.
+            .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1");
+    return toLatin(toLatin(visible, CAPITALS).toLowerCase(Locale.ROOT), LATIN)
         .replace("rn", "m")
         .replace("vv", "w");
   }

@@ -209,7 +209,8 @@ public record IdentityBlob(List<Item> items) {
 
   /** Hashes the skeleton of a name, so that names that look alike have the same digest. */
   public static Bytes nameDigest(String name) {
-    return Bytes.of(Blake3.hash(Utf8.encode("parley/name/1\0" + Homoglyphs.of(name), "name")));
+    return Bytes.of(
+        Blake3.hash(Utf8.encode("parley/name/1\0" + Homoglyphs.skeleton(name), "name")));
   }
 
   private static Bytes nameItem(String name) {

@@ -8,6 +8,8 @@ export function unconfirmedSuccessions({ session, people }: { session: Session; 
   const newest = new Set(map.replaced.map(old => map.chain(old).at(-1)!));
   return [...newest].flatMap(key => {
     const [old] = map.unconfirmedKeys(key);
-    return old && people.isColleague(key) ? { before: people.show(old, true), now: people.show(key, true) } : [];
+    if (!old || !people.isColleague(key)) return [];
+    const knownAs = session.store.tables.person.get(old)?.formerNames?.[0]?.name;
+    return { before: people.show(old, true), now: people.show(key, true), ...(knownAs && { knownAs }) };
   });
 }
