@@ -12,6 +12,8 @@ import {
   databaseOf,
   dialog,
   editDocuments,
+  environmentOf,
+  loggedIn,
   openGroup,
   previewIn,
   restored,
@@ -39,44 +41,6 @@ async function aWeekLater(one: Parley): Promise<Parley> {
   });
   return browser(node, databaseOf(one));
 }
-
-test('a removal deletes his posts under all his keys and his listed group, but no private chat, until the undo', async () => {
-  const max = await member('Max');
-  await say(await inGeneral(max), 'Insult');
-  const his = await max.listed.create('group', 'Rude title', true);
-  await ben.listed.join(his);
-  await say(await openGroup(ben, his), 'Stop it');
-  await say(await dialog(max, ben), 'Threat');
-  const direct = await dialog(ben, max);
-  const threat = await messageIn(direct, 'Threat');
-  await lockOut(max);
-  await say(await inGeneral(max), 'Spam');
-  const chat = await inGeneral(ben);
-  await Promise.all([messageIn(chat, 'Insult'), messageIn(chat, 'Spam')]);
-  await admin.purge({ messages: [threat.id], chats: [direct.id] });
-
-  const groups = (await admin.leftovers(addressOf(max))).groups.map(({ id }) => id);
-  await admin.remove(addressOf(max), { purge: true, groups });
-
-  const deleters = () =>
-    chat.messages.value.flatMap(({ content }) => (content.type === 'deleted' ? content.admin?.name : []));
-  await eventually(() => assert.deepEqual(deleters(), ['Ada', 'Ada']));
-  await eventually(() =>
-    assert.deepEqual(
-      [general, his, direct.id].map(id => previewIn(ben, id)),
-      ['deleted', 'deleted', 'Threat'],
-    ),
-  );
-  assert.deepEqual([rowOf(ben, his)!.title, rowOf(ben, his)!.purged], ['', true]);
-  assert.ok((await ben.listed.list()).every(({ id }) => id !== his));
-  assert.ok(chat.messages.value.every(({ author }) => author.name !== 'Max'));
-  assert.equal(rowOf(ben, direct.id)!.peer!.name, 'Max');
-
-  await undoLast();
-
-  await messageIn(chat, 'Insult');
-  await eventually(() => assert.deepEqual([previewIn(ben, his), rowOf(ben, his)!.role], ['Stop it', 'member']));
-});
 
 test('a device erases a purged text after a week, but not one whose purge was undone while it was away', async () => {
   const cem = await member('Cem');
@@ -121,6 +85,32 @@ test('after she has left and deleted her data, a newcomer sees nothing of her tw
   await Promise.all([messageIn(atBen, 'Old account'), messageIn(atOtto, 'Old account')]);
 });
 
+test('an account deletion leaves other people the keys of their own messages', async () => {
+  const [ida, zed] = [await member('Ida'), await member('Zed')];
+  await say(await dialog(ida, zed), 'Question');
+  const chat = await dialog(zed, ida);
+  await messageIn(chat, 'Question');
+  await say(chat, 'Answer');
+  const { first } = await zed.account.words();
+  await closeTabs(zed);
+
+  await ida.colleagues.deleteAccount();
+
+  await messageIn(await dialog(await loggedIn(first!, node), ida), 'Answer');
+});
+
+test('restoring a backup does not bring a purged text back', async () => {
+  await say(await inGeneral(ada), 'Regretted');
+  const { id } = await messageIn(await inGeneral(ben), 'Regretted');
+  const backup = await ben.account.createBackup();
+  await admin.purge({ messages: [id] });
+  await until(() => previewIn(ben, general) === 'deleted', 'the purge');
+
+  await (await ben.account.checkBackup(backup)).use();
+
+  assert.equal(previewIn(ben, general), 'deleted');
+});
+
 test('a private message is reported with its author, and never to that author', async () => {
   const eve = await member('Eve');
   await say(await dialog(eve, ben), 'I know where you live');
@@ -153,4 +143,45 @@ test('a message that is deleted for oneself is erased on all own devices, also o
   await messageIn(tablet, 'Pleasant');
   await gone(tablet, 'Unpleasant');
   assert.ok(texts(atBen).includes('Unpleasant'));
+});
+
+// This test comes last, since its postdated text stays the group's newest.
+test('a removal deletes his posts under all his keys and his listed group, but no private chat, until the undo', async () => {
+  const max = await member('Max');
+  await say(await inGeneral(max), 'Insult');
+  const his = await max.listed.create('group', 'Rude title', true);
+  await ben.listed.join(his);
+  await say(await openGroup(ben, his), 'Stop it');
+  await say(await dialog(max, ben), 'Threat');
+  const direct = await dialog(ben, max);
+  const threat = await messageIn(direct, 'Threat');
+  await lockOut(max);
+  environmentOf(max).aheadMs = 20_000;
+  await say(await inGeneral(max), 'Spam');
+  const chat = await inGeneral(ben);
+  await Promise.all([messageIn(chat, 'Insult'), messageIn(chat, 'Spam')]);
+  await admin.purge({ messages: [threat.id], chats: [direct.id] });
+
+  const groups = (await admin.leftovers(addressOf(max))).groups.map(({ id }) => id);
+  await admin.remove(addressOf(max), { purge: true, groups });
+
+  await Promise.all([gone(chat, 'Insult'), gone(chat, 'Spam')]);
+  const deleters = () =>
+    chat.messages.value.flatMap(({ content }) => (content.type === 'deleted' ? content.admin?.name : []));
+  await eventually(() => assert.deepEqual(deleters().slice(-2), ['Ada', 'Ada']));
+  await eventually(() =>
+    assert.deepEqual(
+      [general, his, direct.id].map(id => previewIn(ben, id)),
+      ['deleted', 'deleted', 'Threat'],
+    ),
+  );
+  assert.deepEqual([rowOf(ben, his)!.title, rowOf(ben, his)!.purged], ['', true]);
+  assert.ok((await ben.listed.list()).every(({ id }) => id !== his));
+  assert.ok(chat.messages.value.every(({ author }) => author.name !== 'Max'));
+  assert.equal(rowOf(ben, direct.id)!.peer!.name, 'Max');
+
+  await undoLast();
+
+  await messageIn(chat, 'Insult');
+  await eventually(() => assert.deepEqual([previewIn(ben, his), rowOf(ben, his)!.role], ['Stop it', 'member']));
 });

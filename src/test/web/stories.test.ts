@@ -137,7 +137,7 @@ function factsOf(story: any, ops: any[] = story.ops ?? []): ChatFacts {
       self: users[story.reader],
       blocked: user => story.blocked?.includes(nameOf(user)) ?? false,
       ...(story.chat === 'dialog'
-        ? { peer: users[story.reader === 'ada' ? 'ben' : 'ada'] }
+        ? { peer: users[story.reader === 'ada' ? 'ben' : 'ada'], roster: undefined }
         : { group: resolve([...file.ops, ...ops].map(op => opOf(op, story.chat))), roster: rosterOf(story) }),
     });
   }
@@ -256,7 +256,12 @@ test('a crowd with different emoji shows twenty, and the reader’s own', () => 
     author: `0x${hex(uint(1 + i, 20))}`,
   }));
 
-  const { counts } = messageView(text, changes, { self: changes.at(-1)!.author, blocked: () => false }, 0).reactions;
+  const { counts } = messageView(
+    text,
+    changes,
+    { self: changes.at(-1)!.author, blocked: () => false, roster: undefined },
+    0,
+  ).reactions;
 
   assert.equal(counts.length, MAX_EMOJI);
   assert.deepEqual(counts.at(-1), { emoji: String.fromCodePoint(0x1f400 + 299), count: 1, own: true });

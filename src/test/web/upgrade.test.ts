@@ -20,7 +20,7 @@ import { votesIn } from './votes';
 const [ADA, BEN] = [`0x${'a'.repeat(40)}`, `0x${'b'.repeat(40)}`];
 const ID = 'ab'.repeat(32);
 const POLL_HASH = '745f161ecbeb3277de07415481d40ddb47d6e87ffbdc2f7640cd84d1dd143885';
-const FACTS = { self: ADA, peer: BEN, blocked: () => false };
+const FACTS = { self: ADA, peer: BEN, blocked: () => false, roster: undefined };
 
 const CHAT = {
   id: 'c'.repeat(64),

@@ -208,7 +208,11 @@ final class Removal {
             .toList();
     List<Hash> groups =
         lists.listedGroups().stream()
-            .filter(group -> group.creator() != null && keys.contains(group.creator()))
+            .filter(
+                group ->
+                    !group.forEveryone()
+                        && group.creator() != null
+                        && keys.contains(group.creator()))
             .map(GroupListing::chat)
             .toList();
     return new Purge(List.of(), groups, keys, false);

@@ -15,6 +15,7 @@ import dev.parley.protocol.codec.CborReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -27,10 +28,10 @@ public final class PurgeLog {
   /**
    * The local state of one purge.
    *
-   * @param scheduledScope the purge's {@link #sizeOf size} when its erasure was scheduled, or 0. A
-   *     later confirmation can widen an account deletion
+   * @param size the purge's {@link #sizeOf size}. A later confirmation can widen an account
+   *     deletion, which restarts the undo period
    */
-  private record Entry(long receivedAt, long scheduledScope) {}
+  private record Entry(long receivedAt, long size, boolean isScheduled) {}
 
   private final ChatStorageImpl storage;
   private final DeviceStore document;
@@ -52,7 +53,10 @@ public final class PurgeLog {
               .collect(
                   Collectors.toMap(
                       SignedPurge::id,
-                      purge -> stored.getOrDefault(purge.id(), new Entry(nowMs, 0))));
+                      purge ->
+                          Optional.ofNullable(stored.get(purge.id()))
+                              .filter(entry -> entry.size == sizeOf(purge.scope()))
+                              .orElseGet(() -> new Entry(nowMs, sizeOf(purge.scope()), false))));
       index = new PurgeIndex(inForce, purge -> entryOf(purge).receivedAt);
       if (!entries.equals(stored)) {
         tryToSave();
@@ -76,7 +80,7 @@ public final class PurgeLog {
   public synchronized void scheduleErasure(long nowMs) {
     List<SignedPurge> due =
         purges.stream()
-            .filter(purge -> entryOf(purge).scheduledScope != sizeOf(purge.scope()))
+            .filter(purge -> !entryOf(purge).isScheduled)
             .filter(
                 purge -> entryOf(purge).receivedAt + MessageView.ADMIN_DELAY.toMillis() <= nowMs)
             .toList();
@@ -92,7 +96,8 @@ public final class PurgeLog {
     // Saved last, so that a crash repeats the scheduling.
     due.forEach(
         purge ->
-            entries.put(purge.id(), new Entry(entryOf(purge).receivedAt, sizeOf(purge.scope()))));
+            entries.put(
+                purge.id(), new Entry(entryOf(purge).receivedAt, sizeOf(purge.scope()), true)));
     document.update(old -> encode(entries));
   }
 
@@ -106,14 +111,16 @@ public final class PurgeLog {
 
   private static Bytes encode(Map<Hash, Entry> entries) {
     CborOutput out = new CborOutput(48 * entries.size());
-    entries.forEach((id, entry) -> out.bytes(id).uint(entry.receivedAt).uint(entry.scheduledScope));
+    entries.forEach(
+        (id, entry) ->
+            out.bytes(id).uint(entry.receivedAt).uint(entry.size).uint(entry.isScheduled ? 1 : 0));
     return Bytes.of(out.toArray());
   }
 
   private static Map<Hash, Entry> decode(Bytes stored) {
     Map<Hash, Entry> entries = new HashMap<>();
     for (CborReader in = new CborReader(stored.view()); !in.atEnd(); ) {
-      entries.put(Hash.of(in.bytes(Hash.LENGTH)), new Entry(in.uint(), in.uint()));
+      entries.put(Hash.of(in.bytes(Hash.LENGTH)), new Entry(in.uint(), in.uint(), in.uint() == 1));
     }
     return entries;
   }

@@ -15,6 +15,7 @@ import { changeDocument, type Edit, type Found } from '../../store/database';
 import type { DocumentType, Message } from '../../store/documents';
 import { withLoggedOps } from '../../store/group-log';
 import { LIST } from '../../store/files';
+import { rosterFacts } from '../../store/messages/messages';
 import { Update } from '../../store/messages/update';
 import { Rows } from '../../store/rows';
 import type { Write } from '../../store/schema';
@@ -146,7 +147,8 @@ export class Merge {
     const rows = new Rows(this.write, number);
     const [before, now] = [await rows.chat(), this.store.env.now()];
     const blocked = (user: Address): boolean => this.store.tables.person.at(user).peek()?.blocked === true;
-    const facts = { self: this.self, peer: before.peer, group: await this.stateOf(id), blocked };
+    const roster = before.peer ? undefined : rosterFacts(this.store, id);
+    const facts = { self: this.self, peer: before.peer, group: await this.stateOf(id), blocked, roster };
     const update = new Update(rows, before, facts, now, WAITING_MS);
     await update.add(messages);
     for (const message of messages) if (message.erased) await update.erase(message.id, message.erased);

@@ -1,8 +1,9 @@
 /** Builds the terms of an admin's purge ops. */
-import type { MessageId } from '../../../model';
+import type { Address, MessageId } from '../../../model';
 import type { Purge } from '../../../network';
 import { concat, unhex } from '../../base/bytes';
 import { EDIT, filesOf } from '../../protocol/content';
+import { LAST } from '../../protocol/cursors';
 import { encryptedFiles } from '../../protocol/files/item';
 import { filePurgeId } from '../../protocol/records';
 import { MAX_TERMS_BYTES, type Term, type TermValues, writeTerms } from '../../protocol/terms';
@@ -12,6 +13,8 @@ import { unusedGroupsOf } from '../network/unused-groups';
 
 /** The room for ids in an op that has the headers of all three lists. */
 const MAX_ID_BYTES = MAX_TERMS_BYTES - 3 * 3;
+/** How many of a group's newest messages are searched for postdated ones. */
+const MAX_SEARCHED = 200;
 
 /** Returns the ids of a message, and of its other attempts, edits and files as far as this device can know them. */
 async function recordsOf(session: Session, id: MessageId): Promise<string[]> {
@@ -21,6 +24,13 @@ async function recordsOf(session: Session, id: MessageId): Promise<string[]> {
   const edits = changes.filter(one => one.type === EDIT && one.author === author).map(one => one.id);
   const files = encryptedFiles(filesOf(stored)).map(file => filePurgeId(author, file.id));
   return [id, ...attempts, ...edits, ...replacedEdits, ...files];
+}
+
+/** Returns the stored group messages that these authors have dated ahead, which a purge of `authors` would miss. */
+async function postdatedBy({ store: { db, tables }, env }: Session, authors: readonly Address[]): Promise<MessageId[]> {
+  const groups = authors.length > 0 ? tables.chat.ids.peek().filter(id => !tables.chat.at(id).peek()!.peer) : [];
+  const newest = await Promise.all(groups.map(id => db.messagesBefore(tables.chat.numberOf(id)!, LAST, MAX_SEARCHED)));
+  return newest.flat().flatMap(({ id, author, ts }) => (ts > env.now() && authors.includes(author) ? id : []));
 }
 
 /** Packs lists of ids into the terms of as few ops as possible, so that one undo usually reverts one action. */
@@ -45,7 +55,8 @@ export async function purgeTerms(
 ): Promise<string[]> {
   require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
   const unused = await unusedGroupsOf(session, authors);
-  const records = await Promise.all(messages.map(id => recordsOf(session, id)));
+  const named = [...messages, ...(await postdatedBy(session, authors))];
+  const records = await Promise.all(named.map(id => recordsOf(session, id)));
   const terms = pack([
     ['authors', authors],
     ['chats', [...chats, ...unused]],

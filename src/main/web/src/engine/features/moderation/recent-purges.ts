@@ -9,9 +9,12 @@ export async function recentPurges({ session, people }: { session: Session; peop
   const { store, env } = session;
   const [purges, personMap] = [store.purges.peek(), store.personMap.peek()];
   const person = (key: Address) => people.show(key, true);
+  const roster = await store.tables.group.read(store.tables.network.at('current').peek()!.roster!.id);
   const recent: RecentPurge[] = [];
   for (const { id, by, until, records, chats, authors } of purges.all) {
-    if (env.now() - until >= ADMIN_DELAY_MS) continue;
+    // The signed time can be backdated, so it is used only for the ops of the first download.
+    const time = roster?.log?.receipts[id]?.received ?? Math.min(until, env.now());
+    if (env.now() - time >= ADMIN_DELAY_MS) continue;
     const message = records[0] ? await store.db.anyMessage(records[0]) : undefined;
     // Undoing this purge would change nothing while all of the author's messages are purged.
     if (message && authors.length + chats.length === 0 && purges.ofAuthor(message.author, message.ts).length > 0)
@@ -20,11 +23,11 @@ export async function recentPurges({ session, people }: { session: Session; peop
     recent.push({
       id,
       by: person(by),
-      time: Math.min(until, env.now()),
+      time,
       authors: newestKeys.map(person),
       groups: chats.map(chat => store.tables.chat.at(chat).peek()?.title ?? ''),
       ...(message && { messageAuthor: person(message.author) }),
     });
   }
-  return recent.reverse();
+  return recent.reverse().sort((a, b) => b.time - a.time);
 }

@@ -3,7 +3,6 @@ import type { Role } from '../../../model';
 import { MAX_HEADS } from '../../protocol/group';
 import { type TermValues, writeTerms } from '../../protocol/terms';
 import type { NetworkState } from '../../sync/network';
-import { hasCode } from '../../sync/node/api';
 import { sendAndStoreOps } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 
@@ -28,8 +27,5 @@ export async function sendLeave(
 
 /** Leaves the network, and makes its nodes delete the user's records. The user stays in closed groups, for an undo. */
 export async function deleteAccount(session: Session, network: NetworkState): Promise<void> {
-  await sendLeave(session, await network.refresh(), { erase: new Uint8Array() }).catch(e => {
-    // The user was a member a moment ago, so this rejects the retry of a leave whose response was lost.
-    if (!hasCode(e, 'not_invited')) throw e;
-  });
+  await sendLeave(session, await network.refresh(), { erase: new Uint8Array() });
 }

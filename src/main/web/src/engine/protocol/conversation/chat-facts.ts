@@ -14,8 +14,8 @@ export interface ChatFacts {
   readonly group?: GroupState | undefined;
   /** Whether the reader has blocked a user. */
   readonly blocked: (user: Address) => boolean;
-  /** Absent in a dialog, over which the network's admins have no power. */
-  readonly roster?: RosterFacts | undefined;
+  /** Undefined in a dialog, over which the network's admins have no power. */
+  readonly roster: RosterFacts | undefined;
 }
 
 export interface RosterFacts {

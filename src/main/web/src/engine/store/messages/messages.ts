@@ -62,7 +62,7 @@ export class Messages {
     const peer = this.peerOf(id).value;
     const blocked = (user: string): boolean => store.tables.person.get(user)?.blocked === true;
     return peer
-      ? { self, peer, blocked }
+      ? { self, peer, blocked, roster: undefined }
       : { self, group: this.stateOf(id).value, blocked, roster: rosterFacts(store, id) };
   }
 
