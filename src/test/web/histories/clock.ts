@@ -1,4 +1,5 @@
 /** The time of a history. It passes as real time does, and skips ahead whenever the devices only wait for timers. */
+import { mock } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Cancel } from 'engine/base/environment';
 import { WAIT_MS } from '../wait.mjs';
@@ -20,6 +21,11 @@ export class Clock {
   private readonly ticker = setInterval(() => this.runTimers(), 2 * POLL_MS);
   private begun = 0;
   private ended = 0;
+  /** Web Crypto runs on other threads, so the devices would otherwise look idle while they wait for it. */
+  private readonly cryptoSpies = (['importKey', 'deriveBits'] as const).map(name => {
+    const original = crypto.subtle[name].bind(crypto.subtle) as (...args: unknown[]) => Promise<never>;
+    return mock.method(crypto.subtle, name, (...args: unknown[]) => original(...args).finally(this.begin()));
+  });
 
   constructor(
     private readonly jvm: Jvm,
@@ -93,5 +99,6 @@ export class Clock {
 
   stop(): void {
     clearInterval(this.ticker);
+    this.cryptoSpies.forEach(spy => spy.mock.restore());
   }
 }
