@@ -40,9 +40,9 @@ final class TakenNames {
    * Checks the name of a user who follows a link. An invalid link is left for the join to report.
    */
   static boolean isTaken(BlockingClient node, String name, JoinLink link) {
-    return isMember(node)
-        ? isTaken(node, name)
-        : node.await(node.chat().links().isNameTaken(link, name).otherwise(false));
+    // The node's search also finds the own name of a user who is a member already.
+    return node.await(node.chat().links().isNameTaken(link, name).otherwise(false))
+        && (!isMember(node) || isTaken(node, name));
   }
 
   private static boolean isMember(BlockingClient node) {
