@@ -3,17 +3,17 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person, Time } from '../../model';
 import { equal, Malformed, unbase64 } from '../base/bytes';
 import { Cache } from '../base/cache';
-import { append, chunks } from '../base/lists';
+import { chunks } from '../base/lists';
 import { keepValid } from '../base/pace';
 import { computedFor } from '../base/signals';
 import { DAY } from '../base/time';
 import { type Identity, isBot, keyOf, nameOf, parseIdentity, pictureOf } from '../protocol/identity';
-import { marksOf, type NameClaim, type NameHistory } from '../protocol/name-conflicts';
-import { isMisleading, skeleton } from '../protocol/names';
+import { isMisleading } from '../protocol/names';
 import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
+import { nameHistoryOf, NameMarks, withNameHistory } from './name-marks';
 import { hasCode } from './node/api';
 import type { Session } from './session';
 
@@ -22,9 +22,6 @@ export const FRESH_MS = 60_000;
 const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
-const MAX_FORMER_NAMES = 8;
-/** How long a lost account keeps its name: the lifetime of the link that replaces it. */
-const REPLACEMENT_MS = 7 * DAY;
 
 const identities = new Cache<string, Identity | undefined>(10_000);
 
@@ -35,35 +32,16 @@ const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
-const nameHistoryOf = ({ named, asked }: Known): NameHistory => named ?? { seen: asked, notBefore: 0 };
-
-/** Records the name in a person's new identity, which was signed at `ts`. */
-function withName(old: Known, name: string, ts: Time, now: Time): Known {
-  const former = nameOf(identityOf(old));
-  if (!former) return { ...old, named: { seen: now, notBefore: old.named?.seen ?? 0 } };
-  const history = nameHistoryOf(old);
-  if (name === former) return { ...old, named: history };
-  // The signed time can be backdated, but not the times at which this device still saw the former name.
-  const until = Math.min(now, Math.max(ts, old.asked, history.seen));
-  const [first, ...later] = [...(old.formerNames ?? []), { name: former, until }];
-  return {
-    ...old,
-    named: skeleton(name) === skeleton(former) ? history : { seen: now, notBefore: until },
-    // The first name stays, so that many renames cannot hide it.
-    formerNames: [first!, ...later.slice(1 - MAX_FORMER_NAMES)],
-  };
-}
-
 /** Updates a person with a fetched and verified identity, or with its absence. */
 export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
   const asked = now;
-  if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
+  if (!identity || !isNewerIdentity(identity, old))
+    return { ...old, asked, ...(old.blob && { named: nameHistoryOf(old) }) };
   const parsed = parseIdentity(unbase64(identity.blob));
-
   const formerKey = keyOf(identityOf(old));
   const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
   return {
-    ...withName(old, nameOf(parsed), identity.ts, now),
+    ...withNameHistory(old, nameOf(identityOf(old)), nameOf(parsed), identity.ts, now),
     blob: identity.blob,
     ts: identity.ts,
     asked,
@@ -85,30 +63,9 @@ export class People {
   private readonly chosenName = computedFor(
     address => this.nickname(address).value ?? nameOf(this.identity(address).value),
   );
-  private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
   private readonly shownName = computedFor(address => {
     const name = this.chosenName(address).value;
     return !this.nickname(address).value && isMisleading(name) ? '' : name;
-  });
-
-  private readonly profileSkeleton = computedFor(address => skeleton(nameOf(this.identity(address).value)));
-
-  /** The marks of people whose names look alike, by the name's skeleton. A nickname does not free the profile name. */
-  private readonly marks = computed(() => {
-    const bySkeleton = new Map<string, Address[]>();
-    for (const address of this.session.store.tables.person.ids.value) {
-      const names = new Set([this.skeleton(address).value, this.profileSkeleton(address).value]);
-      for (const name of names) if (name) append(bySkeleton, name, address);
-    }
-    const conflicts = [...bySkeleton].filter(([, keys]) => keys.length > 1);
-    return new Map(conflicts.map(([name, keys]) => [name, marksOf(keys.map(key => this.claimOf(key, name)))]));
-  });
-
-  /** The end of a key's chain of successors. Even an unconfirmed one keeps the name: a thief had it with the old key too. */
-  private readonly newestKey = computedFor(address => this.session.store.personMap.value.chain(address).at(-1)!);
-  private readonly mark = computedFor(address => {
-    const marks = this.marks.value.get(this.skeleton(address).value);
-    return marks?.get(address) ?? marks?.get(this.newestKey(address).value);
   });
 
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
@@ -139,11 +96,20 @@ export class People {
     address => this.isInRoster(address).value === false || this.session.store.tables.person.get(address)?.out === true,
   );
 
+  private readonly marks: NameMarks;
+
   /** @param isContact must be reactive */
   constructor(
     private readonly session: Session,
     private readonly isContact: (address: Address) => boolean,
-  ) {}
+  ) {
+    this.marks = new NameMarks(session, {
+      chosenName: address => this.chosenName(address).value,
+      profileName: address => nameOf(this.identity(address).value),
+      isApplicant: address => this.isApplicant(address),
+      isOutside: address => this.isOutside(address).value,
+    });
+  }
 
   /** Whether a purge covers the identity that this device has of a key. */
   private isPurged(address: Address): boolean {
@@ -153,28 +119,6 @@ export class People {
 
   private isApplicant(address: Address): boolean {
     return this.session.store.tables.network.get('current')?.roster?.waiting?.includes(address) === true;
-  }
-
-  private standingOf(key: Address): NameClaim['standing'] {
-    if (this.isApplicant(key)) return 'applicant';
-    const { succession } = this.session.store.tables.person.get(key)!;
-    const awaitsReplacement =
-      succession && !succession.next && this.session.env.now() - succession.time < REPLACEMENT_MS;
-    return awaitsReplacement || !this.isOutside(key).value ? 'member' : 'former';
-  }
-
-  private claimOf(key: Address, name: string): NameClaim {
-    const known = this.session.store.tables.person.get(key)!;
-    const hasKeptName = (later: Address): boolean =>
-      this.profileSkeleton(later).value === name && !this.session.store.tables.person.get(later)!.named?.notBefore;
-    const successors = this.session.store.personMap.value.chain(key).slice(1);
-    // Otherwise a retired key could reserve a name for its successor.
-    const person = successors.every(hasKeptName) ? this.newestKey(key).value : key;
-    const standing = this.standingOf(person);
-    // A nickname says nothing about who had a name first.
-    if (name !== this.profileSkeleton(key).value) return { person, standing, seen: Number.MAX_VALUE, notBefore: 0 };
-    const { seen, notBefore } = nameHistoryOf(known);
-    return { person, standing, seen, notBefore: Math.max(notBefore, known.joined ?? 0) };
   }
 
   /** Builds a key's view model with the name and picture that its person has today. */
@@ -193,7 +137,7 @@ export class People {
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
-    const nameMark = name && this.mark(address).value;
+    const nameMark = name && this.marks.of(address).value;
     const picture = this.shownPicture(address).value;
     return {
       address,

@@ -5,9 +5,9 @@ import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { append } from '../../base/lists';
 import { isAddress, type WireReading } from '../../protocol/wire';
+import type { Chats } from '../../sync/chats';
 import type { WireColleague } from '../../sync/network';
 import type { People } from '../../sync/people';
-import type { AcceptParts } from '../actions/accept';
 import { Directory, type DirectoryParts, type Listing } from './directory';
 import { explained } from './invitations';
 import { deleteAccount } from './leave';
@@ -33,7 +33,8 @@ export interface WireStorage {
 /** Caches the stored bytes per author for the lifetime of a member listing. */
 const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 
-interface ColleagueParts extends DirectoryParts, AcceptParts {
+interface ColleagueParts extends DirectoryParts {
+  readonly chats: Chats;
   readonly people: People;
 }
 
