@@ -7,6 +7,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.client.content.Drafts;
 import dev.parley.client.content.Poll;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Responses;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.Protection;
@@ -151,6 +152,9 @@ class StoredResponsesTest {
 
   private static StoreView view(ChatStorageImpl storage) {
     return new StoreView(
-        storage, new Blocking(ADA, Set.of(), SharedSettings.NONE), chat -> null, NOW);
+        storage,
+        new Blocking(ADA, Set.of(), SharedSettings.NONE),
+        chat -> ChatFacts.of(ADA, chat, null, user -> false),
+        NOW);
   }
 }
