@@ -15,10 +15,14 @@ public final class KeyFiles {
 
   /** Returns the address of the new user. */
   public static String create(String file, String passphrase) {
+    return createKey(file, passphrase).address().toString();
+  }
+
+  static SigningKey createKey(String file, String passphrase) {
     SigningKey key = TestWallet.create(Path.of(file), passphrase);
     ChatStorageImpl storage = TestStorage.beside(Path.of(file), key);
     OwnKeys.create(storage.keys(), new SecureRandom());
     storage.release();
-    return key.address().toString();
+    return key;
   }
 }

@@ -4,8 +4,14 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClientImpl;
+import dev.parley.client.content.IdentityBlob;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +62,15 @@ class PrivateNetworkCommandsIT {
     return directory.resolve(user + ".json").toString();
   }
 
+  /** Publishes a name without any check, as a modified client would. */
+  private void claimName(SigningKey key, String name) {
+    ParleyClientImpl client = ParleyClientImpl.blocking(ClientOptions.of(URI.create(url), key));
+    Bytes old = await(client.identity(key.address())).orElseThrow().blob();
+    await(client.putIdentity(IdentityBlob.parse(old).orElseThrow().withName(name).encode()));
+    await().until(() -> ok(network("members")).contains('"' + name + '"'));
+    await(client.close());
+  }
+
   private static String ok(Result result) {
     assertThat(result.code()).as(result.err()).isZero();
     return result.out().strip();
@@ -88,7 +103,8 @@ class PrivateNetworkCommandsIT {
   void a_club_is_run_with_commands() throws IOException {
     String ada = KeyFiles.create(key("Ada"), "secret");
     String mara = KeyFiles.create(key("Mara"), "secret");
-    String eve = KeyFiles.create(key("Eve"), "secret");
+    SigningKey evesKey = KeyFiles.createKey(key("Eve"), "secret");
+    String eve = evesKey.address().toString();
     try (JarNode node =
         JarNode.in(
             directory, Map.of("PARLEY_HTTP_URL", PUBLIC_URL), "--data", "data", "--private")) {
@@ -127,7 +143,8 @@ class PrivateNetworkCommandsIT {
       ok(join("Eve", ok(invite.get())));
       assertThat(ok(network("members"))).contains("by " + mara + "  \"Eve\"");
       assertThat(ok(network("links"))).contains("joined: " + eve + "  \"Eve\"");
-      ok(chat("Eve", "name", "mara"));
+      assertThat(failure(chat("Eve", "name", "mara"))).contains("Another member has this name");
+      claimName(evesKey, "mara");
       assertThat(failure(network("remove", "Mara"))).contains(mara, eve, "2 people have this name");
       assertThat(failure(network("remove", "Finn"))).contains("nobody is named \"Finn\"");
       ok(chat("Eve", "name", "Eve"));
