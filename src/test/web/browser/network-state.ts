@@ -161,7 +161,8 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
   const readCode = (text: string): string | undefined => /#join=(\w+)/.exec(text)?.[1];
   const pending = signal(readCode(location.hash));
   const update = (more: Partial<Network>): void => void (network.value = { ...network.value!, ...more });
-  const flags = (options: object = {}): string[] => Object.entries(options).flatMap(([name, on]) => (on ? [name] : []));
+  const flags = (options: object = {}): string[] =>
+    Object.entries(options).flatMap(([name, on]) => (on === true || on?.length ? [name] : []));
   const waiting = signal<readonly Person[]>([]);
   const answer =
     (name: string) =>

@@ -40,7 +40,7 @@ test('a way back to the old chat leads to the new one', async () => {
 
 test('her contact at the other node is told, and goes on in the same row', async () => {
   await chatRow(ada.page, 'after').click();
-  await ada.page.getByText('Only the old account says so').waitFor();
+  await ada.page.getByText('An admin hasn’t confirmed it yet').waitFor();
   await press(ada.page, 'Continue with the new account');
   await sees(ada.page, 'before');
   await sees(ada.page, 'after');

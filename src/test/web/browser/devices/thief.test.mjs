@@ -74,7 +74,7 @@ test('the owner locks the thief out, and is back in all groups', async () => {
   await thief.page.getByText('This account was replaced by a new one').waitFor();
   for (const row of [/^\W*Rowing.*has a new account/, /^\W*Dora.*has a new account/])
     await chatRow(ada.page, row).waitFor();
-  await putBack('Rowing', 'Only the old account says so');
+  await putBack('Rowing', 'An admin hasn’t confirmed it yet');
   for (const group of ['Rowing', 'Choir']) {
     await tell(ada, dora, group, 'after');
     await tell(dora, ada, group, 'I am back');

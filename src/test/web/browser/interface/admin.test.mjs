@@ -142,7 +142,7 @@ test('the link of a report purges only for an admin who confirms it', () => {
   return visit(`#purge=${id}`, {}, async page => {
     await see('Only an admin of this club')(page);
     await inNetwork({ role: 'admin' })(page);
-    await see('check that you trust the report')(page);
+    await see('only the reporter’s word')(page);
     await expect.poll(() => changes(page)).toStrictEqual([]);
     await confirm(page, 'Delete');
     await expect.poll(() => changes(page)).toStrictEqual([`purge {"messages":["${id}"]}`]);

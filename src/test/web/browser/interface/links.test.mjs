@@ -301,5 +301,5 @@ test('a reader reports an announcement, and an admin removes it or its chat from
       .toStrictEqual([`report ${id}`, `purge {"messages":["${id}"]}`]);
     await details(title)(page);
     await chooseMore('Delete group for everyone…')(page);
-    await see('nobody can ever write in it again')(page);
+    await see('can undo this for 7 days')(page);
   }));

@@ -102,7 +102,7 @@ export default [
       inNetwork({ role: 'admin' }),
       details('Rowing club'),
       chooseMore('Delete group for everyone'),
-      see('ever write'),
+      see('can undo this'),
     ),
   ],
 ];
