@@ -75,7 +75,10 @@ function lettersOf(name: string): string {
 }
 
 /** The skeletons of reserved names: the UI's own placeholders for names, and the word in its "(you)" suffix. */
-const ENGLISH = { names: ['You', 'Unknown person', 'Blocked person', 'Note to self'].map(skeleton), marks: ['you'] };
+const ENGLISH = {
+  names: ['You', 'Unknown person', 'Blocked person', 'Deleted account', 'Note to self'].map(skeleton),
+  marks: ['you'],
+};
 const reserved = signal(ENGLISH);
 
 /**

@@ -67,7 +67,10 @@ export async function setLanguage(next: Language, base = pageBase()): Promise<vo
   batch(() => {
     translation.value = texts;
     language.value = next.tag;
-    reserveNames([t('message.you'), t('person.unknown'), t('person.blocked'), t('self')], t('member.you'));
+    reserveNames(
+      [t('message.you'), t('person.unknown'), t('person.blocked'), t('person.deleted'), t('self')],
+      t('member.you'),
+    );
   });
   // The service worker has no document.
   if (globalThis.document) Object.assign(document.documentElement, { lang: next.tag, dir: next.direction });
