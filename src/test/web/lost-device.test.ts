@@ -355,8 +355,9 @@ test('an admin who has lost her account comes back as an admin, and a former adm
   const member = await newcomer('Vic', await admin.replace(addressOf(vic)));
   const { outsiders } = await admin.overview();
   assert.deepEqual(
-    [una, vic].map(one => outsiders.find(({ person }) => person.address === addressOf(one))!.standing),
-    ['former', 'replaced'],
+    [una, vic].map(one => outsiders.find(({ person }) => person.address === addressOf(one))?.standing),
+    ['former', undefined],
+    'a person who is back is not listed under the old account',
   );
   const link = await admin.replace(addressOf(una));
   assert.equal((await ada.links.list()).find(({ id }) => id === link.id)!.leadsTo, 'replacement');

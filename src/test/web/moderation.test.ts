@@ -1,3 +1,5 @@
+import { hlcAt, opContent, type OpFields, opId } from 'engine/protocol/records';
+import { writeTerms } from 'engine/protocol/terms';
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { ADMIN_DELAY_MS } from 'engine/protocol/conversation/message-view';
@@ -22,6 +24,7 @@ import {
   storedIn,
   texts,
 } from './people';
+import { apiOf } from './private-network';
 import { eventually, until } from './wait.mjs';
 
 after(closeAll);
@@ -97,6 +100,21 @@ test('an account deletion leaves other people the keys of their own messages', a
   await ida.colleagues.deleteAccount();
 
   await messageIn(await dialog(await loggedIn(first!, node), ida), 'Answer');
+});
+
+test('a thief cannot hide an account deletion from the undo by backdating it', async () => {
+  const api = await apiOf(await member('Olga'), node);
+  const [author, ts] = [api.signer.address, Date.now() - 2 * ADMIN_DELAY_MS];
+  const { id } = await api.get<{ id: string }>('/network');
+  const { own_adds: prev } = await api.get<{ own_adds: string[] }>(`/groups/${id}/invitations?limit=1`);
+  const terms = writeTerms({ erase: new Uint8Array() });
+  const leave: OpFields = { op: 'remove', target: author, role: 'member', kind: 'network', prev, terms };
+  const [content, { peer_id: origin }] = [opContent(id, leave), await api.node()];
+  const signed = { ...leave, ...(await api.sign({ record: 'member', content }, ts, origin)), author, ts, origin };
+
+  await api.post('/records', { ops: [{ ...signed, chat_id: id, op_id: opId(author, ts, content), hlc: hlcAt(ts) }] });
+
+  await until(async () => (await admin.overview()).recentPurges[0]?.by.address === author, 'the offer to undo');
 });
 
 test('restoring a backup does not bring a purged text back', async () => {
