@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, hex, unhex } from 'engine/base/bytes';
-import { hashOfPoll, pollFormat, voteFor } from 'engine/features/polls/format';
+import { eventFormat } from 'engine/features/events/format';
+import { pollFormat, voteFor } from 'engine/features/polls/format';
 import {
   decodeContent,
   encodeContent,
@@ -15,6 +16,7 @@ import {
 import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
 import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
+import { questionOf } from 'engine/protocol/extensions';
 import { ALL, MAX_MENTIONS } from 'engine/protocol/items';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, person, texts } from './people';
@@ -52,13 +54,14 @@ for (const example of vectors('content').messages) {
     );
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
     const poll = content.type === TEXT ? pollFormat.decode(content) : undefined;
-    assert.deepEqual(poll, example.poll);
+    const event = content.type === TEXT ? eventFormat.decode(content) : undefined;
+    assert.deepEqual(event ? { ...poll, event: { start: event.start, minutes: event.minutes } } : poll, example.poll);
     if (content.type === RESPONSE) {
       const { kind, subKey, hash, payload } = content;
       if (example.is === 'vote')
         assert.deepEqual({ kind, subKey, hash, payload }, { ...voteFor(example.options), hash: example.poll_hash });
       else assert.deepEqual({ kind, sub_key: subKey, hash, payload }, example.response);
-    } else assert.equal(poll && hashOfPoll(poll), example.poll_hash);
+    } else assert.equal(content.type === TEXT ? questionOf(content)?.hash : undefined, example.poll_hash);
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);

@@ -36,7 +36,7 @@ const QUESTIONS: Record<string, string> = {
   'delete group': 'start/client#leave-or-delete-a-group',
   forward: 'start/client#reply-react-edit-and-forward',
   'who has read': 'start/client#see-who-has-read-a-message',
-  'close a poll': 'start/client#polls-and-events',
+  'close a poll': 'start/client#polls',
   'rename club': 'run/administration#rename-your-club',
   GDPR: 'start/account#export-or-delete-your-data-gdpr',
   'how to upgrade to a new version': 'run/upgrade',

@@ -82,7 +82,7 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     },
     respond: async (id, answer) => {
       call('vote', chosenIn(answer));
-      const response = { ...answer, author: mara.address, own: true };
+      const response = { ...answer, author: mara.address, own: true, time: 0 };
       replace(id, old => ({ ...old, responses: [response, ...old.responses!.filter(({ own }) => !own)] }));
     },
     edit: async (id, to) => {

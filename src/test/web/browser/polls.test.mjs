@@ -1,6 +1,4 @@
 // A club on two nodes finds a day for its outing.
-import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import { chatRow, confirm, copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
@@ -12,10 +10,10 @@ async function attach(page, what) {
 
 const counted = (page, name) => page.getByRole('button', { name }).waitFor();
 
-test('a club votes on a day, and puts the event into its calendars', async () => {
+test('a club votes on a day', async () => {
   const ada = await openPage(browser, node);
   await start(ada, 'Ada');
-  const ken = await openPage(browser, `${elsewhere}#${await copyInviteLink(ada)}`, { timezoneId: 'Asia/Tokyo' });
+  const ken = await openPage(browser, `${elsewhere}#${await copyInviteLink(ada)}`);
   await start(ken, 'Ken');
   await write(ken, 'Hello');
   await openRequest(ada, 'Hello');
@@ -37,18 +35,6 @@ test('a club votes on a day, and puts the event into its calendars', async () =>
   await ada.keyboard.press('Escape');
   await ada.getByRole('checkbox', { name: 'Sunday' }).click();
   await counted(ken, /^2 votes for .Sunday/);
-
-  await attach(ada, 'Event');
-  await ada.getByLabel('What and where').fill('Outing, at the boathouse');
-  await ada.getByLabel('Starts').fill('2031-04-13T09:30');
-  await confirm(ada, 'Send event');
-  await ken.getByRole('group', { name: 'Outing' }).getByText('16:30').waitFor();
-  await ken.getByRole('checkbox', { name: 'Maybe' }).click();
-  await counted(ada, /^1 vote for .Maybe/);
-  const [download] = await Promise.all([ken.waitForEvent('download'), press(ken, 'Add to calendar')]);
-  assert.equal(download.suggestedFilename(), 'Outing, at the boathouse.ics');
-  const calendar = await readFile(await download.path(), 'utf8');
-  assert.match(calendar, /^DTSTART:20310413T073000Z\r$/m);
 
   await ken.reload();
   await ken.getByRole('checkbox', { name: 'Sunday', checked: true }).waitFor();

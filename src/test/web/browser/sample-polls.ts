@@ -16,10 +16,10 @@ export function samplePoll(
 ): Pick<Message, 'content' | 'responses'> {
   const others = counts
     .flatMap((count, option) => Array.from({ length: count - Number(own.includes(option)) }, () => voteFor([option])))
-    .map((vote, index) => ({ ...vote, author: addressOf(index), own: false }));
+    .map((vote, index) => ({ ...vote, author: addressOf(index), own: false, time: 0 }));
   return {
     content: { type: 'text', ...pollFormat.encode(poll) },
-    responses: [{ ...voteFor(own), author: mara.address, own: true }, ...others],
+    responses: [{ ...voteFor(own), author: mara.address, own: true, time: 0 }, ...others],
   };
 }
 
@@ -31,5 +31,4 @@ export const samplePolls = (scene: () => Scene): ChatPolls => ({
     const { byOption } = votesIn(scene().messages.find(one => one.id === id)!)!;
     return signal(byOption.map(users => users.map(user => (user === mara.address ? mara : other()))));
   },
-  calendarFile: async () => new Blob(),
 });

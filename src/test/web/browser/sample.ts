@@ -52,6 +52,7 @@ import { sampleDevices } from './sample-devices';
 import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
 import { indexIn, wantedBy, wordsOf } from '../../../main/web/src/search-words';
+import { sampleEvents } from './sample-events';
 import { samplePolls } from './sample-polls';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
@@ -633,6 +634,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     people,
     groups,
     ...sampleNetwork({ called, begin }),
+    features: { events: async () => sampleEvents(scenes) },
     operate: async () => node,
     node,
     get offer() {

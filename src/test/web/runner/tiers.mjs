@@ -6,6 +6,7 @@ const GATE = [
   'browser/smoke',
   'content',
   'encryption',
+  'event-rules',
   'file-format',
   'forgeries',
   'group',

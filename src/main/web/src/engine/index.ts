@@ -2,6 +2,7 @@
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
+import { userFeatures } from '../registry/engine';
 import type { Environment } from './base/environment';
 import { activeUser } from './base/errors';
 import { originOf } from './protocol/urls';
@@ -39,6 +40,7 @@ export async function openParley(
   const user = () => device.user.value;
   const account = new AccountActions(device);
   const search = new Search(user);
+  const features = computed(() => userFeatures(activeUser(user())));
   // The group actions are loaded on first use, so that the first screen does not wait for them.
   const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
@@ -135,6 +137,9 @@ export async function openParley(
       trustSenior: async chat => (await groups()).trustSenior(chat),
     },
     ...networkParts(device, link),
+    get features() {
+      return features.value;
+    },
     operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),
     open: async id => user()?.openChat.open(id),
     close: () => user()?.openChat.close(),

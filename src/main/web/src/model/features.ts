@@ -1,5 +1,5 @@
 /** The model's extension points for the features in the registry. It depends on none of them. */
-import type { Address } from './values';
+import type { Address, Time } from './values';
 
 /** The encoded items of a message that the core does not interpret, in base64. Features decode them. */
 export type Extensions = string;
@@ -17,10 +17,15 @@ export interface Answer {
 export interface CountedResponse extends Answer {
   readonly author: Address;
   readonly own: boolean;
+  /** The signed time. For a response in the outbox, it is later than every signed time. */
+  readonly time: Time;
 }
 
 /** The API of each feature in the open chat. A feature declares its member by module augmentation. */
 export interface ChatFeatures {}
+
+/** The API of each feature that spans the user's chats, declared by module augmentation. */
+export interface UserFeatures {}
 
 /** The kinds of response by name, declared by module augmentation. Each needs the text `notSent.<name>`. */
 export interface ResponseNames {}

@@ -8,6 +8,7 @@ import type { Chat } from './chat';
 import type { Access, Backfill, Connection } from './connection';
 import type { Chats, Conversation } from './conversations';
 import type { Devices } from './devices';
+import type { UserFeatures } from './features';
 import type { Files } from './files';
 import type { Groups } from './groups';
 import type { Message } from './messages';
@@ -68,6 +69,8 @@ export interface Parley {
   readonly listed: ListedGroups;
   readonly colleagues: Colleagues;
   readonly lostDevice: LostDevice;
+  /** Available only while the phase is `ready`. */
+  readonly features: UserFeatures;
   /** The private network as its admins see it. */
   admin(): Promise<Admin>;
   /** The node as its operators see it. */

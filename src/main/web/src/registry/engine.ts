@@ -1,13 +1,16 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
-import type { BackgroundJob, ChatContext } from '../engine/features/feature';
+import { lazyEvents } from '../engine/features/events';
+import type { BackgroundJob, ChatContext, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
 import { chatPolls } from '../engine/features/polls/chat-polls';
-import type { ChatFeatures } from '../model';
+import type { ChatFeatures, UserFeatures } from '../model';
 
 export const chatFeatures = (context: ChatContext): ChatFeatures => ({
   pins: chatPins(context),
   polls: chatPolls(context),
 });
+
+export const userFeatures = (context: UserContext): UserFeatures => ({ events: lazyEvents(context) });
 
 export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins];

@@ -1,6 +1,7 @@
-/** The features' parts of the UI, in the order of their menu entries and bars. */
+/** The features' parts of the UI, in the order of their formats, menu entries and bars. */
 import type { UiFeature } from '../ui/chat/feature';
+import { events } from '../ui/events';
 import { pins } from '../ui/pins';
 import { polls } from '../ui/polls';
 
-export const UI_FEATURES: readonly UiFeature[] = [pins, polls];
+export const UI_FEATURES: readonly UiFeature[] = [pins, events, polls];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
-import { arrivingPoll, BOATS, FOOD, newEvent, newPoll, REGATTA } from '../screens/polls.mjs';
+import { arrivingPoll, BOATS, FOOD, newPoll } from '../screens/polls.mjs';
 import { chat, press, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -38,8 +38,8 @@ test('a poll with 1 000 votes draws only the names that are in view', () =>
     assert.ok(drawn < 100);
   }));
 
-test('the forms send a poll without its empty options, and an event in the local time', () =>
-  visit('', { timezoneId: 'Europe/Berlin' }, async page => {
+test('the form sends a poll without its empty options', () =>
+  visit('', {}, async page => {
     await steps(chat('Rowing club'), newPoll)(page);
     await page.getByLabel('Question').fill(' Which  day? ');
     await page.getByLabel(/Option.*1/).fill('Saturday');
@@ -50,26 +50,7 @@ test('the forms send a poll without its empty options, and an event in the local
     await press('Send poll')(page);
     await page.getByRole('group', { name: 'Which day?' }).getByText('Choose one or more').waitFor();
 
-    await newEvent(page);
-    await page.getByLabel('What and where').fill('Regatta');
-    await page.getByLabel('Starts').fill('2031-04-12T09:30');
-    await page.getByLabel('Ends').fill('2031-04-12T09:00');
-    await page.getByText('The end must be after').waitFor();
-    await page.getByLabel('Ends').fill('2031-04-12T14:00');
-    await press('Send event')(page);
-    await page.getByRole('group', { name: 'Regatta' }).waitFor();
     await expect
       .poll(async () => (await callsOf(page, 'poll')).map(call => JSON.parse(call.slice('poll '.length))))
-      .toStrictEqual([
-        { question: 'Which day?', options: ['Saturday', 'Sunday'], several: true },
-        { ...REGATTA, question: 'Regatta', options: ['Yes', 'Maybe', 'No'] },
-      ]);
-  }));
-
-test('an event has the language and the time zone of its reader', () =>
-  visit('', { timezoneId: 'America/New_York' }, async page => {
-    await steps(chat('Rowing club'), arrivingPoll('ken', REGATTA, [0, 0, 0]))(page);
-    await expect(page.getByRole('group', { name: REGATTA.question })).toHaveText(
-      /Sat.*12.*2031.*3:30.*8:00.*Yes0Maybe0No0/s,
-    );
+      .toStrictEqual([{ question: 'Which day?', options: ['Saturday', 'Sunday'], several: true }]);
   }));

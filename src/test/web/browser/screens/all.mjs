@@ -6,6 +6,7 @@ import chat from './chat.mjs';
 import club from './club.mjs';
 import details from './details.mjs';
 import failure from './failure.mjs';
+import events from './events.mjs';
 import files from './files.mjs';
 import finding from './finding.mjs';
 import links from './links.mjs';
@@ -41,6 +42,7 @@ const AREAS = {
   lost,
   failure,
   polls,
+  events,
   pins,
   bots,
 };

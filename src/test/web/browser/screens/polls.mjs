@@ -22,12 +22,6 @@ export const BOATS = {
   several: false,
 };
 export const FOOD = { question: 'What do you bring?', options: ['Cake', 'Salad'], several: true };
-export const REGATTA = {
-  question: 'Spring regatta, at the boathouse',
-  options: ['Ja', 'Vielleicht', 'Nein'],
-  several: false,
-  event: { start: Date.UTC(2031, 3, 12, 7, 30), minutes: 270 },
-};
 const HOSTILE = {
   question: 'W'.repeat(60),
   options: ['M'.repeat(70), `Z${'\u0301\u0316'.repeat(40)}algo`, 'متى نلتقي غدًا؟'],
@@ -39,11 +33,9 @@ const boats = steps(club, arrivingPoll('ada', BOATS, [5, 2, 0], [0]));
 const fill = (label, text) => page => page.getByLabel(label).fill(text);
 
 export const newPoll = steps(press('Attach'), choose('Poll'), see('New poll'));
-export const newEvent = steps(press('Attach'), choose('Event'), see('New event'));
 
 export default [
   ['poll', '', steps(boats, arrivingPoll('mara', FOOD, [4, 1], [0, 1]))],
-  ['event', '', steps(club, arrivingPoll('ken', REGATTA, [8, 2, 1], [1]))],
   ['long options', '', steps(club, arrivingPoll('long', HOSTILE, [1_000, 0, 7]))],
   ['votes', '', steps(boats, press('Show votes'), dialog, see('5 votes'))],
   ['attach', '', steps(club, press('Attach'), dialog)],
@@ -52,5 +44,4 @@ export default [
     '',
     steps(club, newPoll, fill('Question', 'Which day?'), fill(/Option.*1/, 'Saturday'), fill(/Option.*2/, 'Sunday')),
   ],
-  ['new event', '', steps(club, newEvent, fill('What and where', 'Regatta'), fill('Starts', '2031-04-12T09:30'))],
 ];

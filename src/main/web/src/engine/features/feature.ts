@@ -1,6 +1,6 @@
 /** The engine's API for the feature modules in the registry. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { ChatId, MessageId, Quote } from '../../model';
+import type { ChatId, Conversation, MessageId, Quote } from '../../model';
 import type { MessageView } from '../protocol/conversation/message-view';
 import type { Message, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -8,6 +8,7 @@ import type { Status } from '../store/status';
 import type { Audiences } from '../sync/e2ee/audiences';
 import type { GrantWriter } from '../sync/e2ee/grant-writer';
 import type { KeyStore } from '../sync/e2ee/key-store';
+import type { Chats } from '../sync/chats';
 import type { Groups } from '../sync/groups';
 import type { Ingest } from '../sync/ingest';
 import type { People } from '../sync/people';
@@ -35,6 +36,21 @@ export interface ChatContext {
   readonly quotes: QuoteSource;
   /** Finds a message on this device or in the outbox. */
   find(id: MessageId): Promise<FoundMessage | undefined>;
+}
+
+/** A feature's access to all of the user's chats. The functions that return no promise are reactive. */
+export interface UserContext {
+  readonly session: Session;
+  readonly people: People;
+  readonly chats: Chats;
+  readonly messages: Messages;
+  /** Applies a message's changes, including those in the outbox. */
+  readonly contents: {
+    view(chat: ChatId, message: Message): MessageView;
+    viewOfOutgoing(outgoing: Outgoing): MessageView;
+  };
+  readonly conversationOf: (chat: ChatId) => Conversation;
+  readonly isAccepted: (chat: ChatId) => boolean;
 }
 
 export interface JobContext {

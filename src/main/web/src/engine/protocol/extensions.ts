@@ -1,7 +1,7 @@
 /** Applies the registered formats to a text, so that no caller needs to know a feature. */
-import type { Answer, Extensions, ResponseNames } from '../../model';
+import type { Answer, Extensions } from '../../model';
 import { FORMATS } from '../../registry/formats';
-import type { ExtendedText, TextFormat } from './format';
+import type { ExtendedText, ResponseKind, TextFormat } from './format';
 
 /** The first format that can decode the text applies. */
 function decode(text: ExtendedText): { format: TextFormat<unknown>; value: unknown } | undefined {
@@ -39,10 +39,8 @@ export interface Question {
 export function questionOf(text: ExtendedText): Question | undefined {
   const { format, value } = decode(text) ?? {};
   const rules = format?.responses;
-  return (
-    rules && { hash: rules.hash(value), allows: answer => answer.kind === rules.kind && rules.allows(value, answer) }
-  );
+  return rules && { hash: rules.hash(value), allows: answer => rules.allows(value, answer) };
 }
 
-export const responseName = (kind: number): keyof ResponseNames | undefined =>
-  FORMATS.find(({ responses }) => responses?.kind === kind)?.responses?.name;
+export const responseKind = (kind: number): ResponseKind | undefined =>
+  FORMATS.map(({ responses }) => responses?.kinds[kind]).find(Boolean);

@@ -21,11 +21,17 @@ export interface TextFormat<Value> {
   readonly responses?: ResponseRules<Value>;
 }
 
-export interface ResponseRules<Value> {
-  readonly kind: number;
+export interface ResponseKind {
   readonly name: keyof ResponseNames;
+  /** Whether the response changes the text's state for everybody. Only its author and the group's admins may do that. */
+  readonly isAmendment?: true;
+}
+
+export interface ResponseRules<Value> {
+  /** The kinds of response that this feature defines, by their numbers. */
+  readonly kinds: Readonly<Record<number, ResponseKind>>;
   /** Hashes the content that a response refers to. A response with another hash is ignored. */
   hash(value: Value): string;
-  /** Validates the sub-key and the payload, before sending and before counting. */
+  /** Validates the kind, the sub-key and the payload, before sending and before counting. */
   allows(value: Value, answer: Answer): boolean;
 }

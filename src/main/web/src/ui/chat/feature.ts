@@ -1,4 +1,4 @@
-/** The places where a feature can add to the UI of a chat. */
+/** The places where a feature can add to the UI. */
 import type { ComponentType, JSX } from 'preact';
 import type { Chat, Draft, Message, Parley } from '../../model';
 import type { MenuItem } from '../components/menu';
@@ -37,4 +37,6 @@ export interface UiFeature {
   readonly attachEntries?: readonly AttachEntry[];
   /** Shown above the messages. */
   readonly ChatBar?: ComponentType<{ chat: Chat }>;
+  /** A button in the header of the chat list. */
+  readonly ListButton?: ComponentType;
 }

@@ -2,6 +2,7 @@ import { useComputed, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { appName } from '../app-name';
+import { UI_FEATURES } from '../../registry/ui';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { SearchField } from '../components/field';
@@ -93,6 +94,7 @@ function HomeBar(): JSX.Element {
       {columns.value > 1 && (
         <IconButton icon="at" label={t('search.mentions')} onClick={() => parley.search('', { mentions: true })} />
       )}
+      {UI_FEATURES.map(({ ListButton }) => ListButton && <ListButton />)}
       <span class={floats ? 'floating' : undefined}>
         <IconButton
           icon="edit"

@@ -19,8 +19,5 @@ export const polls: UiFeature = {
       </>
     );
   },
-  attachEntries: [
-    { icon: 'poll', label: 'poll', Form: lazy(async () => (await import('./new-poll')).NewPoll) },
-    { icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./new-poll')).NewEvent) },
-  ],
+  attachEntries: [{ icon: 'poll', label: 'poll', Form: lazy(async () => (await import('./new-poll')).NewPoll) }],
 };

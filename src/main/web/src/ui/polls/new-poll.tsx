@@ -1,8 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { MAX_EVENT_MINUTES, MAX_OPTIONS, pollFormat } from '../../engine/features/polls/format';
+import { MAX_OPTIONS, pollFormat } from '../../engine/features/polls/format';
 import { clean } from '../../engine/protocol/names';
-import { LATEST } from '../../engine/protocol/records';
 import type { FormProps } from '../chat/feature';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
@@ -10,7 +9,6 @@ import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
 import { t } from '../shared/texts';
-import { eventAnswers } from './answers';
 
 /** The character limit of a poll's line, which keeps it within the byte limit in any script. */
 const MAX_LENGTH = 200;
@@ -53,31 +51,4 @@ function goToNextField(event: KeyboardEvent): void {
   if (event.key !== 'Enter' || event.isComposing) return;
   event.preventDefault();
   (event.target as Element).closest('label')!.nextElementSibling!.querySelector('input')!.focus();
-}
-
-export function NewEvent({ onSend, onClose }: FormProps): JSX.Element {
-  const [title, setTitle] = useState('');
-  const [from, setFrom] = useState('');
-  const [to, setTo] = useState('');
-  // The fields have times without a zone, which are read as local ones.
-  const start = new Date(from).getTime();
-  const minutes = to ? Math.round((new Date(to).getTime() - start) / 60_000) : 0;
-  const hasWrongEnd = minutes < 0 || minutes > MAX_EVENT_MINUTES;
-  const poll = { question: clean(title), options: eventAnswers(), several: false, event: { start, minutes } };
-  return (
-    <Sheet title={t('event.new')} text={t('event.new.text')} onClose={onClose}>
-      <Form
-        action={t('event.send')}
-        disabled={!poll.question || !(start >= 0 && start <= LATEST && minutes >= 0) || hasWrongEnd}
-        onSubmit={() => onSend(pollFormat.encode(poll)).then(onClose)}
-      >
-        <Field label={t('event.title')} value={title} onInput={setTitle} maxLength={MAX_LENGTH} autofocus />
-        <Field label={t('event.start')} type="datetime-local" value={from} onInput={setFrom} />
-        <Field label={t('event.end')} type="datetime-local" value={to} onInput={setTo} min={from} />
-        <p class="error-message alarm" role="status">
-          {hasWrongEnd && t('event.wrongEnd')}
-        </p>
-      </Form>
-    </Sheet>
-  );
 }

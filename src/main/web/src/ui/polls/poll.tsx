@@ -1,7 +1,7 @@
-/** The options of a poll or an event, in its bubble. */
+/** The options of a poll, in its bubble. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Poll, type PollEvent, voteFor } from '../../engine/features/polls/format';
+import { type Poll, voteFor } from '../../engine/features/polls/format';
 import { tally } from '../../engine/features/polls/tally';
 import { clean } from '../../engine/protocol/names';
 import type { BodyProps } from '../chat/feature';
@@ -11,37 +11,24 @@ import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { showToast } from '../components/toast';
 import { describeProblem } from '../shared/descriptions';
-import { download } from '../shared/download';
 import { problemOf } from '../shared/errors';
 import { locale, t } from '../shared/texts';
-import { eventAnswers } from './answers';
 import { Voters } from './voters';
-
-/** How many characters of an event's title go into its file name. The browser replaces illegal ones. */
-const NAME_LENGTH = 60;
 
 interface Props extends Omit<BodyProps, 'searched'> {
   poll: Poll;
 }
 
-/** Formats an event's time in the user's time zone. */
-function describeTime({ start, minutes }: PollEvent): string {
-  const isThisYear = new Date(start).getFullYear() === new Date().getFullYear();
-  const day = { weekday: 'short', day: 'numeric', month: 'short', year: isThisYear ? undefined : 'numeric' } as const;
-  const format = new Intl.DateTimeFormat(locale.value, { ...day, hour: 'numeric', minute: '2-digit' });
-  return format.formatRange(start, start + minutes * 60_000);
-}
-
 /** The options of a poll. Tapping an option votes; its count is a separate button that shows the voters. */
 export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.Element {
   const { chat } = context;
-  const { question, several, event } = poll;
+  const { question, several } = poll;
   const { byOption, people, own: stored } = tally(poll, message.responses);
   const counts = byOption.map(({ length }) => length);
   // The optimistic selection, since a second tap may come before the first vote is stored.
   const [wanted, setWanted] = useState<readonly number[]>();
   const own = wanted ?? stored;
-  const labels = event ? eventAnswers() : poll.options.map(clean);
+  const labels = poll.options.map(clean);
   const mayVote = canReact(context, message);
   const tabIndex = isTabbable ? 0 : -1;
 
@@ -56,17 +43,11 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
   };
   const showVoters = (): void =>
     present(close => <Voters chat={chat} message={message} poll={poll} labels={labels} onClose={close} />);
-  const saveEvent = (): void =>
-    void chat.features.polls.calendarFile(message.id).then(
-      file => file && download(file, `${question.slice(0, NAME_LENGTH)}.ics`),
-      error => showToast(describeProblem(problemOf(error))),
-    );
 
   return (
     <div class="poll" role="group" aria-label={question}>
       <small>
-        <Icon name={event ? 'calendar' : 'poll'} inline />{' '}
-        {event ? describeTime(event) : t(several ? 'poll.chooseSeveral' : 'poll.chooseOne')}
+        <Icon name="poll" inline /> {t(several ? 'poll.chooseSeveral' : 'poll.chooseOne')}
       </small>
       {labels.map((label, option) => (
         <div class="poll-option">
@@ -98,11 +79,6 @@ export function PollOptions({ context, message, poll, isTabbable }: Props): JSX.
         <Button look="soft" compact tabIndex={tabIndex} aria-haspopup="dialog" onClick={showVoters}>
           {t('poll.showVotes')}
         </Button>
-        {event && (
-          <Button look="soft" compact tabIndex={tabIndex} onClick={saveEvent}>
-            {t('event.addToCalendar')}
-          </Button>
-        )}
       </div>
     </div>
   );

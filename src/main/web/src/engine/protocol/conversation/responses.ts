@@ -2,8 +2,20 @@
 import type { Address, CountedResponse } from '../../../model';
 import { append } from '../../base/lists';
 import { type Response, RESPONSE } from '../content';
-import type { Question } from '../extensions';
-import { type ChatFacts, isHidden, isMember, isPurged, mayRespond, NOW, personOf, supersedes } from './chat-facts';
+import { type Question, responseKind } from '../extensions';
+import { roleOf } from '../group';
+import { laterHlc } from '../records';
+import {
+  type ChatFacts,
+  isHidden,
+  isMember,
+  isPurged,
+  mayRespond,
+  mayWrite,
+  NOW,
+  personOf,
+  supersedes,
+} from './chat-facts';
 import { bySignedTime, mayChange, type Posted } from './posted';
 
 /** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
@@ -46,9 +58,12 @@ export function responsesTo(
   return [...latest.values()].sort(bySignedTime).flatMap(change => {
     const { kind, subKey, payload, hash } = change.content as Response;
     const author = personOf(facts, change.author);
-    const response = { kind, subKey, payload, author, own: author === facts.self };
+    const response = { kind, subKey, payload, author, own: author === facts.self, time: change.ts };
+    const isAuthorized = responseKind(kind)?.isAmendment ? mayAmend(facts, change, text) : isCounted(facts, change);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
-    return hash === question.hash && question.allows(response) && isCounted(facts, change) ? response : [];
+    return hash === question.hash && question.allows(response) && isAuthorized && !isPurged(facts, change)
+      ? response
+      : [];
   });
 }
 
@@ -56,7 +71,19 @@ export function responsesTo(
 function isCounted(facts: ChatFacts, response: Posted): boolean {
   const { author, hlc } = response;
   const person = personOf(facts, author);
-  if (isHidden(facts, person) || isPurged(facts, response)) return false;
+  if (isHidden(facts, person)) return false;
   const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
   return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
+}
+
+type Authored = Pick<Posted, 'author' | 'hlc'>;
+
+/**
+ * Whether an amendment is by the text's author, or by somebody who was an admin then. It stays in force after its author
+ * has left or was blocked, since the group has relied on it. Backdating it to before the text gains nothing.
+ */
+export function mayAmend(facts: ChatFacts, { author, hlc }: Authored, text: Authored): boolean {
+  const at = laterHlc(hlc, text.hlc);
+  if (personOf(facts, author) === personOf(facts, text.author)) return mayWrite(facts, author, at);
+  return facts.group !== undefined && roleOf(facts.group, author, BigInt(at)) === 'admin';
 }

@@ -5,7 +5,7 @@ import type { Environment } from '../../base/environment';
 import { type Content, MOVED, REACTION, RESPONSE, targetsOf, type Text, TEXT, TIMER } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
-import { responseName } from '../../protocol/extensions';
+import { responseKind } from '../../protocol/extensions';
 import { encryptedFiles } from '../../protocol/files/item';
 import { ALL, type Markup } from '../../protocol/items';
 import { hlcAt } from '../../protocol/records';
@@ -62,7 +62,7 @@ export function mapReferences(outgoing: Outgoing, map: (id: MessageId) => Messag
  * The kind of change to report if the node rejects an entry; undefined if the failure is shown on a message instead.
  */
 export function refusedAs({ content }: Outgoing): RefusedChange['change'] | undefined {
-  if (content.type === RESPONSE) return responseName(content.kind) ?? 'reaction';
+  if (content.type === RESPONSE) return responseKind(content.kind)?.name ?? 'reaction';
   return content.type === REACTION ? 'reaction' : content.type === TIMER ? 'timer' : undefined;
 }
 

@@ -13,6 +13,8 @@ const MAX_FILTER_BYTES = 1_024;
 
 export const authorFragment = (author: Address): string => `by ${author}`;
 export const mentionFragment = (user: Address): string => `@${user}`;
+/** Marks the texts with extension items, so that a feature can find its messages. */
+export const EXTENSIONS_FRAGMENT = 'with extensions';
 
 /** FNV-1a, mixed again for each bit. It needs no key: filters are encrypted, and a collision only costs a read. */
 export function hashesOf(fragment: string): number[] {
@@ -50,6 +52,7 @@ export function filterOf(message: Message): string {
   const edits = editsOf(message).flatMap(({ content }) => (content.type === EDIT ? content : []));
   const fragments = new Set([
     authorFragment(message.author),
+    ...(text.extensions ? [EXTENSIONS_FRAGMENT] : []),
     ...[text, ...edits].flatMap(({ mentions = [] }) => mentions.map(({ user }) => mentionFragment(user))),
     ...[text.text, ...edits.map(edit => edit.text), ...(text.files ?? []).map(({ name }) => name)]
       .flatMap(wordsOf)

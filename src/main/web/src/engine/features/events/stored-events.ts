@@ -1,0 +1,68 @@
+import { signal } from '@preact/signals';
+import type { ChatId, MessageId } from '../../../model';
+import { chunks } from '../../base/lists';
+import { contentIn, TEXT } from '../../protocol/content';
+import type { Message } from '../../store/documents';
+import { candidatesIn, messagesAt } from '../../store/search/candidates';
+import { EXTENSIONS_FRAGMENT } from '../../store/search/filter';
+import type { Store } from '../../store/store';
+import { eventFormat } from './format';
+
+const PAGE = 200;
+
+function isEvent(message: Message): boolean {
+  const content = message.closed ? undefined : contentIn(message);
+  return content?.type === TEXT && eventFormat.decode(content) !== undefined;
+}
+
+/** A cache of the stored messages that are events. The search index finds them, and writes keep them current. */
+export class StoredEvents {
+  readonly byId = signal<ReadonlyMap<MessageId, { readonly chat: ChatId; readonly message: Message }>>(new Map());
+  private readonly loaded = new Set<ChatId>();
+
+  constructor(private readonly store: Store) {
+    store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
+  }
+
+  async load(chat: ChatId): Promise<void> {
+    const { db, tables } = this.store;
+    const number = tables.chat.numberOf(chat);
+    if (number === undefined || this.loaded.has(chat)) return;
+    for await (const orders of candidatesIn(db, number, [[[EXTENSIONS_FRAGMENT]]]))
+      for (const page of chunks(orders, PAGE)) this.update(chat, await messagesAt(db, number, page));
+    this.loaded.add(chat);
+  }
+
+  /** Loads one event, even if it was stored before the index had an entry for extensions. */
+  async loadOne(chat: ChatId, id: MessageId): Promise<void> {
+    const { db, tables } = this.store;
+    const number = tables.chat.numberOf(chat);
+    if (number === undefined) return;
+    const message = await db.message(number, id);
+    if (message) return this.update(chat, [message]);
+    // The UI knows the user's own events by their outbox ids, for which the database has no index.
+    await this.load(chat);
+    if (this.find(chat, id) || tables.outgoing.at(id).peek()) return;
+    for await (const page of db.pagesBack(number)) {
+      const own = page.find(({ local }) => local === id);
+      if (own) return this.update(chat, [own]);
+    }
+  }
+
+  /** Finds a loaded event by any of its ids. Reactive. */
+  find(chat: ChatId, id: MessageId): Message | undefined {
+    const inChat = [...this.byId.value.values()].flatMap(one => (one.chat === chat ? one.message : []));
+    return inChat.find(one => one.id === id || one.local === id) ?? inChat.find(one => one.attempts?.includes(id));
+  }
+
+  private update(chat: ChatId, messages: readonly Message[]): void {
+    const relevant = messages.filter(one => this.byId.peek().has(one.id) || isEvent(one));
+    if (relevant.length === 0) return;
+    const next = new Map(this.byId.peek());
+    for (const message of relevant) {
+      if (isEvent(message)) next.set(message.id, { chat, message });
+      else next.delete(message.id);
+    }
+    this.byId.value = next;
+  }
+}

@@ -1,0 +1,41 @@
+import { eventFormat, reminderFormat } from '../../engine/features/events/format';
+import type { UiFeature } from '../chat/feature';
+import { IconButton } from '../components/button';
+import { present } from '../components/modal';
+import { lazy } from '../shared/lazy';
+import { t } from '../shared/texts';
+import { messageText } from '../text/message-text';
+
+const load = () => import('./components');
+const EventCard = lazy(async () => (await load()).EventCard);
+const ReminderButton = lazy(async () => (await load()).ReminderButton);
+const Upcoming = lazy(async () => (await load()).Upcoming);
+
+export const events: UiFeature = {
+  messageBody({ searched, ...props }) {
+    const { content } = props.message;
+    if (content.type !== 'text') return undefined;
+    const event = eventFormat.decode(content);
+    const reminder = event ? undefined : reminderFormat.decode(content);
+    if (!event && !reminder) return undefined;
+    const Words = event ? 'b' : 'span';
+    return (
+      <>
+        <p class="words clipped" dir="auto">
+          <Words class="text">{messageText({ text: event?.title ?? content.text }, searched)}</Words>
+        </p>
+        {event && <EventCard {...props} event={event} />}
+        {reminder && <ReminderButton reminder={reminder} isTabbable={props.isTabbable} />}
+      </>
+    );
+  },
+  attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await load()).NewEventForm) }],
+  ListButton: () => (
+    <IconButton
+      icon="calendar"
+      label={t('event.upcoming')}
+      aria-haspopup="dialog"
+      onClick={() => present(close => <Upcoming onClose={close} />)}
+    />
+  ),
+};

@@ -1,0 +1,70 @@
+// Ada in Berlin plans the weekly training, across the change to summer time. Ken is in Tokyo, at another node.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
+import { chatRow, confirm, copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
+
+const sheet = page => page.getByRole('dialog').last();
+const button = (scope, name) => scope.getByRole('button', { name });
+
+test('a club plans its weekly training in two time zones', async () => {
+  const ada = await openPage(browser, node, { timezoneId: 'Europe/Berlin' });
+  await start(ada, 'Ada');
+  const ken = await openPage(browser, `${elsewhere}#${await copyInviteLink(ada)}`, { timezoneId: 'Asia/Tokyo' });
+  await start(ken, 'Ken');
+  await write(ken, 'Hello');
+  await openRequest(ada, 'Hello');
+  await press(ada, 'Accept');
+  await createGroup(ada, 'Crew', 'Ken');
+
+  await press(ada, 'Attach');
+  await ada.locator('dialog[open] button', { hasText: 'Event' }).click();
+  await ada.getByLabel('Title').fill('Training');
+  await ada.getByLabel('Starts').fill('2021-03-22T10:00');
+  await ada.getByText('This time is in the past').waitFor();
+  await ada.getByLabel('Starts').fill('2031-03-22T10:00');
+  await ada.getByRole('switch', { name: 'Repeat every week' }).check();
+  await ada.getByLabel('Repeat until').fill('2033-04-05');
+  await ada.getByText('The end must be after').waitFor();
+  await ada.getByLabel('Repeat until').fill('2031-04-05');
+  await confirm(ada, 'Send event');
+
+  await press(ken, 'Upcoming');
+  const dates = sheet(ken).getByRole('group', { name: 'Training' });
+  await dates.nth(1).getByText('18:00').waitFor();
+  await dates.nth(2).getByText('17:00').waitFor();
+  await button(dates.first(), 'Yes').click();
+  await button(ada, 'Yes 1').waitFor();
+
+  await press(ada, 'View event');
+  await sheet(ada).locator('section', { hasText: 'Coming · 1' }).getByText('Ken').waitFor();
+  await press(ada, 'Change time or place');
+  await ada.getByLabel('Starts').fill('2031-03-22T11:00');
+  await ada.getByRole('switch', { name: 'Also all later dates' }).check();
+  await press(ada, 'Change and tell everybody');
+  await dates.nth(2).getByText('18:00').waitFor();
+  await press(ada, 'Next date');
+  await press(ada, 'Cancel this date');
+  await ada.getByLabel('Reason').fill('Storm');
+  await press(ada, 'Cancel it and tell everybody');
+  await dates.nth(1).getByText('Cancelled').waitFor();
+  await ken.keyboard.press('Escape');
+  await chatRow(ken, 'Cancelled: Training').waitFor();
+
+  await press(ada, 'Next date');
+  await button(ada, 'Remind those').click();
+  await chatRow(ken, 'Are you coming? Training').click();
+  await press(ken, 'Answer');
+  await button(sheet(ken), 'No 0').click();
+  await sheet(ada).locator('section', { hasText: 'Not coming · 1' }).getByText('Ken').waitFor();
+
+  const [download] = await Promise.all([ken.waitForEvent('download'), button(ken, 'Add to calendar').click()]);
+  assert.equal(download.suggestedFilename(), 'Training.ics');
+  const calendar = await readFile(await download.path(), 'utf8');
+  assert.deepEqual(calendar.match(/(?<=^DTSTART:)\w+/gm), ['20310322T100000Z', '20310329T100000Z', '20310405T090000Z']);
+
+  await ken.reload();
+  await press(ken, 'Upcoming');
+  await dates.first().getByRole('button', { name: 'Yes 1', pressed: true }).waitFor();
+});

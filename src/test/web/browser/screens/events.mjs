@@ -1,0 +1,55 @@
+import { choose } from './chat.mjs';
+import { chat, press, see, steps } from './steps.mjs';
+
+const TRAINING = {
+  title: 'Training',
+  start: Date.UTC(2031, 3, 12, 7, 30),
+  minutes: 90,
+  place: 'At the boathouse',
+  count: 8,
+  zone: 'Europe/Berlin',
+};
+
+const arriving = event => page =>
+  page.evaluate(event => {
+    const { parley, people } = window;
+    const { content, responses } = window.sampleEvent(event);
+    const club = parley.conversations.value.find(({ title }) => title === 'Rowing club');
+    parley.arrive(people.ken, club.id, content, { responses });
+  }, event);
+
+const club = chat('Rowing club');
+const training = steps(club, arriving(TRAINING), see('View event'));
+const details = steps(training, press('View event'), see('Add to calendar'));
+const fill = (label, text) => page => page.getByLabel(label).fill(text);
+const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).check();
+
+export default [
+  ['event', '', training],
+  ['details', '', details],
+  ['cancelled date', '', steps(details, press('Next date'), see('Undo the cancellation'))],
+  ['move', '', steps(details, press('Change time or place'), fill('Starts', '2031-04-13T09:30'))],
+  [
+    'upcoming',
+    '',
+    steps(
+      see('Rowing club'),
+      arriving(TRAINING),
+      arriving({ ...TRAINING, title: 'W'.repeat(60), place: 'M'.repeat(68), start: TRAINING.start + 8 * 86_400_000 }),
+      press('Upcoming'),
+      see('Cancelled'),
+    ),
+  ],
+  [
+    'new event',
+    '',
+    steps(
+      club,
+      press('Attach'),
+      choose('Event'),
+      fill('Title', 'Training'),
+      fill('Starts', '2031-04-12T09:30'),
+      repeat,
+    ),
+  ],
+];

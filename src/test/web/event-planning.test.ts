@@ -1,0 +1,135 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import type { EventView } from 'engine/features/events/api';
+import { eventFormat, reminderFormat, withText } from 'engine/features/events/format';
+import { voteFor } from 'engine/features/polls/format';
+import type { Parley, Person } from 'model';
+import {
+  addressOf,
+  arrivalsAt,
+  browser,
+  closeAll,
+  closeTabs,
+  connected,
+  databaseOf,
+  dialog,
+  localNode,
+  openGroup,
+  person,
+  previewIn,
+  restored,
+  rowOf,
+  say,
+} from './people';
+import { idle, until } from './wait.mjs';
+
+after(closeAll);
+
+const TRAINING = withText(
+  { title: 'Training', start: Date.UTC(2031, 2, 15, 9), minutes: 90, place: 'Pier', count: 4, zone: 'Europe/Berlin' },
+  'Saturdays',
+);
+const CANCEL = { type: 'cancel', index: 1, andFollowing: false, isCancelled: true } as const;
+
+/** Waits until a user's only event meets a condition. */
+async function eventAt(one: Parley, condition = (view: EventView): unknown => view.isSent) {
+  const events = await one.features.events();
+  const all = await events.all();
+  await until(() => all.value.length === 1 && condition(all.value[0]!), 'the event');
+  const view = all.value[0]!;
+  return { events, all, view, first: view.occurrences[0]! };
+}
+
+const namesOf = (people: readonly Person[]): string =>
+  people
+    .map(({ name }) => name)
+    .sort()
+    .join();
+
+test('readers answer without opening the chat, and only those without an answer are reminded', async () => {
+  const [ada, ben, cem, dan] = await Promise.all([person('Ada'), person('Ben'), person('Cem'), person('Dan')]);
+  const id = await ada.groups.create('channel', 'News', [ben, cem, dan].map(addressOf));
+  for (const one of [ben, cem, dan]) {
+    await until(() => rowOf(one, id)?.role, 'the group');
+    await one.people.accept(id);
+  }
+  const local = await (await openGroup(ada, id)).send(eventFormat.encode(TRAINING));
+  const [atBen, atCem, atDan] = await Promise.all([eventAt(ben), eventAt(cem), eventAt(dan)]);
+
+  await atBen.events.answer(atBen.view, atBen.first, 'yes');
+  await atCem.events.answer(atCem.view, atCem.first, 'no');
+  await atDan.events.answer(atDan.view, atDan.view.occurrences[1]!, 'yes');
+  await assert.rejects(atBen.events.change(atBen.view, CANCEL, 'Cancelled'), /not_admin/);
+  await assert.rejects(atBen.events.remind(atBen.view, atBen.first, 'Coming?'), /not_admin/);
+  await assert.rejects(atBen.events.answer(atBen.view, { ...atBen.first, index: 4 }, 'yes'), /refused/);
+
+  const { events, view, first } = await eventAt(
+    ada,
+    one => one.occurrences.flatMap(({ answers }) => Object.values(answers).flat()).length === 3,
+  );
+  assert.equal((await events.watch(id, local)).value?.id, view.id);
+  await idle(ada);
+  const { yes, no, unanswered } = events.attendance(view, first);
+  assert.deepEqual([yes, no, unanswered].map(namesOf), ['Ben', 'Cem', 'Ada,Dan']);
+
+  await events.remind(view, first, 'Coming?');
+
+  assert.deepEqual(events.attendance(view, first).remindable, []);
+  assert.equal(namesOf(ada.conversations.value.flatMap(({ peer }) => peer ?? [])), 'Dan');
+  const { messages } = await dialog(dan, ada);
+  const reminders = () =>
+    messages.value.flatMap(({ content }) => (content.type === 'text' && reminderFormat.decode(content)) || []);
+  await until(() => reminders().length > 0, 'the reminder');
+  assert.deepEqual(reminders(), [{ text: 'Coming?', chat: id, event: view.id, index: 0 }]);
+});
+
+test('a cancellation survives a crash, passes a mute, and outlasts its notice', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
+  const atBen = await openGroup(ben, id);
+  await atBen.send(eventFormat.encode(TRAINING));
+  await say(atBen);
+  ben.close();
+  ben.chats.mute(id, Infinity);
+  const arrivals = arrivalsAt(ben);
+  const { events, view } = await eventAt(ada);
+
+  await events.change(view, CANCEL, 'Cancelled: Training');
+  await closeTabs(ada);
+  const reopened = await browser(localNode, databaseOf(ada));
+
+  await until(() => arrivals.value.length === 1, 'the notification');
+  assert.match(previewIn(ben, id)!, /^Cancelled: Training/);
+  await (await openGroup(reopened, id)).delete([arrivals.value[0]!.message.id]);
+  await until(() => previewIn(ben, id) === 'deleted', 'the delete of the notice');
+  const laptop = await restored(ben);
+  await connected(laptop);
+  const isCancelled = (one: EventView): boolean => one.occurrences[1]!.isCancelled;
+  const [phone, other] = [await eventAt(ben, isCancelled), await eventAt(laptop, isCancelled)];
+  assert.equal(await phone.events.calendarFile(phone.view).text(), await other.events.calendarFile(other.view).text());
+
+  await reopened.opened.value!.delete([view.id]);
+  await until(() => phone.all.value.length === 0, 'the delete of the event');
+});
+
+test('a poll with a date is an event whose answers are votes, and a forwarded one begins without them', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+  await atAda.send(eventFormat.encode({ ...TRAINING, isPoll: true, text: 'Regatta\n1. Ja\n2. Vielleicht\n3. Nein' }));
+  const { events, view, first, all } = await eventAt(ben);
+
+  await events.answer(view, first, 'maybe');
+
+  await eventAt(ada, one => one.occurrences[0]!.answers.maybe.length);
+  const { kind, subKey, payload } = atAda.messages.value.at(-1)!.responses![0]!;
+  assert.deepEqual({ kind, subKey, payload }, voteFor([1]));
+  await atBen.forward(view.id, [await ben.people.dialog(addressOf(ben))]);
+  await idle(ben);
+  assert.deepEqual(
+    all.value.map(({ event, occurrences }) => [event.title, occurrences[0]!.ownChoice]),
+    [
+      ['Regatta', 'maybe'],
+      ['Regatta', undefined],
+    ],
+  );
+});
