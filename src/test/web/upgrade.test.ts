@@ -152,3 +152,12 @@ test('an outbox entry keeps its files and its progress, and a chat its draft', a
   assert.deepEqual(upgraded, { id: 'local', chat: CHAT.id, time: 1, content: upgraded.content, ...progress });
   assert.deepEqual((await db.get('chat', CHAT.id))!.value, CHAT);
 });
+
+test('the stored former name of a person is kept', async context => {
+  const { db } = await oldDevice(context);
+  const formerName = { name: 'Ben', until: 2 };
+
+  await db.change('person', new Map([[BEN, () => ({ asked: 3, formerName }) as never]]));
+
+  assert.deepEqual((await db.get('person', BEN))!.value, { asked: 3, formerNames: [formerName] });
+});

@@ -9,7 +9,7 @@ import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import { deleteUnsent, markSent } from './files';
-import { upgradeOutgoing } from './legacy';
+import { upgradeDocument } from './legacy';
 import type { RowCipher, Sealed } from './row-cipher';
 import { documentRow, openMessage, openWaiting, Rows, shredCopies, type Waiting, waitingTag } from './rows';
 import { isTooOld, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
@@ -32,7 +32,7 @@ const VERY_LAST = LAST + LAST;
 
 function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
   const [id, stored] = cipher.open<[string, unknown]>(row);
-  const value = (row.type === 'outgoing' ? upgradeOutgoing(stored as Outgoing) : stored) as Documents[T];
+  const value = upgradeDocument(row.type, stored) as Documents[T];
   return { number: row.number!, id, value };
 }
 

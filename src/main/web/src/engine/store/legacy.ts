@@ -6,7 +6,7 @@ import type { MessageId } from '../../model';
 import { base64, concat, hex, uint } from '../base/bytes';
 import { DELETE, EDIT, MOVED, REACTION, type Response, RESPONSE, type Text, TEXT, TIMER } from '../protocol/content';
 import { encodeItem, type Markup, NOTHING } from '../protocol/items';
-import type { Change, Outgoing } from './documents';
+import type { Change, DocumentType, Outgoing, Person } from './documents';
 
 interface OldVote {
   readonly options?: readonly number[];
@@ -57,7 +57,7 @@ function contentOf(old: OldOutgoing): Outgoing['content'] {
   }
 }
 
-export function upgradeOutgoing(stored: Outgoing | OldOutgoing): Outgoing {
+function upgradeOutgoing(stored: Outgoing | OldOutgoing): Outgoing {
   if ('content' in stored) return stored;
   const { id, chat, time, announced, uploaded, withdraws, signed, first, attempts, problem } = stored;
   return {
@@ -73,6 +73,16 @@ export function upgradeOutgoing(stored: Outgoing | OldOutgoing): Outgoing {
     problem,
     content: contentOf(stored),
   };
+}
+
+type OldPerson = Person & { readonly formerName?: NonNullable<Person['formerNames']>[number] };
+
+const upgradePerson = ({ formerName, ...person }: OldPerson): Person =>
+  formerName ? { ...person, formerNames: [formerName, ...(person.formerNames ?? [])] } : person;
+
+export function upgradeDocument(type: DocumentType, stored: unknown): unknown {
+  if (type === 'outgoing') return upgradeOutgoing(stored as Outgoing);
+  return type === 'person' ? upgradePerson(stored as OldPerson) : stored;
 }
 
 const isOldVote = (change: Change): change is Change & { content: OldVote & { target: MessageId } } =>
