@@ -30,7 +30,7 @@ export async function applyDeletedMessage({ session, messages }: Parts, entry: E
   const { tables } = session.store;
   const message = decode(entry);
   if (!message || !tables.chat.at(message.chat).peek()) return;
-  await messages.forget(message.chat, message);
+  await messages.deleteForMe(message.chat, message);
   await tables.entry.change(idOf(entry), old => old && { ...old, pending: false });
 }
 

@@ -100,7 +100,7 @@ export class Messages {
   }
 
   /** Erases a text without a placeholder. Its tombstone keeps it from being stored later. Idempotent. */
-  async forget(chat: ChatId, text: Pick<Message, 'id' | 'author' | 'ts' | 'hlc'>): Promise<void> {
+  async deleteForMe(chat: ChatId, text: Pick<Message, 'id' | 'author' | 'ts' | 'hlc'>): Promise<void> {
     const erased = { hasDisappeared: true } as const;
     await this.update(chat, async update => {
       const { storedAs = text.id } = await update.rows.waiting(text.id);
