@@ -55,13 +55,16 @@ for (const example of vectors('content').messages) {
     assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
     const poll = content.type === TEXT ? pollFormat.decode(content) : undefined;
     const event = content.type === TEXT ? eventFormat.decode(content) : undefined;
-    assert.deepEqual(event ? { ...poll, event: { start: event.start, minutes: event.minutes } } : poll, example.poll);
+    assert.deepEqual(
+      event?.isPoll ? { ...poll, event: { start: event.start, minutes: event.minutes } } : poll,
+      example.poll,
+    );
     if (content.type === RESPONSE) {
       const { kind, subKey, hash, payload } = content;
       if (example.is === 'vote')
         assert.deepEqual({ kind, subKey, hash, payload }, { ...voteFor(example.options), hash: example.poll_hash });
       else assert.deepEqual({ kind, sub_key: subKey, hash, payload }, example.response);
-    } else assert.equal(content.type === TEXT ? questionOf(content)?.hash : undefined, example.poll_hash);
+    } else assert.equal(poll && questionOf(content as Text)!.hash, example.poll_hash);
     const written = encodeContent(content);
     assert.equal(written.text, text);
     if (example.written) assert.equal(hex(written.control), example.control);

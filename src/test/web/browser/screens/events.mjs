@@ -10,13 +10,18 @@ const TRAINING = {
   zone: 'Europe/Berlin',
 };
 
-const arriving = event => page =>
-  page.evaluate(event => {
-    const { parley, people } = window;
-    const { content, responses } = window.sampleEvent(event);
-    const club = parley.conversations.value.find(({ title }) => title === 'Rowing club');
-    parley.arrive(people.ken, club.id, content, { responses });
-  }, event);
+const arriving =
+  (event, author = 'ken') =>
+  page =>
+    page.evaluate(
+      ({ event, author }) => {
+        const { parley, people } = window;
+        const { content, responses } = window.sampleEvent(event);
+        const club = parley.conversations.value.find(({ title }) => title === 'Rowing club');
+        parley.arrive(people[author], club.id, content, { responses });
+      },
+      { event, author },
+    );
 
 const club = chat('Rowing club');
 const training = steps(club, arriving(TRAINING), see('View event'));
@@ -26,6 +31,16 @@ const repeat = page => page.getByRole('switch', { name: 'Repeat every week' }).c
 
 export default [
   ['event', '', training],
+  [
+    'own events',
+    '',
+    steps(
+      club,
+      arriving(TRAINING, 'mara'),
+      arriving({ ...TRAINING, start: Date.UTC(2020, 0, 4), count: 2 }, 'mara'),
+      see('Cancelled'),
+    ),
+  ],
   ['details', '', details],
   ['cancelled date', '', steps(details, press('Next date'), see('Undo the cancellation'))],
   ['move', '', steps(details, press('Change time or place'), fill('Starts', '2031-04-13T09:30'))],
