@@ -52,7 +52,7 @@ export const LATEST = 2 ** 47 - 1;
 /** The maximum length of the directives `to` and `erases`. */
 export const MAX_NAMED = 16;
 
-/** The signed fields that tell nodes how to treat a message. At most one is set, and lists are sorted. */
+/** The signed fields that tell nodes how to treat a message. `erases` excludes the others, and lists are sorted. */
 export interface Directive {
   /** Nodes deliver the message only to these users. */
   readonly to?: readonly Address[] | undefined;
@@ -91,8 +91,10 @@ export const chatContent = ({ chat_id, kind, peer }: Pick<MessageFields, 'chat_i
 
 function directiveContent({ to, erases, until }: Directive): Uint8Array {
   const named = to ?? erases;
-  if (named) return concat(Uint8Array.of(to ? 1 : 2, named.length), ...named.map(unhex));
-  return until === undefined ? new Uint8Array() : concat(Uint8Array.of(3), uint(until, 8));
+  return concat(
+    ...(named ? [Uint8Array.of(to ? 1 : 2, named.length), ...named.map(unhex)] : []),
+    ...(until === undefined ? [] : [Uint8Array.of(3), uint(until, 8)]),
+  );
 }
 
 export function messageContent(message: MessageFields): Uint8Array {

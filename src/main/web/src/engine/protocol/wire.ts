@@ -102,7 +102,7 @@ function checkDirective({ to, erases, until }: Directive): void {
     list.length > 0 &&
     list.length <= MAX_NAMED &&
     list.every((item, i) => isItem(item) && item > (list[i - 1] ?? ''));
-  require([to, erases, until].filter(field => field !== undefined).length <= 1, 'several directives');
+  require(erases === undefined || (to === undefined && until === undefined), 'several directives');
   require(to === undefined || isList(to, isAddress), 'addressees');
   require(erases === undefined || isList(erases, isHash), 'erased ids');
   require(until === undefined || (isTime(until) && until > 0 && until <= LATEST), 'an end');

@@ -104,6 +104,9 @@ final class SimUsers {
     return switch (random.nextInt(8)) {
       case 0 -> Directive.to(Stream.generate(() -> anybody().address()).limit(3).toList());
       case 1 -> Directive.until(ts + random.nextInt(MOST_LIFE_MILLIS));
+      case 2 ->
+          Directive.to(List.of(anybody().address()))
+              .withUntil(ts + random.nextInt(MOST_LIFE_MILLIS));
       default -> Directive.NONE;
     };
   }

@@ -59,7 +59,8 @@ public final class RecordJson {
       json.put("to", new JsonArray(directive.to().stream().map(Address::toString).toList()));
     } else if (!directive.erases().isEmpty()) {
       json.put("erases", new JsonArray(directive.erases().stream().map(Hash::toHex).toList()));
-    } else if (directive.until() != 0) {
+    }
+    if (directive.until() != 0) {
       json.put("until", directive.until());
     }
   }

@@ -15,7 +15,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * A signed field that tells nodes how to treat a message. A message has at most one of the three.
+ * A signed field that tells nodes how to treat a message. Only {@code to} and {@code until} can be
+ * combined.
  *
  * @param to the only users who are told of the message; empty for all in its chat
  * @param erases the ids of the author's messages that every node deletes
@@ -32,7 +33,10 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   private static final byte ERASES = 2;
   private static final byte UNTIL = 3;
 
-  /** Throws if there are several fields, or if a list is too long or not ascending. */
+  /**
+   * Throws if {@code erases} is combined with another field, or if a list is too long or not
+   * ascending.
+   */
   public Directive {
     to = checked(to, "to");
     erases = checked(erases, "erases");
@@ -42,8 +46,8 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     if (!to.isEmpty() && !erases.isEmpty()) {
       throw new Malformed("erases", "must not be combined with to");
     }
-    if (until != 0 && !(to.isEmpty() && erases.isEmpty())) {
-      throw new Malformed("until", "must not be combined with to or erases");
+    if (until != 0 && !erases.isEmpty()) {
+      throw new Malformed("until", "must not be combined with erases");
     }
   }
 
@@ -60,6 +64,11 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   /** Lets a message disappear. Nodes delete it at the next whole hour. */
   public static Directive until(long unixMs) {
     return new Directive(List.of(), List.of(), unixMs);
+  }
+
+  /** Returns a copy with an expiry time. */
+  public Directive withUntil(long unixMs) {
+    return new Directive(to, erases, unixMs);
   }
 
   private static <T extends Bytes> List<T> checked(List<T> list, String field) {
@@ -101,21 +110,20 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   /** Encodes the directive as the suffix of a message's signed content; empty for {@link #NONE}. */
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(encodedLength());
-    if (until != 0) {
-      out.put(UNTIL).putLong(until);
-    } else if (!isNone()) {
+    if (!isErasable()) {
       List<? extends Bytes> entries = isAddressed() ? to : erases;
       out.put(isAddressed() ? TO : ERASES).put((byte) entries.size());
       entries.forEach(entry -> out.put(entry.view()));
+    }
+    if (until != 0) {
+      out.put(UNTIL).putLong(until);
     }
     return out.array();
   }
 
   int encodedLength() {
-    if (until != 0) {
-      return 1 + Long.BYTES;
-    }
-    return isNone() ? 0 : 2 + to.size() * Address.LENGTH + erases.size() * Hash.LENGTH;
+    int list = isErasable() ? 0 : 2 + to.size() * Address.LENGTH + erases.size() * Hash.LENGTH;
+    return list + (until == 0 ? 0 : 1 + Long.BYTES);
   }
 
   public static Directive decode(byte[] encoded) {
@@ -123,18 +131,29 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
       return NONE;
     }
     ByteBuffer in = ByteBuffer.wrap(encoded);
-    return switch (in.get()) {
-      case TO -> new Directive(entries(in, Address.LENGTH, Address::of), List.of(), 0);
-      case ERASES -> new Directive(List.of(), entries(in, Hash.LENGTH, Hash::of), 0);
-      case UNTIL -> until(expect(in, Long.BYTES).getLong());
-      default -> throw new Malformed("directive", "is unknown");
-    };
+    List<Address> to = skipTag(in, TO) ? entries(in, Address.LENGTH, Address::of) : List.of();
+    List<Hash> erases = skipTag(in, ERASES) ? entries(in, Hash.LENGTH, Hash::of) : List.of();
+    long until = skipTag(in, UNTIL) ? expect(in, Long.BYTES).getLong() : 0;
+    Directive directive = new Directive(to, erases, until);
+    if (directive.encodedLength() != encoded.length) {
+      throw new Malformed("directive", "has an unknown or empty field");
+    }
+    return directive;
+  }
+
+  private static boolean skipTag(ByteBuffer in, byte tag) {
+    boolean isNext = in.hasRemaining() && in.get(in.position()) == tag;
+    if (isNext) {
+      in.get();
+    }
+    return isNext;
   }
 
   private static <T> List<T> entries(ByteBuffer in, int length, Function<byte[], T> read) {
-    expect(in, length * (in.hasRemaining() ? in.get() : 1));
+    int count = Byte.toUnsignedInt(expect(in, 1).get());
+    expect(in, length * count);
     List<T> entries = new ArrayList<>();
-    while (in.hasRemaining()) {
+    for (int i = 0; i < count; i++) {
       byte[] entry = new byte[length];
       in.get(entry);
       entries.add(read.apply(entry));
@@ -143,13 +162,13 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   }
 
   private static ByteBuffer expect(ByteBuffer in, int bytes) {
-    if (in.remaining() != bytes) {
+    if (in.remaining() < bytes) {
       throw new Malformed("directive", "has a wrong length");
     }
     return in;
   }
 
-  /** Writes the directive as a field of a JSON object. */
+  /** Writes the directive as fields of a JSON object. */
   public JsonWriter writeTo(JsonWriter json) {
     if (isAddressed()) {
       json.name("to").array();
@@ -159,7 +178,8 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
       json.name("erases").array();
       erases.forEach(json::hex);
       json.endArray();
-    } else if (until != 0) {
+    }
+    if (until != 0) {
       json.field("until", until);
     }
     return json;

@@ -68,7 +68,8 @@ public final class RecordCodec {
   private static byte[] encodeMessage(Message message) {
     Directive directive = message.directive();
     int entries = 11 + (message.peer() == null ? 0 : 1);
-    entries += (message.control().isEmpty() ? 0 : 1) + (directive.isNone() ? 0 : 1);
+    entries += (message.control().isEmpty() ? 0 : 1) + (directive.isErasable() ? 0 : 1);
+    entries += directive.until() == 0 ? 0 : 1;
     CborOutput out = new CborOutput(448 + message.contentBytes()).map(entries);
     out.key(Field.MSG_ID.key).bytes(message.key());
     out.key(Field.CHAT_ID.key).bytes(message.chat());
@@ -85,7 +86,8 @@ public final class RecordCodec {
       out.key(Field.TO.key).array(directive.to(), out::bytes);
     } else if (!directive.erases().isEmpty()) {
       out.key(Field.ERASES.key).array(directive.erases(), out::bytes);
-    } else if (directive.until() != 0) {
+    }
+    if (directive.until() != 0) {
       out.key(Field.UNTIL.key).uint(directive.until());
     }
     return signed(out, message.signed());

@@ -19,8 +19,10 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectiveTest {
 
@@ -60,7 +62,7 @@ class DirectiveTest {
         JsonObject.of("erases", List.of(ids.get(0), ids.get(0))),
         JsonObject.of("to", List.of()),
         JsonObject.of("to", users, "erases", ids.subList(0, 1)),
-        JsonObject.of("to", users, "until", 1),
+        JsonObject.of("erases", ids.subList(0, 1), "until", 1),
         JsonObject.of("until", 0),
         JsonObject.of("until", 1L << 47));
   }
@@ -69,6 +71,23 @@ class DirectiveTest {
   @MethodSource("malformed")
   void a_malformed_directive_is_refused(JsonObject request) {
     assertThatThrownBy(() -> directive(request)).isInstanceOfAny(Malformed.class, HttpError.class);
+  }
+
+  @Test
+  void to_is_encoded_before_until() {
+    Directive both = directive(JsonObject.of("until", 5, "to", List.of("0x" + "ab".repeat(20))));
+
+    assertThat(HexFormat.of().formatHex(both.encode()))
+        .isEqualTo("0101" + "ab".repeat(20) + "030000000000000005");
+    assertThat(Directive.decode(both.encode())).isEqualTo(both);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"01", "0100", "01ff", "0300", "030000000000000000", "03000000000000000501", "04"})
+  void a_malformed_encoding_is_refused(String hex) {
+    assertThatThrownBy(() -> Directive.decode(HexFormat.of().parseHex(hex)))
+        .isInstanceOf(Malformed.class);
   }
 
   private static Directive directive(JsonObject request) {

@@ -46,7 +46,9 @@ public final class RandomRecords {
   private Directive directive() {
     int entries = 1 + random.nextInt(Limits.DIRECTIVE_ENTRIES);
     return switch (random.nextInt(6)) {
-      case 0 -> Directive.to(Stream.generate(this::address).limit(entries).toList());
+      case 0 ->
+          Directive.to(Stream.generate(this::address).limit(entries).toList())
+              .withUntil(entries % 2 == 0 ? 0 : Directive.MAX_UNTIL);
       case 1 -> Directive.erases(Stream.generate(this::hash).limit(entries).toList());
       case 2 -> Directive.until(1 + number() % Directive.MAX_UNTIL);
       default -> Directive.NONE;

@@ -5,6 +5,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Message;
+import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
@@ -42,18 +43,19 @@ public final class DirectiveRows {
       return List.of();
     }
     Hash id = message.key();
-    if (directive.isAddressed()) {
-      byte[] keyPrefix = MessageKeys.keyPrefix(message);
-      return directive.to().stream()
-          .map(user -> MessageKeys.message(addressedTo(keyPrefix, user), message.hlc(), id))
-          .toList();
+    List<byte[]> keys = new ArrayList<>();
+    for (Address user : directive.to()) {
+      keys.add(
+          MessageKeys.message(
+              addressedTo(MessageKeys.keyPrefix(message), user), message.hlc(), id));
+    }
+    for (Hash erased : directive.erases()) {
+      keys.add(erasing(erased, message.author(), message.chat()));
     }
     if (directive.until() != 0) {
-      return List.of(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
+      keys.add(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
     }
-    return directive.erases().stream()
-        .map(erased -> erasing(erased, message.author(), message.chat()))
-        .toList();
+    return keys;
   }
 
   /** Whether a row counts the messages that erase another one. */
