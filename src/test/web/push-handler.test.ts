@@ -9,7 +9,7 @@ import type { WireNotification } from 'engine/views/push/push-reader';
 import { keySigner } from 'engine/protocol/signing';
 import type { Account } from 'engine/store/documents';
 import type { WireMessage } from 'engine/protocol/wire';
-import type { Chat } from 'model';
+import type { Address, Chat } from 'model';
 import { PushHandler } from '../../main/web/src/ui/notifications/push-handler';
 import { env } from './environment';
 import {
@@ -90,8 +90,9 @@ async function closedPage(context: TestContext) {
   }
 
   /** Writes a text, and lets the node name it. */
-  async function write(to: Chat, text: string): Promise<WireMessage> {
-    await say(to, text);
+  async function write(to: Chat, text: string, mentioned?: Address): Promise<WireMessage> {
+    await to.send({ text, ...(mentioned && { mentions: [{ start: 0, end: 4, address: mentioned }] }) });
+    await say(to);
     const peer = to.conversation.value.peer && to.messages.value.findLast(({ own }) => own)!.author.address;
     const path = `${peer ? `/dialogs/${peer}` : `/groups/${to.id}`}/messages?order=desc&limit=1`;
     const wire = (await api.get<{ messages: WireMessage[] }>(path)).messages[0]!;
@@ -144,6 +145,51 @@ describe('a push', () => {
       }));
       await editDocuments(ada, 'person', old => ({ ...old, blocked: reason === 'blocked' }));
       assert.deepEqual(await push(), ['New messages |  (silent)'], reason);
+    }
+  });
+
+  test('rings in a muted group only for a true mention, even if hints bury the grant or a false one follows', async context => {
+    const { ada, address, ben, group, node, tray, push, write } = await closedPage(context);
+    await editDocuments(ada, 'chat', old => ({ ...old, muted: true }));
+    const rowing = await openGroup(ben, group);
+    await write(rowing, '@Ada is no mention');
+    node.news = [{ ...node.news[0]!, cause: 'mention' }];
+    assert.deepEqual(await push(), ['New messages |  (silent)']);
+
+    tray.all = [];
+    for (let i = 1; i <= 6; i++) await write(rowing, `@Ada ${i}`, address);
+    const genuine = node.news;
+    await write(rowing, 'For nobody');
+    node.news.push(...genuine);
+    assert.match((await push()).join(), /^Rowing \| Ben: .?@.?Ada.? 6$/);
+  });
+
+  test('attack: a flood rings ten times, and silences nobody else', async context => {
+    const { address, ben, chat, tray, push, write } = await closedPage(context);
+    for (let i = 1; i <= 11; i++) {
+      await write(chat, `${i}`);
+      assert.deepEqual(await push(), [`Ben | ${i}${i > 10 ? ' (silent)' : ''}`]);
+    }
+
+    tray.all = [];
+    const cem = await person('Cem');
+    await write(await openGroup(cem, await ben.groups.create('group', 'Sailing', [address, addressOf(cem)])), 'Hi');
+    assert.deepEqual(await push(), ['Sailing | Cem: Hi']);
+  });
+
+  test('attack: an invented request or approval is not shown, and cannot ring without limit', async context => {
+    const { ben, chat, group, node, push, write } = await closedPage(context);
+    const { hlc } = await write(chat, 'One');
+    for (let i = 1n; i <= 11n; i++) {
+      node.news = [
+        {
+          chat_id: group,
+          hlc: `${BigInt(hlc) + i}`,
+          cause: i % 2n ? 'request' : 'approval',
+          applicant: addressOf(ben),
+        },
+      ];
+      assert.deepEqual(await push(), i > 10n ? ['New messages |  (silent)'] : GENERAL);
     }
   });
 

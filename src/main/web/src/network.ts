@@ -14,6 +14,7 @@ export interface NetworkSettings {
 
 /** The private network that the user is in. */
 export interface Network {
+  readonly id: ChatId;
   readonly name: string;
   readonly people: number;
   readonly role: Role;

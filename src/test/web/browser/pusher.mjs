@@ -1,3 +1,21 @@
+/** Runs in the page, in place of the browser's link to its maker. An endpoint names the key that may use it. */
+export function usePushService(host) {
+  if (!globalThis.PushManager) return;
+  PushManager.prototype.getSubscription = async () => {
+    if (!localStorage.subscription) return null;
+    const { key, id } = JSON.parse(localStorage.subscription);
+    return {
+      endpoint: `https://${host}/${key.join('.')}/${id}`,
+      options: { applicationServerKey: Uint8Array.from(key).buffer },
+      unsubscribe: async () => delete localStorage.subscription,
+    };
+  };
+  PushManager.prototype.subscribe = function ({ applicationServerKey }) {
+    localStorage.subscription = JSON.stringify({ key: [...applicationServerKey], id: crypto.randomUUID() });
+    return this.getSubscription();
+  };
+}
+
 /** Gives the worker of a page pushes, and resolves to the notifications that there are afterwards. */
 export async function pusher(page) {
   const devtools = await page.context().newCDPSession(page);

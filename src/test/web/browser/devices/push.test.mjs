@@ -7,7 +7,7 @@ import { text as bodyOf } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { privateNetwork } from '../../nodes.mjs';
 import { until } from '../../wait.mjs';
-import { pusher } from '../pusher.mjs';
+import { pusher, usePushService } from '../pusher.mjs';
 import { chatRow, confirm, openAdvanced, press, remove, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, hostName, httpsNode, inviteFriend, join, moveClocks, tls } from './harness.mjs';
 
@@ -25,24 +25,6 @@ const service = createServer(
   },
 );
 after(() => service.close().closeAllConnections());
-
-/** Runs in the page, in place of the browser's link to its maker. An endpoint names the key that may use it. */
-function usePushService(host) {
-  if (!globalThis.PushManager) return;
-  PushManager.prototype.getSubscription = async () => {
-    if (!localStorage.subscription) return null;
-    const { key, id } = JSON.parse(localStorage.subscription);
-    return {
-      endpoint: `https://${host}/${key.join('.')}/${id}`,
-      options: { applicationServerKey: Uint8Array.from(key).buffer },
-      unsubscribe: async () => delete localStorage.subscription,
-    };
-  };
-  PushManager.prototype.subscribe = function ({ applicationServerKey }) {
-    localStorage.subscription = JSON.stringify({ key: [...applicationServerKey], id: crypto.randomUUID() });
-    return this.getSubscription();
-  };
-}
 
 /** Waits for the next push, and hands it to the worker. Returns the notifications that are there afterwards. */
 async function rings() {

@@ -372,6 +372,10 @@ export class Outbox {
   private async finish(outgoing: Outgoing, sent = outgoing.attempts![0]!): Promise<void> {
     const { id: local, chat } = outgoing;
     const { db, tables } = this.session.store;
+    if (outgoing.content.type === TEXT && outgoing.content.mentions?.length) {
+      const hints = await import('./mention-hints').catch(tolerate(this.session.env));
+      await hints?.sendMentionHints(this.session, this.messages, chat, sent);
+    }
     this.listener.sent(outgoing);
     this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {

@@ -5,18 +5,22 @@ import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
+import { notifyIfHidden } from '../notifications/notify';
 import { useParley } from '../shared/context';
 import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { Step, WelcomeFrame } from '../welcome/frame';
+import { NotifyMe } from './notify-me';
 
 /** The screen that a newcomer sees while awaiting approval. Afterwards it opens their first group. */
 export function Waiting({ request: { network, state } }: { request: JoinRequest }): JSX.Element {
   const parley = useParley();
   const me = parley.me.value!;
   useEffect(() => {
-    if (state === 'approved')
-      void parley.listed.arrive().then(chat => startOver(chat ? { at: 'chat', chat } : { at: 'list' }));
+    if (state !== 'approved') return;
+    const joined = parley.network.peek();
+    if (joined) notifyIfHidden(parley, { network: joined });
+    void parley.listed.arrive().then(chat => startOver(chat ? { at: 'chat', chat } : { at: 'list' }));
   }, [state]);
   const logOut = (): void =>
     present(close => (
@@ -44,7 +48,12 @@ export function Waiting({ request: { network, state } }: { request: JoinRequest 
         }
         title={t(`approval.${shown}`)}
         text={t(`approval.${shown}.text`)}
-        footer={<Button onClick={logOut}>{t('logOut')}</Button>}
+        footer={
+          <>
+            {shown === 'waiting' && <NotifyMe />}
+            <Button onClick={logOut}>{t('logOut')}</Button>
+          </>
+        }
       >
         <div class="stack centered">
           <small>{t('approval.askedAs', { name: me.name })}</small>

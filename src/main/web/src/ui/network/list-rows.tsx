@@ -10,6 +10,8 @@ import { t } from '../shared/texts';
 
 const RequestsSheet = lazy(async () => (await import('../approval/requests')).RequestsSheet);
 
+export const showRequests = (): void => present(close => <RequestsSheet onClose={close} />);
+
 /** The rows above the chats in a private network: join requests, and a link to the listed groups. */
 export function NetworkRows(): JSX.Element | null {
   const { colleagues, conversations, network } = useParley();
@@ -18,7 +20,7 @@ export function NetworkRows(): JSX.Element | null {
   return (
     <>
       {waiting[0] && (
-        <button type="button" class="folder-row" onClick={() => present(close => <RequestsSheet onClose={close} />)}>
+        <button type="button" class="folder-row" onClick={showRequests}>
           <Icon name="clock" />
           <span class="folder-name">{t('approval.asks', { count: waiting.length, name: nameOf(waiting[0]) })}</span>
           <Badge>{waiting.length}</Badge>

@@ -4,6 +4,7 @@ import { type Environment, timeoutSignal } from '../../engine/base/environment';
 import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { PushReader, type WireNotification } from '../../engine/views/push/push-reader';
 import { preferred, setLanguage, t } from '../shared/texts';
+import { mayRing } from './alert-limit';
 import { notificationText } from './notification-text';
 
 /** The timeout for handling a push, for which browsers give a service worker little time. */
@@ -15,7 +16,8 @@ const idOf = ({ msg_id, hlc }: WireNotification): string => msg_id ?? hlc;
 
 /** The result of handling one push. */
 interface Outcome {
-  hasShown: boolean;
+  /** The tags of the notifications that were shown. */
+  readonly shown: Set<string>;
   hasRung: boolean;
   /** Set when it is certain that nothing new was left out. */
   isComplete: boolean;
@@ -41,12 +43,12 @@ export class PushHandler {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
       await Promise.race([this.useLanguage(), late]);
-      const outcome = { hasShown: false, hasRung: false, isComplete: false };
+      const outcome = { shown: new Set<string>(), hasRung: false, isComplete: false };
       const work = PushReader.use(this.env, this.database, this.base, end, reader =>
         this.showNotifications(reader, outcome),
       );
       await Promise.race([work.catch(tolerate(this.env)), late]);
-      if (!outcome.hasShown || !outcome.isComplete) await this.showGeneral(outcome);
+      if (outcome.shown.size === 0 || !outcome.isComplete) await this.showGeneral(outcome);
     });
     this.queue = handled.catch(() => undefined);
     return handled;
@@ -64,7 +66,8 @@ export class PushHandler {
     const announced = (await this.recall(ANNOUNCED_KEY)).split(' ');
     const present = await this.registration.getNotifications();
     const isNew = (one: WireNotification): boolean => !announced.includes(idOf(one));
-    const shownFor = ({ chat_id, msg_id = chat_id }: WireNotification) => present.find(({ data }) => data === msg_id);
+    const shownFor = ({ chat_id, msg_id, applicant }: WireNotification) =>
+      present.find(({ data }) => data === (msg_id ?? applicant ?? chat_id));
     await this.remember(ANNOUNCED_KEY, list.map(idOf).join(' '));
     // Close the notifications whose messages were read on another device, or can no longer be checked for a delete.
     for (const one of present)
@@ -79,7 +82,7 @@ export class PushHandler {
     outcome.isComplete = list.length > 0 && failures === 0;
     for (const one of list.filter(one => !isNew(one))) {
       // If nothing is new, the push is about the first of the list.
-      if (shownFor(one) || (one === list[0] && !outcome.hasShown))
+      if (shownFor(one) || (one === list[0] && outcome.shown.size === 0))
         await this.showOne(reader, one, shownFor(one), false, outcome).catch(tolerate(this.env));
     }
   }
@@ -91,21 +94,24 @@ export class PushHandler {
     isNew: boolean,
     outcome: Outcome,
   ): Promise<void> {
+    // A muted chat may be listed with several mentions, the newest first.
+    if (outcome.shown.has(wire.chat_id)) return;
     const pushed = await reader.read(wire);
-    const isDeleted = pushed?.message.content.type === 'deleted';
-    if (!pushed || (isDeleted && outcome.hasShown)) return old?.close();
-    const { title, body } = notificationText(pushed, reader.showsText);
-    if (old?.body === body && outcome.hasShown) return;
+    const isDeleted = pushed && 'message' in pushed && pushed.message.content.type === 'deleted';
+    if (!pushed || (isDeleted && outcome.shown.size > 0)) return old?.close();
+    const { title, source, ...about } = notificationText(pushed, reader.showsText);
+    if (old?.body === about.body && outcome.shown.size > 0) return;
     // Do not alert twice: a background tab has already alerted for the notifications that it shows.
-    const rings = isNew && !old && !isDeleted && !outcome.hasRung;
-    await this.show(title, { body, tag: pushed.chat.id, data: pushed.message.id }, rings);
-    outcome.hasShown = true;
+    const rings = isNew && !old && !isDeleted && !outcome.hasRung && (await mayRing(this.base, source, this.env.now()));
+    await this.show(title, about, rings);
+    outcome.shown.add(about.tag);
     outcome.hasRung ||= rings;
   }
 
   private async showGeneral({ isComplete, hasRung }: Outcome): Promise<void> {
     const tag = this.generalTag;
-    await this.show(t('notifications.pushed'), { body: '', tag, data: null }, !isComplete && !hasRung);
+    const rings = !isComplete && !hasRung && (await mayRing(this.base, '', this.env.now()));
+    await this.show(t('notifications.pushed'), { body: '', tag, data: null }, rings);
     // Without read receipts, the node does not know what the user has just read in an open tab.
     if (isComplete && (await this.isPageVisible()))
       for (const one of await this.registration.getNotifications({ tag })) one.close();

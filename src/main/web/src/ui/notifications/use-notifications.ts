@@ -1,12 +1,13 @@
 import { effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { LANGUAGE_KEY, pageBase, pushCache } from '../../base-url';
-import type { ChatId, Parley } from '../../model';
+import type { Address, ChatId, Parley } from '../../model';
+import { showRequests } from '../network/list-rows';
 import { useParley } from '../shared/context';
 import { reportUnexpected } from '../shared/errors';
 import { go, route } from '../shared/route';
 import { language } from '../shared/texts';
-import { closeAllNotifications, closeNotification } from './notify';
+import { closeAllNotifications, closeNotification, notifyIfHidden } from './notify';
 import { canPush } from './permission';
 
 /** The tab's side of the service worker's notifications. */
@@ -16,6 +17,7 @@ export function useNotifications(): void {
   useEffect(closeWhenVisible, []);
   useEffect(() => closeWhenRead(parley), []);
   useEffect(() => openPressedChats(parley), []);
+  useEffect(() => notifyOfRequests(parley), []);
 }
 
 /** Caches the language for the service worker, which cannot read the settings of a locked database. */
@@ -37,6 +39,19 @@ function closeWhenVisible(): () => void {
   return () => document.removeEventListener('visibilitychange', close);
 }
 
+/** Notifies an admin of each new join request, once the applicant's name is known. */
+function notifyOfRequests(parley: Parley): () => void {
+  let known: Address[] | undefined;
+  return parley.colleagues.waiting.subscribe(waiting => {
+    const network = parley.network.peek();
+    const named = waiting.filter(({ name }) => name);
+    const applicant = named.find(({ address }) => known?.includes(address) === false);
+    if (network && applicant) notifyIfHidden(parley, { network, request: { applicant, count: waiting.length } });
+    if (network && known?.length && waiting.length === 0) closeNotification(network.id).catch(reportUnexpected);
+    known = named.map(({ address }) => address);
+  });
+}
+
 function closeWhenRead({ conversations }: Parley): () => void {
   let before = new Set<ChatId>();
   return conversations.subscribe(all => {
@@ -47,9 +62,10 @@ function closeWhenRead({ conversations }: Parley): () => void {
 }
 
 /**
- * Opens the chat of a clicked notification. A new chat opens once it is fetched, unless the user has navigated away.
+ * Opens the chat or the join requests of a clicked notification once they are fetched, unless the user has navigated
+ * away.
  */
-function openPressedChats({ conversations, archived }: Parley): () => void {
+function openPressedChats({ conversations, archived, network, colleagues }: Parley): () => void {
   let stopWaiting = (): void => undefined;
   const pressed = ({ data }: MessageEvent): void => {
     if (typeof data?.chat !== 'string') return;
@@ -59,6 +75,8 @@ function openPressedChats({ conversations, archived }: Parley): () => void {
     let isDone = false;
     stopWaiting = effect(() => {
       if (isDone || route.peek() !== from) return;
+      isDone = network.value?.id === data.chat && colleagues.waiting.value.length > 0;
+      if (isDone) return untracked(showRequests);
       isDone = [...conversations.value, ...archived.value].some(({ id }) => id === data.chat);
       if (isDone) untracked(() => go({ at: 'chat', chat: data.chat }));
     });

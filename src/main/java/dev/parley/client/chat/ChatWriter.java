@@ -121,6 +121,8 @@ final class ChatWriter {
       sendWithFiles(to, text, how, attempts);
     } else if (!hasArrived(to, attempts.first)) {
       send(to, text, how, attempts);
+    } else {
+      MentionHints.send(reader, to, text, attempts.first.id(self));
     }
   }
 
@@ -178,6 +180,7 @@ final class ChatWriter {
     for (int left = MAX_ATTEMPTS; ; left--) {
       try {
         Sent sent = attempt(to, text, how, attempts);
+        MentionHints.send(reader, to, text, sent.receipt().key());
         if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
           // Accepts the note-to-self dialog, so that it appears in the chat list once it has a
           // message.

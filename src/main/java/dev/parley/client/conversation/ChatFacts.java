@@ -49,7 +49,7 @@ public record ChatFacts(
     return new ChatFacts(self, peer, group, blocked, facts);
   }
 
-  People people() {
+  public People people() {
     return roster.people();
   }
 

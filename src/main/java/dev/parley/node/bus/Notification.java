@@ -1,18 +1,35 @@
 package dev.parley.node.bus;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message or an invitation that a user has received.
+ * An event for which a user may get a push.
  *
- * @param id the id of the message, null if the user was added to the chat
+ * @param author who has caused the event; the applicant of a join request
+ * @param id the id of the message, null for an op
  * @param hlc the HLC timestamp of the message or op
  */
 public record Notification(
-    Hash chat, boolean inDialog, Address author, @Nullable Hash id, long hlc) {
+    Cause cause, Hash chat, boolean inDialog, Address author, @Nullable Hash id, long hlc) {
+
+  /** The kinds of event. */
+  public enum Cause {
+    TEXT,
+    /** A text in a muted group, which a mention hint has named. */
+    MENTION,
+    /** The user was added to a group. */
+    INVITATION,
+    /** Somebody asks to join the network of which the user is an admin. */
+    REQUEST,
+    /** An admin has approved the user's join request. */
+    APPROVAL
+  }
 
   /**
    * An event that should trigger a push notification.
@@ -24,7 +41,17 @@ public record Notification(
   /** The response to {@link Query.ShouldNotify}. */
   public record Notices(List<Notice> all) {}
 
-  public boolean invites() {
-    return id == null;
+  public static Notification of(Message text) {
+    return new Notification(
+        Cause.TEXT, text.chat(), text.kind() == ChatKind.DM, text.author(), text.key(), text.hlc());
+  }
+
+  public static Notification of(Cause cause, MemberOp add) {
+    Address author = cause == Cause.REQUEST ? add.target() : add.author();
+    return new Notification(cause, add.chat(), false, author, null, add.hlc());
+  }
+
+  public Notification asMention() {
+    return new Notification(Cause.MENTION, chat, inDialog, author, id, hlc);
   }
 }

@@ -73,7 +73,8 @@ final class Mutes {
   }
 
   boolean silences(Notification notification, long nowMs) {
-    return has(notification.chat(), nowMs) || has(notification.author(), nowMs);
+    return (notification.cause() != Notification.Cause.MENTION && has(notification.chat(), nowMs))
+        || has(notification.author(), nowMs);
   }
 
   boolean has(Bytes chatOrUser, long nowMs) {

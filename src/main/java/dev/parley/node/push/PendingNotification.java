@@ -10,20 +10,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A user's candidate notifications, the latest per chat, while the store decides whether to push
- * them.
+ * A user's candidate notifications, the latest per chat and author, while the store decides whether
+ * to push them.
  */
 final class PendingNotification {
 
   /**
-   * The maximum number of chats per batch. A flood from strangers can reach it, and then a new
-   * batch starts.
+   * The maximum number of notifications per batch. A flood from strangers can reach it, and then a
+   * new batch starts.
    */
-  private static final int MAX_CHATS = 64;
+  private static final int MAX = 64;
+
+  private record Key(Hash chat, Address author) {}
 
   final Address user;
 
-  private final Map<Hash, Notification> chats = new HashMap<>();
+  private final Map<Key, Notification> latest = new HashMap<>();
   private final Set<Hash> waited = new HashSet<>();
 
   PendingNotification(Address user) {
@@ -34,8 +36,10 @@ final class PendingNotification {
    * @param hasWaited whether the grace period for reading the message in an open client has passed
    */
   void add(Notification notification, boolean hasWaited) {
-    chats.merge(
-        notification.chat(), notification, (old, next) -> old.hlc() > next.hlc() ? old : next);
+    latest.merge(
+        new Key(notification.chat(), notification.author()),
+        notification,
+        (old, next) -> old.hlc() > next.hlc() ? old : next);
     if (hasWaited) {
       waited.add(notification.chat());
     }
@@ -46,10 +50,10 @@ final class PendingNotification {
   }
 
   boolean isFull() {
-    return chats.size() >= MAX_CHATS;
+    return latest.size() >= MAX;
   }
 
   List<Notification> notifications() {
-    return List.copyOf(chats.values());
+    return List.copyOf(latest.values());
   }
 }

@@ -15,6 +15,7 @@ import dev.parley.node.push.Subscriptions.TooMany;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.codec.JsonWriter;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -65,12 +66,7 @@ public final class PushApi {
       json.object().field("id", one.id()).field("host", one.host()).end();
     }
     json.endArray().name("news").array();
-    Mutes mutes = push.subscriptions().mutes(user);
-    for (Notification notification : push.subscriptions().recentNotifications(user).list()) {
-      if (!mutes.silences(notification, clock.millis())) {
-        write(notification, json);
-      }
-    }
+    push.subscriptions().news(user, clock.millis()).forEach(one -> write(one, json));
     call.answer(200, json.endArray().end());
   }
 
@@ -79,9 +75,13 @@ public final class PushApi {
     if (notification.inDialog()) {
       json.field("peer", notification.author());
     }
-    if (!notification.invites()) {
-      json.field("msg_id", requireNonNull(notification.id()));
+    if (notification.id() != null) {
+      json.field("msg_id", notification.id());
     }
+    if (notification.cause() == Notification.Cause.REQUEST) {
+      json.field("applicant", notification.author());
+    }
+    json.field("cause", notification.cause().name().toLowerCase(Locale.ROOT));
     json.end();
   }
 

@@ -1,7 +1,5 @@
 package dev.parley.node.push;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.parley.base.BoundedMap;
 import dev.parley.node.bus.Notification;
 import dev.parley.node.pool.Pool;
@@ -44,14 +42,14 @@ final class PushClaims {
 
   /**
    * The deduplication key of a push. Nodes may assign one message different HLC timestamps, so only
-   * an invitation is identified by its timestamp.
+   * an op is identified by its timestamp.
    */
   private record Key(Address user, Hash chatOrMessage, long hlc) {
 
     static Key of(Address user, Notification notification) {
-      return notification.invites()
+      return notification.id() == null
           ? new Key(user, notification.chat(), notification.hlc())
-          : new Key(user, requireNonNull(notification.id()), 0);
+          : new Key(user, notification.id(), 0);
     }
   }
 
@@ -88,10 +86,11 @@ final class PushClaims {
             .put("late", isLate(notification))
             .put("user", user.toString())
             .put("waited", hasWaited)
+            .put("cause", notification.cause().name())
             .put("chat", notification.chat().toHex())
             .put("dialog", notification.inDialog())
             .put("author", notification.author().toString())
-            .put("id", notification.invites() ? null : requireNonNull(notification.id()).toHex())
+            .put("id", notification.id() == null ? null : notification.id().toHex())
             .put("hlc", notification.hlc());
     return pool.broadcast(Pool.Topic.NOTIFICATION, request).map(answers -> end(key, answers));
   }
@@ -118,8 +117,11 @@ final class PushClaims {
       return new JsonObject().put("online", true);
     }
     String message = request.getString("id");
+    // During a rolling upgrade, older nodes send no cause.
     Notification notification =
         new Notification(
+            Notification.Cause.valueOf(
+                request.getString("cause", message == null ? "INVITATION" : "TEXT")),
             Hash.parse(request.getString("chat")),
             request.getBoolean("dialog"),
             Address.parse(request.getString("author")),

@@ -2,10 +2,10 @@ package dev.parley.node.push;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.parley.base.TokenBuckets;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.Notification;
+import dev.parley.node.bus.Notification.Cause;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
 import dev.parley.node.bus.events.Event;
@@ -14,8 +14,11 @@ import dev.parley.node.bus.events.EventsClient;
 import dev.parley.node.pool.Pool;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.ReadMark;
@@ -26,11 +29,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends a push for each unread message in a conversation that its user has accepted, or that a
- * co-member has begun. Strangers, blocked people and muted chats cause none.
+ * co-member has begun. Strangers and blocked people cause none, and muted chats only with a mention
+ * hint. Join requests and approvals cause one too.
  */
 public final class PushVerticle extends VerticleBase {
 
@@ -53,19 +55,10 @@ public final class PushVerticle extends VerticleBase {
 
   private static final int MAX_DELAYED = 100_000;
 
-  /**
-   * The push rate limit per user, since push services throttle browser wake-ups. Faster messages
-   * are coalesced.
-   */
-  private static final int PER_SECOND = 1;
-
-  private static final int BURST = 30;
-
   private static final int TEXT = 0;
 
   /**
-   * A notification that is delayed until {@code dueMs}, because its user is online and may read the
-   * message first.
+   * A notification that is delayed until {@code dueMs}, because it may be read or answered first.
    */
   private record Delayed(Address user, Notification notification, long dueMs) {}
 
@@ -82,11 +75,8 @@ public final class PushVerticle extends VerticleBase {
   private final LimitedQueue<PendingNotification> decisions =
       new LimitedQueue<>(MAX_QUERIES, this::decide);
   private final Queue<Delayed> delayed = new ArrayDeque<>();
-  private final TokenBuckets<Address> rates =
-      new TokenBuckets<>(PER_SECOND, BURST, Subscriptions.MAX);
-
-  /** Users whose next push waits for their rate limit. */
-  private final Set<Address> throttled = new HashSet<>();
+  private final PushLimits limits = new PushLimits();
+  private final MutedTexts mutedTexts = new MutedTexts();
 
   private Alarm ticks;
   private WorkerExecutor worker;
@@ -141,13 +131,13 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void tick() {
-    boolean hasWork = isInPool || !throttled.isEmpty() || !delayed.isEmpty();
+    boolean hasWork = isInPool || limits.hasDeferred() || !delayed.isEmpty();
     ticks.within(hasWork ? TICK_MS : IDLE_TICK_MS);
     feed.follow(push.subscriptions().users());
     if (sharing.isComplete()) {
       sharing = shared.shareAll();
     }
-    throttled.removeIf(this::trySend);
+    limits.release(monotonicMs()).forEach(this::send);
     while (!delayed.isEmpty() && delayed.peek().dueMs() <= monotonicMs()) {
       endOldestDelay();
     }
@@ -191,24 +181,30 @@ public final class PushVerticle extends VerticleBase {
         push.subscriptions().recentNotifications(user).markRead(read.chat(), read.position());
       }
     } else if (event.record() instanceof Message message) {
-      if (!message.directive().isAddressed()) {
-        takeMessage(user, message);
-      }
-    } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
-      // Notify only offline users: an open web client shows the new group, and its user may have
-      // joined there by a link.
-      consider(user, new Notification(op.chat(), false, op.author(), null, op.hlc()), false);
+      takeMessage(user, message);
+    } else if (event.record() instanceof MemberOp op && op.type() == OpType.ADD) {
+      takeAdd(user, op, event.standing());
     }
   }
 
-  private static boolean invites(Address user, MemberOp op) {
-    return op.type() == OpType.ADD && op.target().equals(user) && op.kind() != ChatKind.NETWORK;
+  private void takeAdd(Address user, MemberOp add, @Nullable Role standing) {
+    boolean isOfUser = add.target().equals(user);
+    if (add.kind() != ChatKind.NETWORK) {
+      // An open web client shows the new group, and its user may have joined there by a link.
+      if (isOfUser && !isThere.test(user)) {
+        consider(user, Notification.of(Cause.INVITATION, add), false);
+      }
+    } else if (isOfUser && isRecent(add.hlc())) {
+      consider(user, Notification.of(Cause.APPROVAL, add), true);
+    } else if (standing == Role.ADMIN && add.role() == Role.MEMBER && isRecent(add.hlc())) {
+      // An applicant can publish a name only after joining, and the notification should show it.
+      delay(user, Notification.of(Cause.REQUEST, add));
+    }
   }
 
   private void takeMessage(Address user, Message message) {
-    Notification notification = notificationOf(user, message);
-    // Skip old messages, which anti-entropy sync can deliver late.
-    if (notification == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
+    Notification notification = isRecent(message.hlc()) ? notificationOf(user, message) : null;
+    if (notification == null) {
       return;
     }
     if (isThere.test(user)) {
@@ -218,28 +214,39 @@ public final class PushVerticle extends VerticleBase {
     }
   }
 
+  /** Whether a record is new enough for a push. Anti-entropy sync can deliver old ones. */
+  private boolean isRecent(long hlc) {
+    return clock.millis() - Hlc.physicalMs(hlc) <= Hlc.DAY_MS;
+  }
+
+  private @Nullable Notification notificationOf(Address user, Message message) {
+    boolean isMuted = push.subscriptions().mutes(user).has(message.chat(), clock.millis());
+    if (message.directive().isAddressed()) {
+      Hash target = isMuted ? MentionHint.targetOf(message) : null;
+      return target == null
+          ? null
+          : mutedTexts.addHint(user, message.chat(), message.author(), target);
+    }
+    if (message.type() == TEXT) {
+      return isMuted
+          ? mutedTexts.addText(user, Notification.of(message))
+          : Notification.of(message);
+    }
+    // Any other message may delete or edit its author's text on display, so that push is repeated.
+    // In a muted chat, only a delete is worth it.
+    Notification shown =
+        push.subscriptions().recentNotifications(user).ofMessage(message.chat(), message.author());
+    return shown != null && (!isMuted || message.directive().erases().contains(shown.id()))
+        ? shown
+        : null;
+  }
+
   private void delay(Address user, Notification notification) {
     if (delayed.size() == MAX_DELAYED) {
       endOldestDelay();
     }
     delayed.add(new Delayed(user, notification, monotonicMs() + push.options().delay().toMillis()));
     ticks.within(TICK_MS);
-  }
-
-  /**
-   * Returns the notification for a text message. Any other message may delete or edit the text on
-   * display, so it repeats the chat's last notification if the author is the same.
-   */
-  private @Nullable Notification notificationOf(Address user, Message message) {
-    if (message.type() == TEXT) {
-      boolean inDialog = message.kind() == ChatKind.DM;
-      return new Notification(
-          message.chat(), inDialog, message.author(), message.key(), message.hlc());
-    }
-    Notification shown = push.subscriptions().recentNotifications(user).in(message.chat());
-    return shown != null && !shown.invites() && shown.author().equals(message.author())
-        ? shown
-        : null;
   }
 
   private void endOldestDelay() {
@@ -281,24 +288,29 @@ public final class PushVerticle extends VerticleBase {
 
   private void notify(Address user, Notification notification, PushClaims.Verdict verdict) {
     if (verdict == PushClaims.Verdict.ONLINE) {
-      if (!notification.invites()) {
+      if (notification.cause() != Cause.INVITATION) {
         delay(user, notification);
       }
       return;
     }
     push.subscriptions().recentNotifications(user).add(notification);
-    if (verdict == PushClaims.Verdict.SEND && !trySend(user)) {
-      throttled.add(user);
+    if (verdict != PushClaims.Verdict.SEND) {
+      return;
+    }
+    if (limits.tryAcquire(user, notification, monotonicMs())) {
+      send(user);
+    } else {
       ticks.within(TICK_MS);
     }
   }
 
-  private boolean trySend(Address user) {
-    if (!rates.tryTake(user, monotonicMs())) {
-      return false;
+  /**
+   * Pushes to a user's browsers, unless everything was read or muted while the push was deferred.
+   */
+  private void send(Address user) {
+    if (!push.subscriptions().news(user, clock.millis()).isEmpty()) {
+      push.subscriptions().of(user).forEach(sender::send);
     }
-    push.subscriptions().of(user).forEach(sender::send);
-    return true;
   }
 
   private static long monotonicMs() {

@@ -1,8 +1,11 @@
 package dev.parley.node.push;
 
 import dev.parley.node.bus.Notification;
+import dev.parley.node.bus.Notification.Cause;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,22 +15,45 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentNotifications {
 
-  static final int MAX_CHATS = 16;
+  static final int MAX = 16;
 
   private final List<Notification> all = new ArrayList<>();
 
   synchronized void add(Notification notification) {
-    Notification old = in(notification.chat());
+    Notification old =
+        all.stream().filter(one -> replaces(notification, one)).findAny().orElse(null);
     all.remove(old);
     all.add(0, old != null && old.hlc() > notification.hlc() ? old : notification);
-    if (all.size() > MAX_CHATS) {
-      all.remove(MAX_CHATS);
+    if (all.size() > MAX) {
+      all.remove(oldestOfBusiestAuthor());
     }
   }
 
-  synchronized @Nullable Notification in(Hash chat) {
+  /**
+   * Mentions are kept per author, so that a false hint cannot displace another author's true one.
+   */
+  private static boolean replaces(Notification next, Notification old) {
+    return next.chat().equals(old.chat())
+        && (next.cause() != Cause.MENTION || next.author().equals(old.author()));
+  }
+
+  /** Chooses the entry to evict, so that one author's flood of chats displaces nobody else. */
+  private int oldestOfBusiestAuthor() {
+    List<Address> authors = all.stream().map(Notification::author).toList();
+    int chosen = 0;
+    for (int i = 1; i < authors.size(); i++) {
+      if (Collections.frequency(authors, authors.get(i))
+          >= Collections.frequency(authors, authors.get(chosen))) {
+        chosen = i;
+      }
+    }
+    return chosen;
+  }
+
+  /** Returns the notification for an author's message in a chat. */
+  synchronized @Nullable Notification ofMessage(Hash chat, Address author) {
     return all.stream()
-        .filter(notification -> notification.chat().equals(chat))
+        .filter(one -> one.id() != null && one.chat().equals(chat) && one.author().equals(author))
         .findAny()
         .orElse(null);
   }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
+import dev.parley.node.bus.Notification;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.clock.Hlc;
 import java.util.ArrayList;
@@ -266,6 +267,14 @@ public final class Subscriptions {
   synchronized RecentNotifications recentNotifications(Address user) {
     Owner owner = owners.get(user);
     return owner == null ? new RecentNotifications() : owner.recentNotifications;
+  }
+
+  /** Returns the recent notifications that a user has not muted since. */
+  synchronized List<Notification> news(Address user, long nowMs) {
+    Mutes mutes = mutes(user);
+    return recentNotifications(user).list().stream()
+        .filter(one -> !mutes.silences(one, nowMs))
+        .toList();
   }
 
   synchronized void removeOld(long nowMs) {

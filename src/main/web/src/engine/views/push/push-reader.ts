@@ -2,7 +2,7 @@
  * Finds the messages behind a push, in the service worker. The node supplies only their location; they are verified as
  * usual.
  */
-import type { Address, ChatId, Conversation, Message, MessageId } from '../../../model';
+import type { Address, ChatId, Conversation, Message, MessageId, Person } from '../../../model';
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
@@ -13,6 +13,7 @@ import { mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
 import { clean } from '../../protocol/names';
 import { dialogId, pathOf, timeOf } from '../../protocol/records';
+import { keyChangesOf } from '../../protocol/rules/key-changes';
 import { keySigner } from '../../protocol/signing';
 import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { isUnread, mutedUntil } from '../../store/chat-state';
@@ -26,7 +27,7 @@ import { GrantReader } from '../../sync/e2ee/grant-reader';
 import { KeyStore } from '../../sync/e2ee/key-store';
 import { Opener } from '../../sync/e2ee/opener';
 import { Groups } from '../../sync/groups';
-import { listedPerson } from '../../sync/network';
+import { listedPerson, NetworkState } from '../../sync/network';
 import { Api } from '../../sync/node/api';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
@@ -40,19 +41,29 @@ const MAX_CHATS = 16;
 const MAX_MESSAGES = 100;
 /** The maximum age of a message for a notification: it may take a day to reach the node, and its push another. */
 const MAX_AGE_MS = 2 * DAY;
+/** How many further pages of grants are read for a missing key. Mention hints are listed among the grants. */
+const MAX_GRANT_PAGES = 4;
 
-/** The cause of a push: a message, or, without `msg_id`, the user's addition to a group. */
+/** The cause of a push: a message, or, without `msg_id`, an op. */
 export interface WireNotification {
   readonly chat_id: ChatId;
   readonly hlc: string;
   readonly peer?: Address;
   readonly msg_id?: MessageId;
+  readonly cause?: 'text' | 'mention' | 'invitation' | 'request' | 'approval';
+  readonly applicant?: Address;
 }
 
 /** The data for displaying a notification. */
 export interface PushNotification {
   readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
   readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
+}
+
+/** The data for displaying open join requests, or, without `request`, the user's approval. */
+export interface JoinNotification {
+  readonly network: { readonly id: ChatId; readonly name: string };
+  readonly request?: { readonly applicant: Person; readonly count: number };
 }
 
 export class PushReader {
@@ -117,24 +128,58 @@ export class PushReader {
   /** Fetches the causes of the node's recent pushes, newest first. */
   async list(): Promise<WireNotification[]> {
     const { news } = await this.session.api.get<{ news: WireNotification[] }>('/push');
-    return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
+    const { asked } = this.tables.network.get('current') ?? {};
+    return (
+      news
+        .slice(0, MAX_CHATS)
+        .filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc))
+        // An earlier approval is of no interest to a device that no longer waits.
+        .filter(({ cause }, index) => cause !== 'approval' || index === 0 || asked !== undefined)
+    );
   }
 
   /**
-   * Resolves the cause of a push; undefined if it is read, old, muted, or from a blocked person. Fails if it cannot be
-   * verified, or is from a stranger.
+   * Resolves the cause of a push; undefined if it is read, old, muted without a mention, or from a blocked person. Fails
+   * if it cannot be verified, or is from a stranger.
    */
-  async read(news: WireNotification): Promise<PushNotification | undefined> {
+  async read(news: WireNotification): Promise<PushNotification | JoinNotification | undefined> {
     if (this.session.env.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
-    // Check the mute before any request, since a failure causes an audible notification.
+    if (news.cause === 'request' || news.cause === 'approval') return this.readRoster(news);
     const known = this.tables.chat.get(news.chat_id);
-    if (known && mutedUntil(known) > this.session.env.now()) return undefined;
+    if (!known || mutedUntil(known) <= this.session.env.now()) return this.readChat(news, false);
+    // A failure would cause an audible notification, which in a muted chat only a verified mention may.
+    return news.msg_id && !known.peer ? this.readChat(news, true).catch(tolerate(this.session.env)) : undefined;
+  }
+
+  /** Checks a join request or an approval against the signed ops of the roster. */
+  private async readRoster({ chat_id: id, cause, applicant }: WireNotification): Promise<JoinNotification | undefined> {
+    const { session, groups, people } = this;
+    require((await new NetworkState(session).refresh()).id === id, 'the roster');
+    const { ops } = await groups.fetchRoster(id);
+    const state = groups.require(id, ops);
+    const changes = keyChangesOf(id, ops);
+    require(changes !== undefined, 'the roster');
+    const network = { id, name: clean(state.title) };
+    if (cause === 'approval') return changes.isMember(session.self) ? { network } : undefined;
+    const waiting = [...state.byUser.keys()].filter(key => changes.isWaiting(key));
+    const named = waiting.find(key => key === applicant) ?? waiting.at(-1);
+    if (!named || !state.admins.includes(session.self)) return undefined;
+    await people.askAll([named], 0);
+    return { network, request: { applicant: people.show(named), count: waiting.length } };
+  }
+
+  private async readChat(news: WireNotification, isMuted: boolean): Promise<PushNotification | undefined> {
+    const { asked, roster } = this.tables.network.get('current') ?? {};
+    // A newcomer may not have opened the client since the approval.
+    if (asked !== undefined && !roster) await new NetworkState(this.session).refresh();
     const chat = await this.chatOf(news);
     const starter = chat.accepted ? undefined : (chat.peer ?? chat.addedBy);
     if (!chat.peer && !chat.role) return undefined;
     if (starter && this.people.isBlocked(starter)) return undefined;
-    require(!starter || (await this.isKnown(starter)), 'a stranger');
-    const message = await (news.msg_id ? this.messageIn(chat, news) : this.invitationTo(chat));
+    require(!starter || Boolean(chat.listed) || (await this.isKnown(starter)), 'a stranger');
+    const message = await (news.msg_id ? this.messageIn(chat, news, isMuted) : this.invitationTo(chat));
+    // A node may have signed the add to a listed group, so there the author must be known instead.
+    if (starter && chat.listed && message) require(await this.isKnown(message.author.address), 'a stranger');
     const peer = chat.peer && this.people.show(chat.peer);
     return message && { chat: { id: chat.id, title: chat.title, ...(peer && { peer }) }, message };
   }
@@ -153,7 +198,12 @@ export class PushReader {
     require(kind !== 'network' &&
       (!state.listed || this.tables.network.get('current')?.roster !== undefined), 'a chat');
     const update = (old = newChat(id, { kind }, this.session.env.now())) =>
-      withMembership({ ...old, title: clean(state.title) }, state, self, this.session.env.now());
+      withMembership(
+        { ...old, title: clean(state.title), ...(state.listed && { listed: true }) },
+        state,
+        self,
+        this.session.env.now(),
+      );
     return (await this.tables.chat.change(id, update))!;
   }
 
@@ -179,6 +229,7 @@ export class PushReader {
   private async messageIn(
     chat: Chat,
     { msg_id: id, hlc }: WireNotification,
+    isMuted: boolean,
   ): Promise<PushNotification['message'] | undefined> {
     const { session, people, groups } = this;
     const { self, store, api } = session;
@@ -186,11 +237,20 @@ export class PushReader {
     const page = await api.get<{ messages: WireMessage[] }>(path);
     const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== TEXT);
     const keys = new KeyStore(session);
-    const reader = new Reader(session, new Opener(session, keys), new GrantReader(session, keys));
+    const [opener, grants] = [new Opener(session, keys), new GrantReader(session, keys)];
+    const reader = new Reader(session, opener, grants);
     const group = chat.peer ? undefined : await groups.state(chat.id);
     const roster = group && rosterFacts(store, chat.id);
     const facts = { self, peer: chat.peer, group, roster, blocked: (user: Address) => people.isBlocked(user) };
-    const all = await reader.open(chat, await reader.verify(chat, wanted));
+    let all = await reader.open(chat, await reader.verify(chat, wanted));
+    for (
+      let pages = 0;
+      pages < MAX_GRANT_PAGES && all.some(one => one.id === id && one.closed === 'waiting');
+      pages++
+    ) {
+      if (!(await grants.readPage(chat).catch(tolerate(session.env)))) break;
+      all = await opener.open(chat, all);
+    }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
     // The local database may have a delete that the node omits.
@@ -200,7 +260,7 @@ export class PushReader {
 
     require(mayWrite(facts, message.author, message.hlc), 'a member');
     const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
-    if (view.state === 'disappeared') return undefined;
+    if (view.state === 'disappeared' || (isMuted && !view.mentionsUser)) return undefined;
     await people.askAll([message.author]);
     return {
       id: message.id,

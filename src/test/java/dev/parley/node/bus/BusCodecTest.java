@@ -55,7 +55,8 @@ class BusCodecTest {
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
     Notification notification =
-        new Notification(random.hash(), true, random.address(), random.hash(), 7);
+        new Notification(
+            Notification.Cause.TEXT, random.hash(), true, random.address(), random.hash(), 7);
     LiveFile uploaded =
         new LiveFile(
             new FileRef(random.address(), random.hash()), 7, random.message().signed().origin(), 8);
@@ -103,7 +104,9 @@ class BusCodecTest {
         new Query.ShouldNotify(
             random.address(),
             List.of(
-                notification, new Notification(random.hash(), false, random.address(), null, 7))),
+                notification,
+                new Notification(
+                    Notification.Cause.REQUEST, random.hash(), false, random.address(), null, 7))),
         new Notification.Notices(
             List.of(
                 new Notification.Notice(notification, null),

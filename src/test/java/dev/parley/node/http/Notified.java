@@ -62,8 +62,12 @@ record Notified(LocalPushService service, TestUser user, TestUser friend, String
   }
 
   void writeAndAwait() {
+    getsOneBy(this::write);
+  }
+
+  void getsOneBy(Runnable action) {
     long before = count();
-    write();
+    action.run();
     await().until(() -> count() > before);
   }
 

@@ -7,12 +7,15 @@ import dev.parley.Copy;
 import dev.parley.node.http.LocalPushService.Notification;
 import dev.parley.node.http.TestUser.Reply;
 import dev.parley.node.push.PushOptions;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Directive;
+import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.Term;
 import dev.parley.protocol.records.Terms;
@@ -219,6 +222,120 @@ class PushTest {
 
     alice.mute("{'muted':[{'chat_id':'%s','until_ts':%d}]}", chat, now);
     alice.writeAndAwait();
+  }
+
+  @Test
+  void a_hint_passes_a_mute_once_in_either_order_and_later_texts_do_not() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash group = mutedGroup(alice, ChatKind.GROUP);
+    Message first = bob.message(group, ChatKind.GROUP, Directive.NONE);
+    Message second = bob.message(group, ChatKind.GROUP, Directive.NONE);
+    Address to = alice.user().address();
+
+    alice.getsNoneBy(() -> bob.send(first), marker);
+    alice.getsOneBy(() -> hint(bob, first, to));
+    alice.getsNoneBy(() -> hint(bob, second, to), marker);
+    alice.getsOneBy(() -> bob.send(second));
+    alice.getsNoneBy(
+        () -> {
+          hint(bob, second, to);
+          bob.sendTo(group, ChatKind.GROUP, "later");
+        },
+        marker);
+
+    assertThat(alice.news().getJsonObject(0).getMap())
+        .containsEntry("msg_id", second.key().toHex())
+        .containsEntry("cause", "mention");
+    Directive erases = Directive.erases(List.of(second.key()));
+    alice.getsOneBy(
+        () ->
+            bob.send(
+                Message.group(
+                    group, ChatKind.GROUP, 13, "", Bytes.EMPTY, erases, bob.unsigned(++bob.ts))));
+  }
+
+  @Test
+  void a_hint_adds_no_push_without_a_mute() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Message text = bob.message(mutedGroup(alice, ChatKind.GROUP), ChatKind.GROUP, Directive.NONE);
+    alice.mute("{}");
+
+    alice.getsOneBy(() -> bob.send(text));
+    alice.getsNoneBy(() -> hint(bob, text, alice.user().address()), marker);
+  }
+
+  @Test
+  void only_an_admin_mentions_all() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash group = mutedGroup(alice, ChatKind.GROUP);
+
+    alice.getsNoneBy(() -> mention(bob, group, ChatKind.GROUP, MentionHint.ALL), marker);
+    alice.getsOneBy(() -> mention(alice.friend(), group, ChatKind.GROUP, MentionHint.ALL));
+  }
+
+  @Test
+  void a_hint_is_ignored_for_a_response_and_for_a_foreign_read_or_blocked_text() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash channel = mutedGroup(alice, ChatKind.CHANNEL);
+    TestUser admin = alice.friend();
+    Address to = alice.user().address();
+    Message text = admin.message(channel, ChatKind.CHANNEL, Directive.NONE);
+    long hlc = Long.parseLong(admin.send(text).json().getString("hlc"));
+
+    alice.getsNoneBy(() -> mention(bob, channel, ChatKind.CHANNEL, to), marker);
+    alice.getsNoneBy(() -> hint(bob, text, to), marker);
+    alice.user().markGroup(channel, hlc);
+    admin.sendTo(channel, ChatKind.CHANNEL, "unread");
+    alice.getsNoneBy(() -> hint(admin, text, to), marker);
+    alice.mute("{'muted':[{'chat_id':'%s'}],'blocked':['%s']}", channel, admin.address());
+    alice.getsNoneBy(() -> mention(admin, channel, ChatKind.CHANNEL, to), marker);
+  }
+
+  @Test
+  void a_flood_of_mentions_is_limited_and_holds_up_nobody_else() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash group = mutedGroup(alice, ChatKind.GROUP);
+    Address to = alice.user().address();
+    for (int i = 0; i < 5; i++) {
+      alice.getsOneBy(() -> mention(bob, group, ChatKind.GROUP, to));
+    }
+
+    alice.getsNoneBy(() -> mention(bob, group, ChatKind.GROUP, to), marker);
+    alice.getsOneBy(() -> mention(alice.friend(), group, ChatKind.GROUP, to));
+  }
+
+  /** Creates a chat of a user and Bob, with the user's friend as its admin. */
+  private Hash mutedGroup(Notified member, ChatKind kind) {
+    Terms terms = kind == ChatKind.CHANNEL ? Terms.NONE.with(Term.RESPONSES) : Terms.NONE;
+    Hash group = member.friend().found(kind, terms, member.user(), bob);
+    member.mute("{'muted':[{'chat_id':'%s'}]}", group);
+    member.user().markGroup(group, 1);
+    return group;
+  }
+
+  private static void mention(TestUser author, Hash chat, ChatKind kind, Address user) {
+    Message text = author.message(chat, kind, Directive.NONE);
+    assertThat(author.send(text).status()).isEqualTo(202);
+    hint(author, text, user);
+  }
+
+  private static void hint(TestUser author, Message text, Address user) {
+    Directive to = Directive.to(List.of(user)).withUntil(author.ts + Hlc.DAY_MS);
+    Message hint =
+        Message.group(
+            text.chat(),
+            text.kind(),
+            0,
+            text.key().toHex(),
+            Bytes.EMPTY,
+            to,
+            author.unsigned(++author.ts));
+    assertThat(author.send(hint).status()).isEqualTo(202);
   }
 
   @Test

@@ -175,19 +175,29 @@ public final class PrivateAccessControl implements AccessControl {
     }
   }
 
-  /** Lets a user who awaits approval publish a name, so that admins see who is asking. */
+  /**
+   * Lets a user who awaits approval publish a name, so that admins see who is asking, and subscribe
+   * to the push for the approval.
+   */
   private void admitIfWaiting(HttpCall call, Consumer<HttpCall> endpoint) {
     call.then(
         reader.rosterStatuses(List.of(call.credentials().user())),
         found -> {
           if (found.get(0) != RosterStatus.WAITING) {
             refuseOutsider(call);
-          } else if (call.endpoint() == Endpoint.PUBLISH_IDENTITY && members.hasNode()) {
+          } else if (isForApplicants(call.endpoint()) && members.hasNode()) {
             endpoint.accept(call);
           } else {
             throw waiting();
           }
         });
+  }
+
+  private static boolean isForApplicants(Endpoint endpoint) {
+    return switch (endpoint) {
+      case PUBLISH_IDENTITY, SUBSCRIPTIONS, SUBSCRIBE, UNSUBSCRIBE -> true;
+      default -> false;
+    };
   }
 
   /** Rejects an authenticated non-member. A former member is told the reason. */

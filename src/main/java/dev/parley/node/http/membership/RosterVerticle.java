@@ -3,6 +3,7 @@ package dev.parley.node.http.membership;
 import dev.parley.base.async.Alarm;
 import dev.parley.node.bus.Addresses;
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.bus.RosterSummary;
 import dev.parley.node.bus.RosterWatch;
 import dev.parley.node.http.events.StreamQuota;
@@ -156,17 +157,34 @@ public final class RosterVerticle extends VerticleBase {
     int end = Math.min(users.size(), first + USERS_PER_QUERY);
     return members
         .outsiders(reader, List.copyOf(users.subList(first, end)))
-        .onSuccess(this::disconnect)
+        .compose(this::disconnect)
         .compose(done -> checkFrom(end, users));
   }
 
-  private void disconnect(Set<Address> removed) {
-    if (!removed.isEmpty()) {
-      // The pool may have sent the subscriptions of members whose joins are still in transit.
-      if (!readiness.isCatchingUp()) {
-        removed.forEach(subscriptions::removeAll);
-      }
-      streams.endAll(removed::contains);
+  private Future<?> disconnect(Set<Address> outsiders) {
+    if (outsiders.isEmpty()) {
+      return Future.succeededFuture();
     }
+    streams.endAll(outsiders::contains);
+    // The pool may have sent the subscriptions of members whose joins are still in transit.
+    return readiness.isCatchingUp()
+        ? Future.succeededFuture()
+        : unsubscribe(List.copyOf(outsiders));
+  }
+
+  /**
+   * Removes push subscriptions, except those of applicants, who may have been approved just now.
+   */
+  private Future<?> unsubscribe(List<Address> users) {
+    return reader
+        .rosterStatuses(users)
+        .onSuccess(
+            statuses -> {
+              for (int i = 0; i < users.size(); i++) {
+                if (statuses.get(i) != RosterStatus.WAITING && !statuses.get(i).isPerson()) {
+                  subscriptions.removeAll(users.get(i));
+                }
+              }
+            });
   }
 }

@@ -25,6 +25,7 @@ import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.Domain;
 import dev.parley.protocol.records.Identity;
 import dev.parley.protocol.records.MemberOp;
+import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.ReadMark;
 import dev.parley.protocol.records.RecordCodec;
@@ -119,7 +120,10 @@ final class EventReads {
                 ? user.equals(message.author()) || user.equals(message.peer())
                 : subscriber.groups().contains(message.chat());
         Directive directive = message.directive();
-        yield isInChat && (!directive.isAddressed() || directive.to().contains(user));
+        yield isInChat
+            && (!directive.isAddressed()
+                || directive.to().contains(user)
+                || MentionHint.isForAll(message));
       }
       // A former member is no longer subscribed to the group, so only the user tag can match.
       case MEMBERS ->
@@ -170,7 +174,10 @@ final class EventReads {
     }
     if (message.directive().isAddressed()) {
       Group group = groups.group(message.chat());
-      return group != null && group.kind() == message.kind();
+      return group != null
+          && group.kind() == message.kind()
+          && (!MentionHint.isForAll(message)
+              || groups.role(message.chat(), message.author()) == Role.ADMIN);
     }
     return Visibility.isVisible(database, message);
   }

@@ -3,6 +3,7 @@ package dev.parley.node.store.inbox;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.node.bus.Notification;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.store.db.Database;
 import dev.parley.node.store.inbox.ChatSummaries.Budget;
 import dev.parley.node.store.rows.DirectiveRows;
@@ -12,6 +13,7 @@ import dev.parley.node.store.rows.NodeIdCache;
 import dev.parley.node.store.rows.ReadPositions;
 import dev.parley.node.store.rows.RecentMessages;
 import dev.parley.node.store.rows.RecentMessagesCache;
+import dev.parley.node.store.rows.RosterRows;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
@@ -23,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an event deserves a notification: it must be an invitation or still unread, in a
- * chat that the user has accepted or that one of the {@link CoMembers} has begun. The messages of
- * strangers are never read.
+ * chat that the user has accepted or that one of the {@link CoMembers} has begun. The groups for
+ * everyone count as accepted. A join request must still be open. The messages of strangers are
+ * never read.
  */
 public final class NotificationReads {
 
@@ -40,6 +43,7 @@ public final class NotificationReads {
 
   private final Database database;
   private final GroupRows groups;
+  private final RosterRows roster;
   private final InboxChats inbox;
   private final Rejoining rejoining;
   private final CoMembers coMembers;
@@ -50,6 +54,7 @@ public final class NotificationReads {
       Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
     this.database = database;
     this.groups = groups;
+    this.roster = new RosterRows(database);
     this.inbox = new InboxChats(database);
     this.rejoining = new Rejoining(database, groups);
     this.coMembers = new CoMembers(database, groups);
@@ -58,6 +63,9 @@ public final class NotificationReads {
   }
 
   public Notification.Notices noticesOf(Address user, List<Notification> notifications) {
+    if (roster.statusOf(user) == RosterStatus.WAITING) {
+      return new Notification.Notices(List.of());
+    }
     List<Chat> chats = chats(user, notifications);
     Set<Address> knownStarters =
         coMembers.among(
@@ -66,16 +74,25 @@ public final class NotificationReads {
     return new Notification.Notices(
         chats.stream()
             .filter(chat -> chat.accepted() || knownStarters.contains(chat.starter()))
-            .filter(
-                chat ->
-                    chat.notification().invites()
-                        ? beginsMembership(chat)
-                        : isUnread(user, chat, budget))
+            .filter(chat -> isDue(user, chat, budget))
             .map(
                 chat ->
                     new Notification.Notice(
                         chat.notification(), chat.accepted() ? null : chat.starter()))
             .toList());
+  }
+
+  private boolean isDue(Address user, Chat chat, Budget budget) {
+    Notification one = chat.notification();
+    return switch (one.cause()) {
+      case TEXT, MENTION -> isUnread(user, chat, budget);
+      case INVITATION -> beginsMembership(chat) && !roster.groupsForEveryone().contains(one.chat());
+      case REQUEST ->
+          one.chat().equals(roster.id())
+              && roster.statusOf(user) == RosterStatus.ADMIN
+              && roster.statusOf(one.author()) == RosterStatus.WAITING;
+      case APPROVAL -> one.chat().equals(roster.id()) && roster.wasApprovedAt(user, one.hlc());
+    };
   }
 
   /** Whether an add started the user's membership, rather than changed the role. */
@@ -94,7 +111,10 @@ public final class NotificationReads {
       }
       MemberRow member = groups.member(one.chat(), user);
       if (member.isMember()) {
-        boolean stillAccepted = accepted && !rejoining.isUnaccepted(user, one.chat());
+        boolean stillAccepted =
+            one.chat().equals(roster.id())
+                || ((accepted || roster.groupsForEveryone().contains(one.chat()))
+                    && !rejoining.isUnaccepted(user, one.chat()));
         chats.add(new Chat(one, stillAccepted, member.inviter(), member.since()));
       }
     }

@@ -11,6 +11,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.membership.Grant;
 import dev.parley.protocol.membership.LimitedAdd;
 import dev.parley.protocol.membership.Membership;
 import dev.parley.protocol.records.MemberOp;
@@ -27,6 +28,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -112,9 +114,26 @@ public final class RosterRows {
     Membership its = groups.member(rosterId(), key).membership();
     return its != null
         && !its.grants().isEmpty()
+        && its.grants().stream().allMatch(this::isRequest);
+  }
+
+  /**
+   * Whether the add with this HLC timestamp was the first to admit a key that has asked to join.
+   */
+  public boolean wasApprovedAt(Address key, long hlc) {
+    Membership its = groups.member(rosterId(), key).membership();
+    return its != null
+        && its.grants().stream().anyMatch(this::isRequest)
         && its.grants().stream()
-            .map(grant -> groups.linkOf(rosterId(), grant))
-            .allMatch(link -> link != null && needsApproval(link.id()));
+            .filter(grant -> !isRequest(grant))
+            .mapToLong(Grant::from)
+            .min()
+            .equals(OptionalLong.of(hlc));
+  }
+
+  private boolean isRequest(Grant grant) {
+    LimitedAdd link = groups.linkOf(rosterId(), grant);
+    return link != null && needsApproval(link.id());
   }
 
   /** Returns the users who await an admin's approval. */

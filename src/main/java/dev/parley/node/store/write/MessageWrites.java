@@ -24,6 +24,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.HybridClock;
 import dev.parley.protocol.membership.Group;
+import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.sync.Fingerprint;
 import java.util.List;
@@ -113,7 +114,9 @@ final class MessageWrites {
 
   private static void announce(Message message, boolean visible, Log log) throws RocksDBException {
     List<Address> to = message.directive().to();
-    if (!to.isEmpty()) {
+    if (MentionHint.isForAll(message)) {
+      log.add(message, Tag.group(message.chat()), Tag.NONE);
+    } else if (!to.isEmpty()) {
       // An arrival has room for two tags.
       for (int i = 0; i < to.size(); i += 2) {
         log.add(

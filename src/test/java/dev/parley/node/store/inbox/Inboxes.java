@@ -84,12 +84,11 @@ final class Inboxes implements AutoCloseable {
   }
 
   static Notification notification(Message message, long hlc) {
-    return new Notification(
-        message.chat(), message.kind() == ChatKind.DM, message.author(), message.key(), hlc);
+    return Notification.of(message.withHlc(hlc));
   }
 
   static Notification invitation(Hash group) {
-    return new Notification(group, false, null, null, 0);
+    return new Notification(Notification.Cause.INVITATION, group, false, null, null, 0);
   }
 
   boolean notifies(Address user, Notification... news) {

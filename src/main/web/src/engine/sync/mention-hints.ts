@@ -1,0 +1,43 @@
+/** Mention hints ask nodes to push a text to the people whom it mentions, even if they have muted the group. */
+import type { ChatId, MessageId } from '../../model';
+import { reportIfUnexpected } from '../base/errors';
+import { chunks } from '../base/lists';
+import { DAY } from '../base/time';
+import { TEXT } from '../protocol/content';
+import { personOf } from '../protocol/conversation/chat-facts';
+import { ALL } from '../protocol/items';
+import { MAX_NAMED } from '../protocol/records';
+import type { Messages } from '../store/messages/messages';
+import { viewOf } from '../store/messages/stored';
+import { isTemporary } from './node/problems';
+import { postMessage, signMessage } from './post';
+import type { Session } from './session';
+
+/** Sends the hints of a stored text. It rethrows only temporary failures; nodes ignore the duplicates of a retry. */
+export async function sendMentionHints(
+  session: Session,
+  messages: Messages,
+  chatId: ChatId,
+  id: MessageId,
+): Promise<void> {
+  const { env, self, store } = session;
+  const chat = store.tables.chat.at(chatId).peek();
+  if (!chat || chat.peer) return;
+  const text = await store.db.message(store.tables.chat.numberOf(chatId)!, id);
+  if (!text) return;
+  const facts = await messages.loadFacts(chatId);
+  const { content, disappearsAt = Infinity } = viewOf(text, facts, env.now());
+  const until = Math.min(text.ts + DAY, disappearsAt);
+  if (content?.type !== TEXT || until <= env.now()) return;
+  const users = new Set(content.mentions?.map(({ user }) => personOf(facts, user)));
+  users.delete(self);
+  try {
+    for (const to of chunks(users.has(ALL) ? [ALL] : [...users].sort(), MAX_NAMED)) {
+      const hint = { msg_type: TEXT, text: text.id, control: new Uint8Array(), to, until };
+      await postMessage(session, chat, await signMessage(session, chat, hint));
+    }
+  } catch (e) {
+    if (isTemporary(e)) throw e;
+    reportIfUnexpected(env, e);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.parley.client.chat;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.content.Markup;
+import dev.parley.client.content.Mention;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.clock.Hlc;
+import dev.parley.protocol.records.MentionHint;
+import dev.parley.protocol.records.Message;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class MentionHintsTest {
+
+  private Chatters chatters;
+  private Chatters.User ada;
+  private Chatters.User ben;
+  private Recipient group;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    chatters = new Chatters(directory);
+    ada = chatters.user();
+    ben = chatters.user();
+    group = ada.createsGroup(ben);
+  }
+
+  @AfterEach
+  void stop() {
+    chatters.close();
+  }
+
+  @Test
+  void a_mention_is_followed_by_a_hint_that_expires_and_is_never_shown() {
+    Hash id = mention(ada, ben.address);
+
+    assertThat(hintsTo(ben.address))
+        .singleElement()
+        .satisfies(
+            hint -> {
+              assertThat(MentionHint.targetOf(hint)).isEqualTo(id);
+              assertThat(hint.directive().until()).isBetween(hint.ts(), hint.ts() + Hlc.DAY_MS);
+            });
+    assertThat(ben.reads(group)).extracting(ChatMessage::id).containsExactly(id);
+  }
+
+  @Test
+  void only_an_admin_sends_a_hint_for_all() {
+    mention(ben, Mention.ALL);
+    Hash id = mention(ada, Mention.ALL);
+
+    assertThat(hintsTo(Mention.ALL)).map(MentionHint::targetOf).containsExactly(id);
+  }
+
+  private Hash mention(Chatters.User author, Address user) {
+    Markup markup = Markup.of(false, List.of(new Mention(0, 4, user)));
+    return await(author.chat.send(group, Outgoing.of("@you").withMarkup(markup))).receipt().key();
+  }
+
+  private List<Message> hintsTo(Address user) {
+    return await(
+            ada.chat
+                .encrypted()
+                .plain()
+                .recordPage(group, MessageFilter.latest(50).addressedTo(user)))
+        .records()
+        .stream()
+        .filter(message -> message.type() == 0)
+        .toList();
+  }
+}

@@ -1,0 +1,153 @@
+// What reaches people whose page is closed, across two nodes. Each test continues from the previous one.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:https';
+import { after, before, test } from 'node:test';
+import { privateNetwork } from '../../nodes.mjs';
+import { until } from '../../wait.mjs';
+import { pusher, usePushService } from '../pusher.mjs';
+import { chatRow, press, sees, write } from '../user.mjs';
+import { device, hostName, httpsNode, tls } from './harness.mjs';
+
+let a, b, ada, mara, poster;
+
+/** The paths of the pushes that the nodes have sent. */
+const pushes = [];
+const host = hostName('push');
+const service = createServer(
+  { cert: readFileSync(tls.certificate), key: readFileSync(tls.key) },
+  ({ url }, response) => {
+    pushes.push(url);
+    response.writeHead(201).end();
+  },
+);
+after(() => service.close().closeAllConnections());
+
+const describe = ({ title, body, silent }) =>
+  `${title} | ${body}${silent ? ' (silent)' : ''}`.replace(/[\u2068\u2069]/g, '');
+
+const answered = ({ page }, method) =>
+  page.waitForResponse(one => one.request().method() === method && one.url().endsWith('/push') && one.ok());
+
+const closePage = ({ page }) => page.goto('about:blank');
+
+/** Turns notifications on with a button. Then `user.rings()` delivers the one push that is due, and lists the tray. */
+async function subscribe(user, button) {
+  await user.context.addInitScript(usePushService, host);
+  await user.page.evaluate(usePushService, host);
+  await Promise.all([answered(user, 'POST'), press(user.page, button)]);
+  const { id } = await user.page.evaluate(() => JSON.parse(localStorage.subscription));
+  const deliver = await pusher(user.page);
+  const count = () => pushes.filter(path => path.endsWith(id)).length;
+  let delivered = 0;
+  user.rings = async () => {
+    await until(() => count() > delivered, 'a push');
+    const shown = await deliver();
+    assert.equal(count(), ++delivered, 'one push');
+    return shown.map(describe).sort();
+  };
+}
+
+async function ask(name) {
+  const applicant = await device(b.url + new URL(poster).hash, { permissions: ['notifications'] });
+  await applicant.page.getByLabel('Your name').fill(name);
+  await press(applicant.page, 'Ask to join');
+  await applicant.page.getByRole('heading', { name: 'Waiting for approval' }).waitFor();
+  return applicant;
+}
+
+before(async () => {
+  await once(service.listen(0, '127.0.0.1'), 'listening');
+  const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
+  [a, b] = await privateNetwork(
+    await httpsNode('a', { ...settings, PARLEY_FIRST_GROUP: 'General' }),
+    await httpsNode('b', settings),
+  );
+  ada = await device(a.firstLink, { permissions: ['notifications'] });
+  await ada.page.getByLabel('Your name').fill('Ada');
+  await ada.page.getByLabel('Name of your team or club').fill('Riverside');
+  await press(ada.page, 'Create club');
+  await subscribe(ada, /Turn on/);
+  await press(ada.page, 'Invite people');
+  await ada.page.getByRole('switch', { name: 'Approve new members' }).click();
+  await ada.page.getByText('Never expires').waitFor();
+  await press(ada.page, 'Copy link');
+  await ada.page.getByText('Link copied').last().waitFor();
+  poster = await ada.page.evaluate(() => navigator.clipboard.readText());
+  await ada.page.keyboard.press('Escape');
+  await press(ada.page, 'Settings');
+  const previews = { name: /Show message previews/ };
+  if (!(await ada.page.getByRole('switch', previews).isChecked())) await ada.page.getByRole('switch', previews).click();
+  await ada.page.getByRole('switch', { ...previews, checked: true }).waitFor();
+  await closePage(ada);
+});
+
+test('a join request reaches the admin', async () => {
+  mara = await ask('Mara');
+  await subscribe(mara, 'Notify me');
+  await mara.page.getByText('You’ll get a notification when you’re in.').waitFor();
+  await closePage(mara);
+
+  const shown = await ada.rings();
+  assert.deepEqual(shown, ['Riverside | Mara asks to join']);
+});
+
+test('a tap opens the requests, and the approval reaches the newcomer', async () => {
+  // Only a real tap may open a window, so the test opens it.
+  const url = await ada.context.serviceWorkers()[0].evaluate(async () => {
+    const [notification] = await self.registration.getNotifications();
+    const opened = new Promise(resolve => (self.clients.openWindow = resolve));
+    self.dispatchEvent(Object.assign(new NotificationEvent('notificationclick', { notification }), { waitUntil() {} }));
+    return opened;
+  });
+  await ada.page.goto(url);
+  await press(ada.page, 'Approve: Mara');
+
+  const shown = await mara.rings();
+  assert.deepEqual(shown, ['Riverside | You’re in! Your request was approved.']);
+});
+
+test('a text shows its sender and its words', async () => {
+  await mara.page.goto(b.url);
+  await mara.page.locator('.chat-header').getByText('2 members').waitFor();
+  await closePage(ada);
+
+  await write(mara.page, 'Hello everybody');
+
+  const shown = await ada.rings();
+  assert.deepEqual(shown, ['General | Mara: Hello everybody']);
+});
+
+test('in a muted group, only a mention rings', async () => {
+  await ada.page.goto(a.url);
+  await chatRow(ada.page, 'Hello everybody').click({ button: 'right' });
+  const muted = answered(ada, 'PUT');
+  for (const hasText of ['Mute', 'hour']) await ada.page.locator('dialog[open] button', { hasText }).first().click();
+  await muted;
+  await closePage(ada);
+
+  await write(mara.page, 'Small talk');
+  await mara.page.locator('#composer').pressSequentially('@Ad');
+  await mara.page.getByRole('option', { name: /Ada/ }).click();
+  await mara.page.keyboard.type('the boat leaks\n');
+  await sees(mara.page, 'the boat leaks');
+  await write(mara.page, 'More small talk');
+
+  const shown = await ada.rings();
+  assert.deepEqual(shown, ['General | Mara: @Ada the boat leaks']);
+});
+
+test('a hidden page notifies of a request itself, and the push then makes no second sound', async () => {
+  await ada.page.goto(a.url);
+  await chatRow(ada.page, 'More small talk').waitFor();
+  await ada.page.evaluate(() => void Object.defineProperty(document, 'visibilityState', { value: 'hidden' }));
+
+  await ask('Noah');
+
+  const bodies = async () =>
+    (await (await navigator.serviceWorker.ready).getNotifications()).map(({ body }) => body).join();
+  await until(async () => (await ada.page.evaluate(bodies)).includes('Noah'), 'the notification of the page');
+  const shown = await ada.rings();
+  assert.deepEqual(shown, ['Riverside | Noah asks to join (silent)']);
+});

@@ -1,0 +1,113 @@
+/** Mention hints, join requests and approvals, between real clients and a private node. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { DAY } from 'engine/base/time';
+import { checkMessage, type WireMessage } from 'engine/protocol/wire';
+import type { WireNotification } from 'engine/views/push/push-reader';
+import type { Chat, Parley } from 'model';
+import { Node, privateNetwork } from './nodes.mjs';
+import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say, storedIn, texts } from './people';
+import { apiOf, codeOf, newcomer } from './private-network';
+import { startProxy } from './proxy';
+import { startPushService } from './push-service';
+import { eventually, until } from './wait.mjs';
+
+const service = await startPushService();
+const [node] = await privateNetwork(new Node('club', { ...service.settings, PARLEY_FIRST_GROUP: 'General' }));
+let ada: Parley;
+
+before(async () => {
+  ada = await newcomer('Ada', { url: node.firstLink });
+  await until(() => ada.network.value?.role === 'admin', 'the first admin');
+});
+after(closeAll);
+
+async function hintsForAda(group: string): Promise<WireMessage[]> {
+  const api = await apiOf(ada, node.url);
+  const { messages } = await api.get<{ messages: WireMessage[] }>(`/groups/${group}/messages?to=${addressOf(ada)}`);
+  return messages.filter(({ msg_type }) => msg_type === 0);
+}
+
+const mentionAda = (chat: Chat) =>
+  chat.send({ text: '@Ada', mentions: [{ start: 0, end: 4, address: addressOf(ada) }] });
+
+/** A member who sends a mention, and whose node responds to its hint with an error. */
+async function failHint(name: string, status: number, code: string) {
+  let posts = -Infinity;
+  const proxy = await startProxy(node.plainUrl, ({ method, url }, response) => {
+    if (method !== 'POST' || !/^\/groups\/\w+\/messages(\?|$)/.test(url!) || ++posts !== 2) return false;
+    response.writeHead(status, { 'Retry-After': 3_600 }).end(JSON.stringify({ code }));
+    return true;
+  });
+  after(proxy.close);
+  const sender = await newcomer(name, await ada.links.forNetwork(), proxy.url);
+  const chat = await openGroup(sender, await sender.groups.create('group', name, [addressOf(ada)]));
+  await say(chat, 'First');
+  posts = 0;
+  await mentionAda(chat);
+  await until(() => posts === 2, 'the hint');
+  return { sender, chat, url: proxy.url };
+}
+
+test('a page that closes between a text and its hint sends only the hint when it opens again', async () => {
+  const { sender, chat, url } = await failHint('Ben', 429, 'rate_limited');
+  await closeTabs(sender);
+  assert.deepEqual(await hintsForAda(chat.id), []);
+
+  const reopened = await browser(url, databaseOf(sender));
+  await say(await openGroup(reopened, chat.id), 'Last');
+
+  const received = await openGroup(ada, chat.id);
+  await eventually(() => assert.deepEqual(texts(received).slice(-3), ['First', '@Ada', 'Last']));
+  const hints = await hintsForAda(chat.id);
+  assert.deepEqual(
+    hints.map(({ text }) => text),
+    [received.messages.value.at(-2)!.id],
+  );
+  const hint = hints[0]!;
+  checkMessage(hint, addressOf(ada));
+  assert.ok(hint.until! <= hint.ts + DAY);
+  assert.ok(!(await storedIn(reopened)).includes(hint.sig), 'no copy for a re-upload');
+});
+
+test('a refused hint neither fails its text nor holds up the next one', async () => {
+  const { chat } = await failHint('Cem', 400, 'validation');
+
+  await say(chat, 'Last');
+
+  assert.deepEqual(texts(chat).slice(-3), ['First', '@Ada', 'Last']);
+  assert.deepEqual(await hintsForAda(chat.id), []);
+});
+
+async function applicant(name: string) {
+  const one = await browser(node.url);
+  await one.joining.join(codeOf(await ada.links.forPoster()), name);
+  const [address, api, pushes] = [addressOf(one), await apiOf(one, node.url), await service.subscribe(one, node.url)];
+  await closeTabs(one);
+  const causes = async () => (await api.get<{ news: WireNotification[] }>('/push')).news.map(({ cause }) => cause);
+  return { address, api, pushes, causes };
+}
+
+test('an applicant is pushed the approval once, and a declined one loses the subscription', async () => {
+  const [mara, eve] = [await applicant('Mara'), await applicant('Eve')];
+  const admin = await ada.admin();
+  const general = await openGroup(ada, (await ada.listed.list())[0]!.id);
+  const saved = () => readFileSync(join(node.data, 'push'), 'utf8');
+  await say(general, 'Members only');
+  await eventually(() => assert.ok(saved().includes(eve.address)));
+  assert.deepEqual(await mara.causes(), []);
+  await assert.rejects(mara.api.request('PUT', '/push', '{}'), { code: 'not_invited' });
+
+  await admin.decline([eve.address]);
+  await until(() => !saved().includes(eve.address), 'the end of the subscription');
+  await admin.approve([mara.address]);
+  await until(() => mara.pushes() === 1, 'the approval');
+  await ada.groups.add(general.id, [mara.address]);
+  await admin.setRole(mara.address, 'admin');
+  await say(general, 'Welcome');
+
+  await eventually(async () => assert.deepEqual(await mara.causes(), ['text', 'approval']));
+  await eventually(() => assert.deepEqual([mara.pushes(), eve.pushes()], [2, 0]));
+});
