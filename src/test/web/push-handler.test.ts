@@ -50,7 +50,6 @@ class Tray {
 /** Ada has written to Ben, shares a group with him, and has closed her page. */
 async function closedPage(context: TestContext) {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-  ada.change({ notifyWithText: true });
   await say(await dialog(ada, ben), 'Hello');
   const group = await ada.groups.create('group', 'Rowing', [addressOf(ben)]);
   const chat = await dialog(ben, ada);
@@ -127,6 +126,13 @@ describe('a push', () => {
     node.news = [{ chat_id: added, hlc: node.news[0]!.hlc }];
     assert.deepEqual(await push(), ['Sailing | \u2068Ben\u2069 added you.']);
     assert.equal(await storedIn(ada), stored);
+  });
+
+  test('shows no text if previews are off', async context => {
+    const { ada, chat, push, write } = await closedPage(context);
+    await editDocuments(ada, 'settings', settings => ({ ...settings, notifyWithText: false }));
+    await write(chat, 'Private');
+    assert.deepEqual(await push(), ['Ben | New message']);
   });
 
   test('shows no disappearing text, and stays silent for what is muted, read or blocked here', async context => {

@@ -300,3 +300,19 @@ test('notes to self are on all devices, and neither ring nor count as unread', a
   }
   assert.deepEqual(arrivals.value, []);
 });
+
+test('previews are on by default, and both choices reach another device', async () => {
+  const ada = await person('Ada');
+  assert.equal(ada.settings.value.notifyWithText, true);
+  ada.change({ notifyWithText: false });
+  const phone = await restored(ada);
+  await until(() => !phone.settings.value.notifyWithText, 'that previews are off');
+  phone.change({ notifyWithText: true });
+  await until(() => ada.settings.value.notifyWithText, 'that previews are on');
+});
+
+test('the tombstone with which 1.0.0-rc.1 turned previews off keeps them off', () => {
+  const field = SETTING_FIELDS.find(({ key }) => key === Buffer.from('notification_text').toString('hex'))!;
+  assert.deepEqual(field.write({}, { value: '' } as Entry, 0), { notifyWithText: false });
+  assert.equal(field.read({}, 0), undefined);
+});

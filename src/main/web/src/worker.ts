@@ -1,6 +1,6 @@
 /**
- * The service worker: it caches the web client for offline use, shows pushes, and forwards media requests and other
- * apps' shares to a tab. It never intercepts or caches API requests.
+ * The service worker: it caches the web client for offline use, shows pushes, sends the outbox, and forwards media
+ * requests and other apps' shares to a tab. It never intercepts or caches API requests.
  */
 import { filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
@@ -9,6 +9,7 @@ import { isStorageFull, tolerate } from './engine/base/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
+import { SyncHandler, UNSENT_TAG } from './ui/notifications/sync-handler';
 import { languages, preferred } from './ui/shared/texts';
 import { errorSender } from './worker-errors';
 
@@ -45,6 +46,7 @@ interface WorkerEvent extends MessageEvent {
   readonly notification: Notification;
   readonly request: Request;
   readonly clientId: string;
+  readonly lastChance: boolean;
   respondWith(response: Promise<Response>): void;
   waitUntil(work: Promise<unknown>): void;
 }
@@ -227,7 +229,11 @@ const pushes = new PushHandler(env, scope.registration, BASE, isVisible);
 scope.addEventListener('notificationclick', event => {
   event.notification.close();
   const { tag } = event.notification;
-  event.waitUntil(show(tag === pushes.generalTag ? '' : tag).catch(report));
+  event.waitUntil(show(tag === pushes.generalTag ? '' : tag.replace(UNSENT_TAG, '')).catch(report));
 });
 
 scope.addEventListener('push', event => event.waitUntil(pushes.handle().catch(report)));
+
+const syncs = new SyncHandler(env, scope.registration, BASE, isVisible);
+
+scope.addEventListener('sync', event => event.waitUntil(syncs.handle(event.lastChance)));

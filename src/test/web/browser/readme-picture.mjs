@@ -14,6 +14,8 @@ const STYLE = `
 const tidy = page =>
   page.evaluate(async () => {
     const { parley, chatNamed } = window;
+    // Hides the row that says that notifications are off.
+    delete window.Notification;
     for (const name of ['Wilhelmina', 'Harbour crew', 'Node news', 'نور']) parley.chats.delete(chatNamed(name));
     const words = [
       'See you at the boathouse',

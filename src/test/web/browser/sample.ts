@@ -144,9 +144,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     enterSends: true,
     singleKeys: true,
     notify: false,
-    notifyWithText: false,
+    notifyWithText: true,
     tellReads: true,
     notificationsOffered: true,
+    installDismissed: false,
     remindAfter: 0,
     recentEmoji: [],
     skinTone: 0,
@@ -674,6 +675,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     change: changed => void (settings.value = { ...settings.value, ...changed }),
     update: signal(undefined),
+    unsent: signal(undefined),
     setPush: async on => {
       called('setPush', on);
       me.value = { ...me.value!, push: on ? 'here' : undefined };

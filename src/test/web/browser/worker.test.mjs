@@ -105,7 +105,7 @@ test('a click on a notification opens its conversation, and a delete closes it',
     self.dispatchEvent(Object.assign(new NotificationEvent('notificationclick', { notification }), { waitUntil() {} }));
     return { title: notification.title, body: notification.body };
   });
-  assert.deepEqual(told, { title: 'Ken', body: 'New message' });
+  assert.deepEqual(told, { title: 'Ken', body: 'Thank you.' });
   await sees(ada, 'Thank you.');
 
   await Promise.all([ada.waitForEvent('console', message => message.text() === 'shown'), write(ken, 'Wrong chat')]);

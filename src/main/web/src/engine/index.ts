@@ -90,6 +90,7 @@ export async function openParley(
     hidden: computed(() => user()?.conversations.hidden.value ?? []),
     opened: computed(() => user()?.openChat.view.value),
     found: search.found,
+    unsent: computed(() => user()?.unsent.value),
     settings: computed(() => ({ ...DEFAULT_SETTINGS, ...tables.settings.get('settings') })),
     backfill: {
       fetching: computed(() => user()?.progress.fetching.value),
@@ -144,7 +145,7 @@ export async function openParley(
     open: async id => user()?.openChat.open(id),
     close: () => user()?.openChat.close(),
     search: (text, filter) => search.search(text, filter),
-    change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
+    change: settings => void tables.settings.change('settings', old => ({ ...old, ...settings })),
     setPush: async on =>
       (await import('./features/push/subscription'))[on ? 'start' : 'stop'](activeUser(user()).session),
     onArrival(listener) {

@@ -1,9 +1,7 @@
-/** Wires up all parts of the engine for one user, from the keys to the views. */
+/** The engine of one user in a tab: adds the views and the background jobs to the replica. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { Arrival, ChatId, Conversation, Me } from '../model';
+import type { Arrival, ChatId, Conversation, Me, Unsent } from '../model';
 import { BACKGROUND_JOBS } from '../registry/engine';
-import { Activity } from './base/activity';
-import { unhex } from './base/bytes';
 import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
 import { Deletions } from './features/deletions';
 import type { Shared } from './features/devices';
@@ -11,7 +9,6 @@ import type { DeviceList } from './features/devices/device-list';
 import type { DeviceMap } from './features/devices/device-map';
 import { watchTransfers } from './features/devices/transfers';
 import { Eraser } from './features/eraser';
-import { Files } from './features/files/files';
 import { watchDueGroups } from './features/listed/watcher';
 import { watchPurges } from './features/moderation/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
@@ -21,81 +18,39 @@ import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
 import { Typing } from './features/typing';
-import { keySigner } from './protocol/signing';
 import type { WireSignal } from './protocol/wire';
+import { apiFor, Replica } from './replica';
 import type { Account, Message } from './store/documents';
-import { Messages } from './store/messages/messages';
-import { StorageMonitor } from './store/storage-monitor';
-import { CONNECTING, type Status } from './store/status';
+import { isEncrypted, needsUpload } from './store/messages/outgoing';
+import { CONNECTING } from './store/status';
 import type { Store } from './store/store';
 import { Backfill } from './sync/backfill';
 import { ChatList } from './sync/chat-list';
-import { Chats } from './sync/chats';
-import { Audiences } from './sync/e2ee/audiences';
-import { GrantReader } from './sync/e2ee/grant-reader';
-import { GrantWriter } from './sync/e2ee/grant-writer';
 import { exchangeKeys } from './sync/e2ee/key-exchange';
 import { KeySharer } from './sync/e2ee/key-sharer';
-import { KeyStore } from './sync/e2ee/key-store';
-import { Opener } from './sync/e2ee/opener';
-import { Sealer } from './sync/e2ee/sealer';
-import { EventHandler } from './sync/event-handler';
-import { Groups } from './sync/groups';
-import { Reupload } from './sync/reupload';
-import { History } from './sync/history';
-import { IdentityWatch } from './sync/identity-watch';
-import { Ingest } from './sync/ingest';
-import { NetworkState } from './sync/network';
-import { Api } from './sync/node/api';
-import { Failover } from './sync/node/failover';
+import type { Api } from './sync/node/api';
 import type { Siblings } from './sync/node/siblings';
-import { Outbox } from './sync/outbox';
-import { OwnIdentity } from './sync/own-identity';
-import { People } from './sync/people';
-import { Reader } from './sync/reader';
-import { Roster } from './sync/roster';
-import type { Session } from './sync/session';
-import { StatusBoard } from './sync/status';
-import { Sync } from './sync/sync';
 import { followNode, watchAwaitedKeys, watchGroups, watchPeople, watchReadPositions } from './sync/watchers';
 import { Arrivals } from './views/arrivals';
 import { Clock } from './views/clock';
-import { Contacts } from './views/contacts';
 import { Contents } from './views/contents';
 import { Conversations } from './views/conversations';
 import { meOf } from './views/me';
 import { OpenChat } from './views/open-chat';
 import { Progress } from './views/progress';
 
-export class User {
-  readonly people: People;
+export class User extends Replica {
   readonly typing: Typing;
-  readonly groups: Groups;
-  readonly network: NetworkState;
   readonly successors: Successors;
-  readonly roster: Roster;
-  readonly messages: Messages;
   readonly contents: Contents;
-  readonly chats: Chats;
-  readonly ingest: Ingest;
-  readonly history: History;
-  readonly audiences: Audiences;
-  readonly chatKeys: KeyStore;
-  readonly grants: GrantReader;
-  readonly grantWriter: GrantWriter;
   readonly keySharer: KeySharer;
-  readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly progress: Progress;
-  readonly room: StorageMonitor;
-  readonly contacts: Contacts;
   readonly deletions: Deletions;
-  readonly files: Files;
   /** The device list; undefined until its module is loaded, soon after startup. */
   readonly devices: Signal<DeviceList | undefined> = signal(undefined);
   readonly openChat: OpenChat;
   readonly me: ReadonlySignal<Me>;
-  readonly status: Signal<Status>;
   /** Whether the node has said that the user is not in its private network. */
   readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
   /** For an admin of the network: those who wait for approval. */
@@ -104,52 +59,32 @@ export class User {
   readonly isAccepted = (id: ChatId): boolean => this.conversations.listOf(id).value === 'accepted';
   /** Returns a chat's view model. Reactive. */
   readonly conversationOf = (id: ChatId): Conversation => this.conversations.at(id).value;
+  readonly unsent = computed((): Unsent | undefined => {
+    const all = this.pending.value;
+    return all[0] && { oldest: all[0].id, isEncrypting: all.some(one => needsUpload(one) && !isEncrypted(one)) };
+  });
   /** Whether the local storage works; false after a storage error. */
   readonly stores: Signal<boolean> = signal(true);
 
-  private readonly end = new AbortController();
-  private readonly sealer: Sealer;
-  private readonly outbox: Outbox;
-  private readonly board: StatusBoard;
-  private readonly identityWatch: IdentityWatch;
+  private readonly arrivals: Arrivals;
   private readonly backfill: Backfill;
-  private readonly sync: Sync;
   private loadedShared: Promise<Shared> | undefined;
   private leads = false;
 
   private constructor(
-    readonly session: Session,
+    store: Store,
+    api: Api,
+    private readonly end: AbortController,
     arrived: (arrival: Arrival) => void,
   ) {
-    const end = this.end.signal;
-    this.room = new StorageMonitor(session.store, end);
-    const board = (this.board = new StatusBoard(session.store.tabs, this.room));
-    this.status = board.status;
-    const people = (this.people = new People(session, address => this.contacts.has(address)));
-    const groups = (this.groups = new Groups(session, id => this.chats.group(id)));
-    const messages = (this.messages = new Messages(session));
-    const chats = (this.chats = new Chats(session, groups, messages, end));
-    const network = (this.network = new NetworkState(session));
-    const roster = (this.roster = new Roster(session, network, people, groups, chats));
+    super(store, api, end.signal);
+    const { session, people, messages } = this;
     this.successors = new Successors(session);
     this.typing = new Typing(session, people);
-    this.audiences = new Audiences(session, people, groups, roster);
-    const keys = (this.chatKeys = new KeyStore(session));
-    const grants = (this.grants = new GrantReader(session, keys, this.audiences));
-    this.grantWriter = new GrantWriter(session, this.audiences);
     this.keySharer = new KeySharer(this);
-    const opener = new Opener(session, keys, this.audiences);
-    const reader = new Reader(session, opener, grants);
-    const ingestShared = async (all: readonly Message[]) => (await this.map()).take(all);
-    const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, ingestShared));
-    this.history = new History(session, groups, chats, ingest);
-    const clock = new Clock(session.env, this.end.signal);
+    const clock = new Clock(session.env, end.signal);
     this.contents = new Contents(session, people, messages, clock);
-    this.sealer = new Sealer(session, people, this.audiences, keys, this.grantWriter, this.history);
-    this.identity = new OwnIdentity(session, people);
-    this.contacts = new Contacts(session, people);
     this.deletions = new Deletions(session, messages);
-    this.files = new Files(session, this.status, end);
     this.conversations = new Conversations(
       session,
       this.people,
@@ -162,16 +97,11 @@ export class User {
       clock,
       this.successors,
     );
-    const reupload = new Reupload(session, board, groups, this.files.uploadAgain, end);
-    this.outbox = new Outbox(session, board, this.sealer, chats, messages, ingest, {
-      sent: outgoing => reupload.wrote(outgoing),
-      unreachable: () => this.sync.renew(),
-    });
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
     this.progress = new Progress(session, this.conversations, this.backfill);
     this.openChat = new OpenChat(this);
     this.me = meOf(session, people);
-    const arrivals = new Arrivals(
+    this.arrivals = new Arrivals(
       session,
       messages,
       this.contents,
@@ -180,33 +110,11 @@ export class User {
       id => this.openChat.view.peek()?.id === id,
       arrived,
     );
-    const identity = (this.identityWatch = new IdentityWatch(session, this.identity, board, end));
-    const events = new EventHandler(
-      session,
-      people,
-      identity,
-      roster,
-      groups,
-      chats,
-      ingest,
-      reupload,
-      (chat, incoming) => session.background(arrivals.announce(chat, incoming)),
-    );
-    const failover = new Failover(session, network, end);
-    const signalled = (wire: WireSignal): void => this.typing.take(wire);
-    this.sync = new Sync({ session, board, events, network, failover, identity, reupload, signalled });
   }
 
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
-    const away = () => store.tables.nodes.at('current').peek()?.away;
-    const api = new Api(store.env, base.href, keySigner(unhex(account.key)), away, undefined, siblings);
-    const activity = new Activity();
-    const loop = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
-    const background = (work: Promise<unknown>): void => loop(activity.track(work));
-    const user: User = new User(
-      { self: account.address, env: store.env, store, api, background, loop, activity },
-      arrived,
-    );
+    const user = new User(store, apiFor(account, store, base, siblings), new AbortController(), arrived);
+    const { background } = user.session;
     background(user.deletions.finish());
     background(new Eraser(user.session, user.groups, user.roster, user.messages, user.end.signal).start());
     user.end.signal.addEventListener('abort', followNode(user.session));
@@ -215,8 +123,15 @@ export class User {
     return user;
   }
 
-  /** The map of contacts and settings that the user's devices share. */
-  async map(): Promise<DeviceMap> {
+  protected override arrived(chat: ChatId, messages: readonly Message[]): void {
+    this.session.background(this.arrivals.announce(chat, messages));
+  }
+
+  protected override signalled(wire: WireSignal): void {
+    this.typing.take(wire);
+  }
+
+  override async map(): Promise<DeviceMap> {
     return (await this.shared()).map;
   }
 
@@ -243,13 +158,13 @@ export class User {
     this.board.change({ state: 'offline' });
   }
 
-  private failed(e: unknown): void {
+  protected override failed(e: unknown): void {
     reportIfUnexpected(this.session.env, e);
     if (isStorageFull(e)) this.room.ranOut();
     else if (e instanceof DOMException && !isAbort(e) && !this.end.signal.aborted) this.stores.value = false;
   }
 
-  /** Waits until this tab is the leader, then syncs with the node. */
+  /** Runs for leader, and again whenever the service worker has taken the lock from this tab while it was frozen. */
   private async run(): Promise<void> {
     const { tabs } = this.session.store;
     const end = this.end.signal;
@@ -260,15 +175,22 @@ export class User {
       if (status && !this.leads) this.status.value = status;
       if (ask && this.leads) tabs.broadcast({ status: this.status.peek() });
     });
-    tabs.broadcast({ ask: true });
-    await tabs.lead(end);
+    globalThis.addEventListener?.('online', () => this.leads && this.sync.retry());
+    while (!end.aborted) {
+      tabs.broadcast({ ask: true });
+      await this.lead(await tabs.lead(end));
+    }
+  }
+
+  /** Syncs with the node and runs the background jobs until the leadership ends. */
+  private async lead(end: AbortSignal): Promise<void> {
+    if (end.aborted) return;
     this.leads = true;
     // Reset the status, which came from the previous leader tab.
     this.board.change(CONNECTING);
     this.session.background(this.shared().then(shared => shared.lead(end)));
     this.session.background(exchangeKeys(this, end));
     const { session, people, roster, groups, chats, ingest, status, contacts, board } = this;
-    this.outbox.start(end);
     const list = new ChatList(session, people, roster, groups, chats, ingest, this.grants);
     const stops = [
       watchAwaitedKeys(session, status, people, end),
@@ -280,7 +202,7 @@ export class User {
       watchLostJoins(session, status, groups, () => this.sync.admitted()),
       watchReadPositions(session, board.isLive, chats),
       watchPush(session, board.isLive),
-      this.files.lead(this.sealer, this.isAccepted),
+      this.files.lead(this.isAccepted),
       watchTransfers(this, end),
       watchGroups(session, status, chats, contacts.groups),
       watchPeople(session, status, people, () => [...contacts.coMembers.value, ...this.waiting.value]),
@@ -294,9 +216,11 @@ export class User {
       watchPurges(this),
       roster.watchPeople(),
     ];
-    end.addEventListener('abort', () => stops.forEach(stop => stop()));
-    globalThis.addEventListener?.('online', () => this.sync.retry());
-    await this.sync.run(end);
+    end.addEventListener('abort', () => {
+      this.leads = false;
+      stops.forEach(stop => stop());
+    });
+    await this.replicate(end);
   }
 
   /** Connects at once, after the user has joined the node's network. */

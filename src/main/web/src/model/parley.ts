@@ -51,6 +51,8 @@ export interface Parley {
   readonly opened: ReadonlySignal<Chat | undefined>;
   readonly found: ReadonlySignal<Found | undefined>;
   readonly backfill: Backfill;
+  /** Set while the outbox has messages that are yet to be sent. */
+  readonly unsent: ReadonlySignal<Unsent | undefined>;
   readonly settings: ReadonlySignal<Settings>;
   /** Current problems that concern the whole client, at most one for each code. */
   readonly problems: ReadonlySignal<readonly Problem[]>;
@@ -108,6 +110,12 @@ export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | '
   readonly version?: string;
   readonly phase: Parley['phase']['value'];
   readonly problems: readonly Problem['code'][];
+}
+
+export interface Unsent {
+  readonly oldest: MessageId;
+  /** Whether a tab is still encrypting files, which are lost if it closes. */
+  readonly isEncrypting: boolean;
 }
 
 export interface Arrival {

@@ -14,6 +14,8 @@ export interface Settings {
   readonly tellReads: boolean;
   /** Whether the UI has offered to turn on notifications. */
   readonly notificationsOffered: boolean;
+  /** Whether the user has dismissed the chat list's offer to install the app. */
+  readonly installDismissed: boolean;
   /** The time until which the reminder to save the recovery words is snoozed. */
   readonly remindAfter: Time;
   /** The emoji that the user has picked last, the latest first and without skin tones. */

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { ChatPane } from './chat/chat';
+import { watchUnsent } from './shared/background-sync';
 import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
@@ -43,6 +44,7 @@ export function MainLayout(): JSX.Element {
   }, [open]);
   useEffect(() => () => closeChat(parley), []);
   useEffect(() => showUnreadCount(parley), []);
+  useEffect(() => watchUnsent(parley), []);
   return (
     <>
       {request ? <Waiting request={request} /> : route.value.at === 'operator' ? <Operator /> : <Panes />}

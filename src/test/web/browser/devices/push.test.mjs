@@ -67,7 +67,7 @@ test('notifications are offered right after joining', async () => {
   deliver = await pusher(ada.page);
 });
 
-test('beside an open page, only a message that stays unread rings, without its text at first', async () => {
+test('beside an open page, only a message that stays unread rings', async () => {
   const read = ada.page.waitForResponse(one => one.url().endsWith('/messages/read'));
   await say(ben, 'Read at once');
   await read;
@@ -75,12 +75,10 @@ test('beside an open page, only a message that stays unread rings, without its t
   await say(ben, 'Left unread');
 
   const shown = await rings();
-  assert.deepEqual(shown, ['Ben | New message']);
+  assert.deepEqual(shown, ['Ben | Left unread']);
 });
 
 test('the closed page shows sender and text, also of somebody new, and the service saw neither', async context => {
-  await ada.page.getByRole('switch', { name: /Show message previews/ }).click();
-  await ada.page.getByRole('switch', { name: /Show message previews/, checked: true }).waitFor();
   const link = await inviteFriend(ada.page);
   await closePage();
   cem = await join(link, 'Cem', { at: b });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { notInvited } from '../screens/links.mjs';
-import { asIphone, notOfferedYet, withPermission } from '../screens/notifications.mjs';
+import { asIphone, denied, installable, notOfferedYet, withPermission } from '../screens/notifications.mjs';
 import { chat, goTo } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -128,6 +128,66 @@ test('the switch for notifications follows the browser’s answer', () =>
     await toggle(true).click();
     await toggle(false).waitFor();
     await expect.poll(() => calls(page)).toStrictEqual(['setPush true', 'setPush false']);
+  }));
+
+const row = page => page.locator('.setup-row');
+
+test('a row in the list turns notifications on, and returns when push or the permission is lost', () =>
+  visit('', { phone: true }, async page => {
+    await withPermission('granted')(page);
+    await row(page).getByText('Notifications are off').tap();
+    await expect(row(page)).toHaveCount(0);
+
+    await page.evaluate(() => window.parley.setPush(false));
+    await row(page).getByText('No notifications while Parley is closed').tap();
+    await expect(row(page)).toHaveCount(0);
+
+    await page.evaluate(() => {
+      const pushManager = { getSubscription: async () => null };
+      navigator.serviceWorker.getRegistration = async scope => ({ scope, pushManager });
+      dispatchEvent(new Event('focus'));
+    });
+    await row(page).getByText('No notifications while Parley is closed').waitFor();
+
+    await denied(page);
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    await row(page).getByText('Notifications are off').tap();
+    await page.getByRole('dialog', { name: 'Notifications are blocked' }).waitFor();
+  }));
+
+test('without notifications there is no row, except on an iPhone, where it leads to the Home Screen', () =>
+  visit('', { phone: true }, async page => {
+    await row(page).waitFor();
+    await page.evaluate(() => delete window.Notification && window.parley.change({ notify: true }));
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    await expect(row(page)).toHaveCount(0);
+
+    await asIphone(page);
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    await row(page).tap();
+    await page.getByRole('dialog', { name: 'Add Parley to your Home Screen' }).waitFor();
+  }));
+
+test('the list offers the installation on Android until it is dismissed', () =>
+  visit('', { phone: true }, async page => {
+    await installable(page);
+    await row(page).getByText('Install Parley').tap();
+    await expect.poll(() => page.evaluate(() => window.prompted)).toBeTruthy();
+
+    await installable(page);
+    await page.getByRole('button', { name: 'Not now' }).tap();
+    await installable(page);
+    await expect(row(page)).toHaveCount(0);
+  }));
+
+test('without Background Sync a chat says that Parley must stay open while a message is unsent', () =>
+  visit('', { phone: true }, async page => {
+    const warning = page.locator('.chat').getByText('Keep Parley open');
+    await chat('Ada')(page);
+    await page.evaluate(() => (window.parley.unsent.value = { oldest: '1', isEncrypting: false }));
+    await warning.waitFor();
+    await page.evaluate(() => (window.parley.unsent.value = undefined));
+    await warning.waitFor({ state: 'detached' });
   }));
 
 test('the settings install the page where the browser offers that', () =>

@@ -13,7 +13,20 @@ export const asIphone = page =>
 
 export const notOfferedYet = page => page.evaluate(() => window.parley.change({ notificationsOffered: false }));
 
+/** Offers the installation as Chrome on Android does, to a user whose notifications are on. */
+export const installable = page =>
+  page.evaluate(async () => {
+    Object.defineProperty(navigator, 'userAgent', { value: 'Mozilla/5.0 (Linux; Android 14) Chrome' });
+    Object.defineProperty(Notification, 'permission', { value: 'granted', configurable: true });
+    await window.parley.setPush(true);
+    dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt: async () => (window.prompted = true) }));
+  });
+
+export const denied = steps(withPermission('denied'), page => page.evaluate(() => Notification.requestPermission()));
+
 export default [
+  ['blocked', '', steps(denied, page => page.locator('.setup-row').click(), dialog)],
+  ['install offer', '', installable],
   ['offer', '', steps(withPermission('granted'), notOfferedYet, dialog)],
   ['Home Screen', '', steps(asIphone, goTo({ at: 'settings' }), press('Install Parley'), dialog)],
 ];

@@ -19,6 +19,8 @@ export const browserEnvironment = (keep: (summary: ErrorSummary) => void): Envir
   },
   random: randomBytes,
   sealInWorker(batches) {
+    // A service worker cannot start workers.
+    if (!globalThis.Worker) return [];
     const worker = new Worker(scriptUrl('boxes'));
     const waiting: ((boxes?: Uint8Array[]) => void)[] = [];
     const results = batches.map(() => new Promise<Uint8Array[] | undefined>(resolve => waiting.push(resolve)));

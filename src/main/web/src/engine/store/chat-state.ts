@@ -47,6 +47,10 @@ export function deleteAll(chat: Chat, newest: readonly Timestamped[], now: Time)
 export const isHeld = (chat: Chat | undefined, { id }: Outgoing): boolean =>
   chat?.deleting?.outgoing.includes(id) === true;
 
+/** Whether a message in the outbox will be sent without any action of the user. */
+export const isPending = (chat: Chat | undefined, outgoing: Outgoing): boolean =>
+  !outgoing.problem && !isHeld(chat, outgoing);
+
 export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
   compareHlc(hlc, joined) < 0;
 

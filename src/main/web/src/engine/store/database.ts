@@ -3,7 +3,7 @@ import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
-import { OutdatedDatabase } from '../base/errors';
+import { ExpectedError, OutdatedDatabase } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
@@ -69,6 +69,32 @@ export class Database {
       throw refusal ?? e;
     });
     const database = new Database(env, db);
+    return database;
+  }
+
+  /**
+   * Opens the database for the service worker, which must not recreate it after a logout. Returns undefined if there is
+   * none that can be migrated, and fails if it has a newer version.
+   * @param closed is called when a tab deletes or upgrades the database
+   */
+  static async openExisting(env: Environment, name: string, closed: () => void): Promise<Database | undefined> {
+    let isMissing = false;
+    const db = await openDB<Schema>(name, VERSION, {
+      upgrade(opened, from, to, tx) {
+        isMissing = from === 0 || isTooOld(from);
+        if (!isMissing) return upgrade(opened, from, to, tx);
+        tx.done.catch(() => undefined);
+        tx.abort();
+      },
+      blocking() {
+        database?.close();
+        closed();
+      },
+    }).catch((e: Error) => {
+      if (isMissing) return undefined;
+      throw e.name === 'VersionError' ? new ExpectedError('the database has a newer version') : e;
+    });
+    const database: Database | undefined = db && new Database(env, db);
     return database;
   }
 

@@ -1,4 +1,5 @@
 /** The tabs of one browser: they broadcast their changes, and elect a leader that talks with the node. */
+import { aborted, childController } from '../base/abort';
 
 export type TabMessage = { readonly [type: string]: unknown };
 
@@ -22,20 +23,36 @@ export class Tabs<T extends TabMessage> {
   }
 
   /**
-   * Leader election: resolves when this tab becomes the leader, which it stays until it closes. Over plain HTTP from
-   * another machine browsers have no locks. Then every tab is a leader, and all store the same data.
+   * Leader election: resolves when this tab becomes the leader, with a signal that aborts on `end` or when the lock is
+   * stolen. Over plain HTTP from another machine browsers have no locks. Then every tab is a leader, and all store the
+   * same data.
    */
-  lead(end: AbortSignal): Promise<void> {
+  lead(end: AbortSignal): Promise<AbortSignal> {
     const locks = globalThis.navigator?.locks;
-    if (!locks) return Promise.resolve();
+    if (!locks) return Promise.resolve(end);
+    const leadership = childController(end);
     return new Promise((resolve, reject) => {
-      const hold = (): Promise<void> =>
-        new Promise(release => {
-          end.addEventListener('abort', () => release());
-          resolve();
-        });
-      locks.request(`${this.name}-leader`, { signal: end }, hold).catch(reject);
+      const hold = (): Promise<void> => {
+        resolve(leadership.signal);
+        return aborted(leadership.signal);
+      };
+      locks.request(this.leaderLock, { signal: end }, hold).catch(e => {
+        leadership.abort();
+        reject(e);
+      });
     });
+  }
+
+  /** Runs `work` as the leader, without queueing for the lock. Returns false if the lock was not available. */
+  async leadNow(how: 'ifAvailable' | 'steal', work: () => Promise<void>): Promise<boolean> {
+    return navigator.locks.request(this.leaderLock, { [how]: true }, async lock => {
+      if (lock) await work();
+      return lock !== null;
+    });
+  }
+
+  private get leaderLock(): string {
+    return `${this.name}-leader`;
   }
 
   /**

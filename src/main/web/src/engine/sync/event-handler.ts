@@ -1,6 +1,6 @@
 /**
  * Dispatches batches of events from `Inbox` by record type: identities, ops, read marks and messages. Messages go to
- * `Ingest`, and new ones are then announced to the user. Runs only in the leader tab.
+ * `Ingest`, and new ones are then announced to the user. Runs only in the leader.
  */
 import { Cache } from '../base/cache';
 import type { Roster } from './roster';

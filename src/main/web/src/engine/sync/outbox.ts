@@ -1,7 +1,7 @@
 /**
  * The send path. It takes messages from the persistent outbox, encrypts them with a key from `Sealer`, signs and posts
  * them, and passes the result to `Ingest`. The signed request is stored first, so that retries are idempotent. Runs
- * only in the leader tab: sequentially within a chat, and concurrently across chats.
+ * only in the leader: sequentially within a chat, and concurrently across chats.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { type ChatId, type MessageId, type Problem, Refusal, type Time } from '../../model';
@@ -105,7 +105,7 @@ export class Outbox {
 
   /** Sends what is ready while there is a connection, until `end`. No chat waits for another. */
   start(end: AbortSignal): void {
-    const jobs = new ChatJobs(this.session, end, chat => this.sendAll(chat));
+    const jobs = new ChatJobs(this.session, end, chat => this.sendAll(chat, end));
     const due = computedList(() => (this.board.isLive.value ? this.ready : []));
     let known: readonly string[] = [];
     const stop = due.subscribe(ids => {
@@ -124,10 +124,10 @@ export class Outbox {
   }
 
   /** Sends the messages of a chat in the order in which they were written. Returns when to try again. */
-  private async sendAll(chat: ChatId): Promise<number | undefined> {
+  private async sendAll(chat: ChatId, end: AbortSignal): Promise<number | undefined> {
     const { env } = this.session;
     const next = () => this.ready.map(id => this.table.at(id).peek()!).find(one => one.chat === chat);
-    for (let outgoing; this.board.isLive.peek() && (outgoing = next());) {
+    for (let outgoing; !end.aborted && this.board.isLive.peek() && (outgoing = next());) {
       if (this.pausedUntil > env.monotonic()) return this.pausedUntil - env.monotonic();
       const asked = this.session.store.tables.chat.at(chat).peek();
       try {

@@ -1,7 +1,7 @@
 /**
  * The start of the receive path: reads the current node's server-sent events into `Inbox`, and resumes at the stored
  * cursor after a reconnect. If events were missed, it starts a new epoch, which makes all chats resync. Runs only in
- * the leader tab.
+ * the leader.
  */
 import type { NetworkState } from './network';
 import type { Problem } from '../../model';

@@ -11,6 +11,7 @@ import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
 import { NameWarning, titleOf } from '../shared/person';
 import { replace, route } from '../shared/route';
+import { SendingStrip } from '../shared/sending-strip';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { columns } from '../shared/viewport';
@@ -100,12 +101,7 @@ function OfflineStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const parley = useParley();
   if (isNodeRemoved(parley)) return <Strip urgent>{t('problem.node_removed')}</Strip>;
-  if (trouble !== 'offline') return null;
-  const clock = parley.problems.value.find(({ code }) => code === 'clock');
-  if (clock) return <Strip urgent>{describeProblem(clock)}</Strip>;
-  return (
-    <Strip icon="offline">
-      <b>{t('strip.offline')}</b> {t('strip.offline.text')}
-    </Strip>
-  );
+  const isOffline = trouble === 'offline';
+  const clock = isOffline && parley.problems.value.find(({ code }) => code === 'clock');
+  return clock ? <Strip urgent>{describeProblem(clock)}</Strip> : <SendingStrip isOffline={isOffline} />;
 }

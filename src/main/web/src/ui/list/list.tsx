@@ -8,6 +8,7 @@ import { IconButton } from '../components/button';
 import { SearchField } from '../components/field';
 import { Logo, PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
+import { SetupRow } from '../notifications/setup-row';
 import { useParley } from '../shared/context';
 import { awaitsChats } from '../links/opened-link';
 import { NetworkRows } from '../network/list-rows';
@@ -129,6 +130,7 @@ function Chats(): JSX.Element {
   const chats = useParley().conversations.value;
   return (
     <>
+      <SetupRow />
       <NetworkRows />
       <FolderRow folder="requests" />
       <FolderRow folder="archived" />

@@ -8,12 +8,14 @@ import { showPasteSheet } from '../links/show-sheets';
 import { ElsewhereStrip } from '../network/elsewhere';
 import { isOutside } from '../network/membership';
 import { NetworkStrips } from '../network/strips';
+import { mustStayOpen } from '../shared/background-sync';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { copyDiagnostics } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { snoozeReminder } from '../shared/recovery-words';
 import { go } from '../shared/route';
+import { SendingStrip } from '../shared/sending-strip';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { FetchProgress, MissingStrip } from './backfill';
@@ -26,13 +28,9 @@ const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).Rene
 export function ConnectionStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
   const { elsewhere } = useParley().connection.value;
-  if (!trouble) return elsewhere ? <ElsewhereStrip of={elsewhere} /> : null;
+  if (trouble === 'offline' || mustStayOpen.value) return <SendingStrip isOffline={trouble === 'offline'} />;
   if (trouble === 'updating') return <Strip icon="refresh">{t('strip.updating')}</Strip>;
-  return (
-    <Strip icon="offline">
-      <b>{t('strip.offline')}</b> {t('strip.offline.text')}
-    </Strip>
-  );
+  return elsewhere ? <ElsewhereStrip of={elsewhere} /> : null;
 }
 
 /** Announces a lost and a restored connection to screen readers, but not the retries in between. */
@@ -45,6 +43,7 @@ export function ConnectionAnnouncer(): JSX.Element {
   return (
     <p class="visually-hidden" aria-live="polite">
       {said.current}
+      {mustStayOpen.value && ` ${t('unsent.keepOpen')}`}
     </p>
   );
 }

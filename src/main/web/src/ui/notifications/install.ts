@@ -6,7 +6,7 @@ export const isIphone = (): boolean =>
   /iPhone|iPad/.test(navigator.userAgent) ||
   (navigator.userAgent.includes('Macintosh') && navigator.maxTouchPoints > 1);
 
-const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches;
+export const isInstalled = (): boolean => matchMedia('(display-mode: standalone)').matches;
 
 /**
  * Whether the client should be installed on an iPhone's Home Screen. In the browser it gets no notifications, and loses

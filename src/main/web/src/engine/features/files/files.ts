@@ -102,12 +102,22 @@ export class Files {
     return this.session.store.tables;
   }
 
-  /** Starts the background jobs of the leader tab. Returns a stop function. */
-  lead(sealer: Sealer, isAccepted: (chat: ChatId) => boolean): () => void {
-    const { session, api, held, encryptor, downloads, budget, isLive, largest } = this;
+  /** Starts uploading and withdrawing files, which only the leader may do. Returns a stop function. */
+  startUploads(sealer: Sealer): () => void {
+    const { session, api, held, encryptor, isLive, largest } = this;
     const progress = (id: string, bytes: number): void => {
       if (this.showProgress(id, bytes)) session.store.tabs.broadcast({ upload: { id, bytes } });
     };
+    const stops = [
+      new Uploads({ session, api, held, encryptor, sealer, isLive, largest, progress }).start(),
+      sendWithdrawals(session, api, isLive),
+    ];
+    return () => stops.forEach(stop => stop());
+  }
+
+  /** Starts prefetching and evicting files in the leader tab. Returns a stop function. */
+  lead(isAccepted: (chat: ChatId) => boolean): () => void {
+    const { session, held, downloads, budget, isLive } = this;
     const fetched = (chat: ChatId, message: Message): void =>
       this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
     // A message's files start to count against the budget once it is sent.
@@ -115,9 +125,7 @@ export class Files {
       () => this.tables.outgoing.ids.value.filter(id => filesToSend(this.tables.outgoing.get(id)!)).length,
     );
     const stops = [
-      new Uploads({ session, api, held, encryptor, sealer, isLive, largest, progress }).start(),
       new Prefetcher({ session, downloads, held, budget, isLive, isAccepted, fetched }).start(),
-      sendWithdrawals(session, api, isLive),
       ...[budget.bytes, unsent].map(one => one.subscribe(() => session.background(budget.trim()))),
     ];
     return () => stops.forEach(stop => stop());

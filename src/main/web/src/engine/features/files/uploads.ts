@@ -1,4 +1,4 @@
-/** Uploads the files of outbox messages without blocking other messages. Runs only in the leader tab. */
+/** Uploads the files of outbox messages without blocking other messages. Runs only in the leader. */
 import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';

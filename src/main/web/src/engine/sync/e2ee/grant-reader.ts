@@ -45,7 +45,7 @@ export class GrantReader {
   private readonly answers = new Map<ChatId, string>();
   private readonly listeners = new Set<(chat: ChatId) => void>();
 
-  /** @param audiences absent in the service worker, which never shares keys */
+  /** @param audiences absent while reading a push, which never shares keys */
   constructor(
     private readonly session: Session,
     private readonly keys: KeyStore,

@@ -1,6 +1,6 @@
 /**
  * Failover: uses the home node, which serves the web client, while it works, and otherwise another known node. Runs
- * only in the leader tab.
+ * only in the leader.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { computed, effect } from '@preact/signals';

@@ -122,7 +122,7 @@ export class PushReader {
   }
 
   get showsText(): boolean {
-    return this.tables.settings.get('settings')?.notifyWithText === true;
+    return this.tables.settings.get('settings')?.notifyWithText !== false;
   }
 
   /** Fetches the causes of the node's recent pushes, newest first. */
