@@ -204,7 +204,8 @@ test('a bad box and a junk answer are repaired by a second request', async () =>
     await goOffline(ben);
   });
   await sees(admin, id, 'hello');
-  await pass(60_000);
+  // Soon after a join, a second request need not wait for a minute.
+  await pass(5_000);
 
   ben = await reopened(ben);
 

@@ -115,11 +115,11 @@ export class KeyRequester {
     if (!this.missingSince.has(chat.id)) this.missingSince.set(chat.id, now);
     const answers = this.answersToAskFor(keyIds, requests);
     if (!answers) return undefined;
-    const isNewcomer = now - timeOf(chat.joined ?? '0') < NEWCOMER_MS;
-    const due = Math.max(
-      isNewcomer ? 0 : this.missingSince.get(chat.id)! + GRACE_MS,
-      Math.min(requests.sent?.asked ?? 0, now) + REQUEST_EVERY_MS,
-    );
+    const joined = timeOf(chat.joined ?? '0');
+    const asked = Math.min(requests.sent?.asked ?? 0, now);
+    // Exponential backoff from the join on: a newcomer's first answer may come from a member who lacks some keys.
+    const interval = Math.min(REQUEST_EVERY_MS, Math.max(GRACE_MS, Math.abs(asked - joined)));
+    const due = Math.max(now - joined < NEWCOMER_MS ? 0 : this.missingSince.get(chat.id)! + GRACE_MS, asked + interval);
     if (due > now) return due - now;
     await this.send(chat, { answers, keyIds }, requests);
     return undefined;
