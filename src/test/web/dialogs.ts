@@ -42,6 +42,13 @@ export async function announce(api: Api, secret: Uint8Array, name: string): Prom
   return writer;
 }
 
+/** Publishes an identity that has the mark of a bot, and a key. */
+export const publishBot = (api: Api) =>
+  publishBlob(
+    api,
+    encodeIdentity({ key: writerOf(api, random(32)).publicKey, items: [{ type: 3, value: new Uint8Array() }] }),
+  );
+
 export const newWriter = (node: string, name: string): Promise<Writer> =>
   announce(new Api(env, node, keySigner(newPrivateKey(random))), random(32), name);
 

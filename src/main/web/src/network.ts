@@ -287,7 +287,7 @@ export interface Admin {
   rename(name: string): Promise<void>;
   configure(settings: Partial<NetworkSettings>): Promise<void>;
   add(people: readonly Address[]): Promise<void>;
-  /** Approves join requests. */
+  /** Approves join requests, and brings the newcomers into the groups for everyone, with their history. */
   approve(people: readonly Address[]): Promise<void>;
   decline(people: readonly Address[]): Promise<void>;
   setRole(person: Address, role: Role): Promise<void>;

@@ -13,7 +13,7 @@ import { watchDueGroups } from './features/listed/watcher';
 import { watchPurges } from './features/moderation/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
-import { watchJoins, watchNetworkName, watchQuota } from './features/network/watchers';
+import { watchJoins, watchNetworkName, watchOnboarding, watchQuota } from './features/network/watchers';
 import { watchPush } from './features/push/watcher';
 import { Successors } from './features/succession/successors';
 import { watchSuccessions } from './features/succession/watcher';
@@ -211,6 +211,7 @@ export class User extends Replica {
       ...BACKGROUND_JOBS.map(start => start(this, end)),
       watchNetworkName(this),
       watchJoins(this),
+      watchOnboarding(this),
       watchQuota(this),
       watchSuccessions(this),
       watchPurges(this),

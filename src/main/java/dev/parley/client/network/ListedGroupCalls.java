@@ -14,6 +14,7 @@ import dev.parley.client.RefusedException;
 import dev.parley.client.groups.Change;
 import dev.parley.client.http.Retries;
 import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -71,7 +72,7 @@ final class ListedGroupCalls {
   }
 
   void join(Hash group) {
-    String path = "/network/groups/" + group + "/join";
+    String path = joinPath(group);
     try {
       Joining.accept(
           client, group, await(client.requests().query(path, new JsonObject(), Joining::hlc)));
@@ -118,6 +119,22 @@ final class ListedGroupCalls {
       }
       return false;
     }
+  }
+
+  /** Joins an approved user to the groups for everyone. A refusal does not stop the other joins. */
+  void joinNewcomer(Address user) {
+    if (await(client.identities(List.of(user))).values().stream()
+        .anyMatch(NetworkResponses::isBot)) {
+      return;
+    }
+    JsonObject body = JsonObject.of("user", user.toString());
+    for (Hash group : forEveryone(lists.listedGroups())) {
+      await(client.requests().query(joinPath(group), body, Joining::hlc).otherwiseEmpty());
+    }
+  }
+
+  private static String joinPath(Hash group) {
+    return "/network/groups/" + group + "/join";
   }
 
   /**

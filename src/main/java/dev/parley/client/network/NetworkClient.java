@@ -202,15 +202,28 @@ public final class NetworkClient {
 
   /**
    * Approves one of the {@link Network#waiting} users. Admins only; use {@link #remove} to decline.
+   *
+   * <p>A user who is not a bot also joins the groups for everyone, best-effort. No chat keys are
+   * granted.
    */
   public Future<Receipt> approve(Address address) {
-    return send(
-        network -> {
+    return send(network -> {
           if (!network.waiting().contains(address)) {
             throw new RefusedException(NOT_FOUND, address + " does not wait for approval");
           }
           return Change.add(address, Role.MEMBER);
-        });
+        })
+        .compose(
+            receipt ->
+                procedures
+                    .call(
+                        () -> {
+                          listed.joinNewcomer(address);
+                          return receipt;
+                        })
+                    // The approval is stored, and the newcomer's own client makes up for a missing
+                    // join.
+                    .otherwise(receipt));
   }
 
   /** The groups that everybody in the network may join, ordered by id. */

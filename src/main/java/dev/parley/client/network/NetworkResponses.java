@@ -60,6 +60,10 @@ final class NetworkResponses {
         : IdentityBlob.parse(identity.blob()).flatMap(IdentityBlob::name).orElse("");
   }
 
+  static boolean isBot(Identity identity) {
+    return IdentityBlob.parse(identity.blob()).filter(IdentityBlob::isBot).isPresent();
+  }
+
   static List<NetworkNode> nodes(JsonObject answer) {
     return answer.getValue("nodes") == null
         ? List.of()

@@ -7,10 +7,9 @@ import { clean } from '../../protocol/names';
 import { writeTerms } from '../../protocol/terms';
 import { isHash, require } from '../../protocol/wire';
 import type { Roster } from '../../sync/roster';
+import { acceptChat } from '../actions/accept';
 import { changeAsAdmin, explained } from '../network/invitations';
-import { joinDueGroups, joinListed, listedGroups, type ListingParts } from './listing';
-
-const MAX_GROUPS_FOR_EVERYONE = 16;
+import { joinDueGroups, joinListed, listedGroups, type ListingParts, MAX_GROUPS_FOR_EVERYONE } from './listing';
 
 export interface ListedParts extends ListingParts {
   readonly roster: Roster;
@@ -74,13 +73,21 @@ export class ListedActions implements ListedGroups {
       this.parts.roster.verify().catch(tolerate(env)),
       joinDueGroups(this.parts).catch(tolerate(env)),
     ]);
+    const ids = changes?.groupsForEveryone.slice(0, MAX_GROUPS_FOR_EVERYONE) ?? [];
+    await Promise.all(ids.map(id => this.acceptIfJoined(id).catch(tolerate(env))));
     await store.tables.network.change('current', old =>
       old?.asked === undefined ? old : { ...old, asked: undefined },
     );
-    const joined = (changes?.groupsForEveryone ?? [])
-      .flatMap(id => store.tables.chat.at(id).peek() ?? [])
-      .filter(({ role }) => role);
+    const joined = ids.flatMap(id => store.tables.chat.at(id).peek() ?? []).filter(({ role }) => role);
     // Prefer a group to a channel, in which a newcomer cannot post.
     return (joined.find(({ kind }) => kind === 'group') ?? joined[0])?.id;
+  }
+
+  /** Loads and accepts a group to which the approving admin has joined the user. */
+  private async acceptIfJoined(id: ChatId): Promise<void> {
+    const stored = this.session.store.tables.chat.at(id);
+    if (!stored.peek()) await this.parts.groups.refresh(id);
+    const chat = stored.peek();
+    if (chat?.role && chat.listed && chat.position === '0') await acceptChat(this.parts, id, chat.joined);
   }
 }

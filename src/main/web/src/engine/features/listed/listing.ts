@@ -1,5 +1,5 @@
 /** Lists and joins the groups that are open to all people of a private network. */
-import { type ChatId, Refusal } from '../../../model';
+import { type Address, type ChatId, Refusal } from '../../../model';
 import type { ListedGroup } from '../../../network';
 import { reportIfUnexpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
@@ -12,6 +12,7 @@ import type { Session } from '../../sync/session';
 import { acceptChat, type AcceptParts } from '../actions/accept';
 import { lastLeave } from '../succession/groups';
 
+export const MAX_GROUPS_FOR_EVERYONE = 16;
 const PAGE = 100;
 const MAX_PAGES = 20;
 const TITLE_CHARS = 256;
@@ -65,9 +66,12 @@ export async function listedGroups({ api }: Session): Promise<ListedGroup[]> {
   return all;
 }
 
-/** Requests that the node sign the user's join. Idempotent. */
-export async function postListedJoin({ api }: Session, id: ChatId): Promise<void> {
-  await postOps(api, `/network/groups/${id}/join`, {});
+/**
+ * Requests that the node sign a join. Idempotent.
+ * @param user defaults to the caller; only an admin of the network may name another
+ */
+export async function postListedJoin({ api }: Session, id: ChatId, user?: Address): Promise<void> {
+  await postOps(api, `/network/groups/${id}/join`, user ? { user } : {});
 }
 
 export async function joinListed(parts: ListingParts, id: ChatId): Promise<void> {

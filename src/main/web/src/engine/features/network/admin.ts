@@ -44,6 +44,7 @@ import {
   type GroupRef,
 } from './invitations';
 import { LinkActions, type LinkParts } from './links';
+import { onboard } from './onboarding';
 
 const MAX_OUTSIDERS = 100;
 /** The maximum number of invitees whose names are verified for one list. */
@@ -199,19 +200,31 @@ export class AdminActions implements Admin {
     });
   }
 
-  approve(people: readonly Address[]): Promise<void> {
-    return this.answer(people, target => ({ op: 'add', target, role: 'member' }));
+  /** Skips the requests that another admin has handled meanwhile, as `decline` does. */
+  async approve(people: readonly Address[]): Promise<void> {
+    await this.write(async () => {
+      const verified = await this.parts.roster.verify();
+      const waiting = people.filter(one => verified.isWaiting(one));
+      await this.session.store.tables.network.change('current', old => {
+        const unfinished = old?.onboarding?.filter(one => verified.isWaiting(one) || verified.isMember(one)) ?? [];
+        return { ...old, onboarding: [...new Set([...unfinished, ...waiting])] };
+      });
+      const adds = waiting.map((target): RosterChange => ({ op: 'add', target, role: 'member' }));
+      await changeAsAdmin(this.session, this.roster, adds);
+    });
+    await this.onboard().catch(tolerate(this.session.env));
+  }
+
+  /** Brings approved people into the groups for everyone. Returns false if it must run again. */
+  onboard(): Promise<boolean> {
+    return onboard(this.parts);
   }
 
   decline(people: readonly Address[]): Promise<void> {
-    return this.answer(people, target => removal(target));
-  }
-
-  /** Approves or declines join requests, skipping those that another admin has handled meanwhile. */
-  private answer(people: readonly Address[], changeOf: (person: Address) => RosterChange): Promise<void> {
     return this.write(async () => {
       const verified = await this.parts.roster.verify();
-      await changeAsAdmin(this.session, this.roster, people.filter(one => verified.isWaiting(one)).map(changeOf));
+      const removals = people.filter(one => verified.isWaiting(one)).map(one => removal(one));
+      await changeAsAdmin(this.session, this.roster, removals);
     });
   }
 

@@ -1,5 +1,6 @@
 /** The leader tab's background jobs for invite links and the network. Each function returns a stop function. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
+import { retryWhileDue } from '../../base/retry';
 import { needsUpload } from '../../store/messages/outgoing';
 import type { Status } from '../../store/status';
 import type { AdminParts } from './admin';
@@ -21,6 +22,16 @@ export function watchNetworkName(parts: Parts): () => void {
   return effect(() => {
     if (due.value) session.background(rename(due.value));
   });
+}
+
+/** Resumes the onboarding of the people whom this device has approved. */
+export function watchOnboarding(parts: Parts): () => void {
+  const { session, status, people } = parts;
+  const isDue = computed(() => {
+    const { onboarding = [] } = session.store.tables.network.get('current') ?? {};
+    return status.value.state === 'live' && !status.value.catchingUp && onboarding.some(one => people.isColleague(one));
+  });
+  return retryWhileDue(session, isDue, async () => new (await import('./admin')).AdminActions(parts).onboard());
 }
 
 /** Refreshes the quota usage whenever all file uploads and withdrawals have completed. */

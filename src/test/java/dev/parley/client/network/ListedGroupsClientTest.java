@@ -383,7 +383,8 @@ class ListedGroupsClientTest {
 
     assertThat(await(mara.network().isWaiting())).isFalse();
     assertThat(await(ada.encrypted().readKeyChanges()).isIn(mara.address())).isTrue();
-    await(mara.network().autoJoin());
+    assertThat(await(mara.network().autoJoin())).isEmpty();
+    assertThat(await(mara.isAccepted(new Recipient.Group(general)))).isTrue();
     says(ben, general, "hello");
     assertThat(reads(mara, general)).containsExactly("hello");
     assertThat(failure(ada.network().approve(ada.address()))).hasMessageContaining("does not wait");

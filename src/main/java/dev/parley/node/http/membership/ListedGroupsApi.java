@@ -8,6 +8,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.node.bus.ListedGroup;
 import dev.parley.node.bus.Query;
 import dev.parley.node.bus.ReaderClient;
+import dev.parley.node.bus.RosterStatus;
 import dev.parley.node.http.api.GroupOpsApi;
 import dev.parley.node.http.api.OpResult;
 import dev.parley.node.http.api.OpsBody;
@@ -18,7 +19,7 @@ import dev.parley.node.http.request.HttpError;
 import dev.parley.node.http.request.JsonReader;
 import dev.parley.node.http.request.QueryParameters;
 import dev.parley.node.http.server.HttpCall;
-import dev.parley.node.http.server.SmallBody;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -169,20 +170,56 @@ public final class ListedGroupsApi {
   private void join(HttpCall call) {
     authenticator.requireRequest(call);
     call.query().waitUntil();
-    SmallBody.empty(call);
-    Query.ListedGroupOf asked =
-        new Query.ListedGroupOf(call.credentials().user(), call.chatParameter());
-    call.then(reader.listedGroup(asked), group -> join(call, existing(group)));
+    Address caller = call.credentials().user();
+    Address user = userToJoin(call);
+    Query.ListedGroupOf asked = new Query.ListedGroupOf(user, call.chatParameter());
+    if (user.equals(caller)) {
+      call.then(reader.listedGroup(asked), group -> join(call, existing(group), user));
+      return;
+    }
+    call.then(
+        reader.rosterStatuses(List.of(caller)),
+        statuses -> {
+          if (statuses.get(0) != RosterStatus.ADMIN) {
+            throw HttpError.because(
+                ErrorCode.NOT_ADMIN, "only an admin of the network may join another user");
+          }
+          call.then(
+              reader.listedGroup(asked), group -> join(call, requireDue(existing(group)), user));
+        });
   }
 
-  private void join(HttpCall call, ListedGroup group) {
+  /** Reads {@code {user?}}, which defaults to the caller. */
+  private static Address userToJoin(HttpCall call) {
+    Address user = call.credentials().user();
+    try (JsonReader in = JsonReader.open(call.body())) {
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        if (!field.equals("user")) {
+          throw in.unknown();
+        }
+        user = in.parsed(Address::parse);
+      }
+    }
+    return user;
+  }
+
+  /**
+   * Limits an admin to the joins that the user's own client would make unasked. A retry finds the
+   * user a member.
+   */
+  private static ListedGroup requireDue(ListedGroup group) {
+    if (group.state() != ListedGroup.State.DUE && group.state() != ListedGroup.State.MEMBER) {
+      throw HttpError.invalid("user", "is not due to join this group");
+    }
+    return group;
+  }
+
+  private void join(HttpCall call, ListedGroup group, Address user) {
     if (group.link() == null) {
       LinkRefusal.REVOKED.refuse(call);
       return;
     }
-    MemberOp join =
-        signer.join(
-            group.chat(), group.kind(), group.link(), call.credentials().user(), clock.millis());
+    MemberOp join = signer.join(group.chat(), group.kind(), group.link(), user, clock.millis());
     call.then(
         ops.submit(call, join),
         result -> {

@@ -353,6 +353,41 @@ class ListedGroupsTest {
     assertThat(state(ada)).isEqualTo("open");
   }
 
+  private Reply joinFor(TestUser caller, Object user) {
+    return caller
+        .now()
+        .signed(
+            "POST",
+            "/network/groups/" + juniors.id() + "/join",
+            JsonObject.of("user", user.toString()).encode());
+  }
+
+  @Test
+  void only_an_admin_of_the_network_joins_another_user_and_only_one_who_is_due() {
+    assertThat(joinFor(ada, mara.address()).status()).isEqualTo(400);
+    change(
+        ada,
+        network.roster,
+        OpType.CONFIGURE,
+        ada.address(),
+        Role.MEMBER,
+        Terms.NONE.with(Term.EVERYONE, juniors.id()));
+    assertThat(joinFor(ben, mara.address()).json().getString("code")).isEqualTo("not_admin");
+    assertThat(joinFor(ada, "Mara").status()).isEqualTo(400);
+    assertThat(joinFor(ada, network.stranger().address()).status()).isEqualTo(403);
+
+    assertThat(joinFor(ada, mara.address()).status()).isEqualTo(202);
+    assertThat(joinFor(ada, mara.address()).status()).isEqualTo(200);
+    assertThat(state(mara)).isEqualTo("member");
+
+    remove(mara, mara);
+    assertThat(joinFor(ada, mara.address()).status()).isEqualTo(400);
+    enter(mara);
+    remove(ben, mara);
+    assertThat(joinFor(ada, mara.address()).status()).isEqualTo(400);
+    assertThat(state(mara)).isEqualTo("banned");
+  }
+
   @Test
   void an_admin_of_the_network_outranks_the_founder_while_she_is_one() {
     enter(mara);
