@@ -5,9 +5,9 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { after, test, type TestContext } from 'node:test';
 import { deleteDB, openDB } from 'idb';
-import { POLL_MS } from 'engine/background-sender';
+import { unbase64 } from 'engine/base/bytes';
 import { HOUR } from 'engine/base/time';
-import { keyIdOf } from 'engine/protocol/e2ee/sealed';
+import { parse } from 'engine/protocol/e2ee/sealed';
 import { pathOf } from 'engine/protocol/records';
 import type { WireMessage } from 'engine/protocol/wire';
 import { VERSION } from 'engine/store/schema';
@@ -20,6 +20,7 @@ import {
   browser,
   closeAll,
   closeTabs,
+  connected,
   databaseOf,
   editDocuments,
   localNode,
@@ -95,7 +96,7 @@ test('texts and files that were written offline arrive once, also with concurren
   assert.deepEqual(texts(atBen), ['hello', 'meanwhile', 'one', 'two']);
   assert.deepEqual(shown, []);
   proxy.setConnected(false);
-  const { again, chat } = await reloaded(ada, id, proxy.url);
+  const [again, chat] = await reloaded(ada, id, proxy.url);
   await messageWith(chat, 'two');
   assert.deepEqual([texts(chat), again.unsent.value], [texts(atBen), undefined]);
 });
@@ -113,15 +114,18 @@ test('the key is rotated if a member was removed while the tab was closed', asyn
 
   const ids = [(await messageWith(atBen, 'before')).id, (await messageWith(atBen, 'after')).id];
   const { messages } = await (await apiOf(ben, localNode)).get<{ messages: WireMessage[] }>(`/groups/${id}/messages`);
-  const [oldKey, newKey] = ids.map(one => keyIdOf(messages.find(({ msg_id }) => msg_id === one)!));
+  const [oldKey, newKey] = ids.map(
+    one => parse(unbase64(messages.find(({ msg_id }) => msg_id === one)!.control!)).keyId,
+  );
   assert.notEqual(newKey, oldKey);
 });
 
 test('a sender who was removed is told that the message was not sent', async context => {
   const { ada, ben, handler, shown, writeOffline } = await scene(context);
   const id = await ben.groups.create('group', 'Crew', [addressOf(ada)]);
+  const address = addressOf(ada);
   await writeOffline(await openGroup(ada, id), { text: 'too late' });
-  await ben.groups.remove(id, addressOf(ada));
+  await ben.groups.remove(id, address);
 
   await handler.handle(false);
   await handler.handle(true);
@@ -197,12 +201,12 @@ test('a tab that opens takes over from a worker that waits for the node', async 
 });
 
 test('the worker leaves the lock to a running tab, and sends once that tab closes', async context => {
-  const { ada, atAda, atBen, env, handler, hangs } = await scene(context);
+  const { ada, atAda, atBen, handler, hangs } = await scene(context);
   await Promise.all([hangs(), atAda.send({ text: 'slow' })]);
-  const [timers, requests] = [context.mock.method(env, 'after'), context.mock.method(locks, 'request')];
+  const requests = context.mock.method(locks, 'request');
   const handled = handler.handle(false);
-  await until(() => timers.mock.calls.filter(call => call.arguments[0] === POLL_MS).length > 1, 'the second poll');
-  assert.ok(requests.mock.calls.every(call => !(call.arguments[1] as LockOptions).steal));
+  await until(() => requests.mock.callCount() > 1, 'the second poll');
+  assert.ok(ada.unsent.value);
 
   await closeTabs(ada);
   await handled;
@@ -210,26 +214,22 @@ test('the worker leaves the lock to a running tab, and sends once that tab close
   await messageWith(atBen, 'slow');
 });
 
-test('the worker steals the lock from a tab that does not answer', async context => {
-  const { ada, atAda, atBen, handler, writeOffline } = await scene(context);
-  await writeOffline(atAda, { text: 'thawed' });
-  const frozen = locks.request(`${databaseOf(ada)}-leader`, () => new Promise(() => undefined));
+test('a frozen tab leaves the sending to the worker, and leads again when it resumes', async context => {
+  const { ada, atBen, id, handler } = await scene(context);
+  const document = new EventTarget();
+  Object.assign(globalThis, { document, location: new URL(localNode), addEventListener: () => undefined });
+  context.after(() => ['document', 'location'].forEach(name => Reflect.deleteProperty(globalThis, name)));
+  const [again, atAda] = await reloaded(ada, id);
+  await connected(again);
 
-  await Promise.all([assert.rejects(frozen, /stolen/), handler.handle(false)]);
-
-  await messageWith(atBen, 'thawed');
-});
-
-test('a tab sends nothing while its lock is stolen, and leads again afterwards', async context => {
-  const { ada, atAda, atBen } = await scene(context);
-
-  await locks.request(`${databaseOf(ada)}-leader`, { steal: true }, async () => {
-    await atAda.send({ text: 'later' });
-    await idle(ada);
-    assert.ok(ada.unsent.value);
-  });
-
+  for (const type of ['freeze', 'resume', 'freeze']) document.dispatchEvent(new Event(type));
+  await atAda.send({ text: 'later' });
+  await idle(again);
+  assert.ok(again.unsent.value);
+  await handler.handle(false);
   await messageWith(atBen, 'later');
+
+  document.dispatchEvent(new Event('resume'));
   await say(atBen, 'reply');
   await messageWith(atAda, 'reply');
 });

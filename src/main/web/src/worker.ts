@@ -237,3 +237,8 @@ scope.addEventListener('push', event => event.waitUntil(pushes.handle().catch(re
 const syncs = new SyncHandler(env, scope.registration, BASE, isVisible);
 
 scope.addEventListener('sync', event => event.waitUntil(syncs.handle(event.lastChance)));
+
+// A closing tab hands over its outbox. The browser does not retry this event, and the handler reports its own errors.
+scope.addEventListener('message', event => {
+  if (event.data === 'send') event.waitUntil(syncs.handle(true).catch(() => undefined));
+});

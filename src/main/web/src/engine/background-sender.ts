@@ -16,8 +16,8 @@ import { Store, type WriteNotice } from './store/store';
 import { Tabs } from './store/tabs';
 import { Siblings } from './sync/node/siblings';
 
-/** The leader tab is polled this often. It counts as frozen if it does not answer before the next poll. */
-export const POLL_MS = 3_000;
+/** How often the outbox and the lock are checked while a tab leads. */
+const POLL_MS = 1_000;
 /** How long the work that follows the last message may take, such as withdrawing the files of a deleted one. */
 const LINGER_MS = 5_000;
 
@@ -56,7 +56,6 @@ export async function sendInBackground(
 }
 
 class BackgroundSender {
-  private hasLeaderAnswered = false;
   private leadership: AbortController | undefined;
   /** The entries that were pending at any poll, each with its chat's notice of a rejected change at that time. */
   private readonly seen = new Map<string, { readonly outgoing: Outgoing; readonly refused: string }>();
@@ -69,8 +68,7 @@ class BackgroundSender {
     private readonly tabs: Tabs<WriteNotice>,
     private readonly end: AbortController,
   ) {
-    tabs.subscribe(({ status, ask, vault }) => {
-      if (status) this.hasLeaderAnswered = true;
+    tabs.subscribe(({ ask, vault }) => {
       // A tab sends `ask` just before it requests the lock.
       if (ask) this.leadership?.abort();
       if (vault) end.abort();
@@ -79,14 +77,9 @@ class BackgroundSender {
 
   async run(): Promise<Outcome> {
     const { signal } = this.end;
-    let how: 'ifAvailable' | 'steal' = 'ifAvailable';
     while (!signal.aborted && (await this.pending()).length > 0) {
-      const hasLed: boolean = await this.tabs.leadNow(how, () => this.lead());
-      if (hasLed && (await this.pending()).length === 0) break;
-      this.hasLeaderAnswered = false;
-      this.tabs.broadcast({ ask: true });
+      await this.tabs.leadIfVacant(() => this.lead());
       await sleep(this.env, POLL_MS, signal);
-      how = hasLed || this.hasLeaderAnswered ? 'ifAvailable' : 'steal';
     }
     return { pending: chatsOf(await this.pending()), failed: chatsOf(await this.failed()) };
   }

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import type { Arrival, ChatId, Conversation, Me, Unsent } from '../model';
 import { BACKGROUND_JOBS } from '../registry/engine';
 import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
+import { whileNotFrozen } from './browser/lifecycle';
 import { Deletions } from './features/deletions';
 import type { Shared } from './features/devices';
 import type { DeviceList } from './features/devices/device-list';
@@ -164,7 +165,7 @@ export class User extends Replica {
     else if (e instanceof DOMException && !isAbort(e) && !this.end.signal.aborted) this.stores.value = false;
   }
 
-  /** Runs for leader, and again whenever the service worker has taken the lock from this tab while it was frozen. */
+  /** Takes part in the leader election. A frozen tab withdraws, since it would keep the others from sending. */
   private async run(): Promise<void> {
     const { tabs } = this.session.store;
     const end = this.end.signal;
@@ -176,14 +177,14 @@ export class User extends Replica {
       if (ask && this.leads) tabs.broadcast({ status: this.status.peek() });
     });
     globalThis.addEventListener?.('online', () => this.leads && this.sync.retry());
-    while (!end.aborted) {
-      tabs.broadcast({ ask: true });
-      await this.lead(await tabs.lead(end));
-    }
+    await whileNotFrozen(end, frozen => this.lead(frozen));
   }
 
-  /** Syncs with the node and runs the background jobs until the leadership ends. */
+  /** Waits until this tab is the leader, then syncs with the node and runs the background jobs until `end`. */
   private async lead(end: AbortSignal): Promise<void> {
+    const { tabs } = this.session.store;
+    tabs.broadcast({ ask: true });
+    await tabs.lead(end);
     if (end.aborted) return;
     this.leads = true;
     // Reset the status, which came from the previous leader tab.

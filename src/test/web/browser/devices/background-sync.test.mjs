@@ -94,7 +94,7 @@ test('a text arrives if the tab is closed right after Send', async () => {
   await write(ada.page, 'Pity');
   await sees(ben.page, 'Pity');
   await stallSending();
-  // Without timers, only the closing can register the sync.
+  // Without timers, only the closing can wake the service worker.
   await ben.page.evaluate(() => void (window.setTimeout = () => 0));
   await write(ben.page, 'In a hurry');
   await until(() => ben.page.evaluate(() => 'failRequest' in window), 'the request');
@@ -106,21 +106,25 @@ test('a text arrives if the tab is closed right after Send', async () => {
 
 test('a text arrives while its tab is frozen, and that tab works again afterwards', async () => {
   await reopen(ben, 'In a hurry');
+  const oldTags = await syncTags();
   await stallSending();
   await write(ben.page, 'From the pocket');
+  await write(ben.page, 'Behind it');
+  await sees(ben.page, 'Behind it');
   await until(() => ben.page.evaluate(() => 'failRequest' in window), 'the request');
-  await until(async () => (await syncTags()).length > 0, 'the registration');
-  const devtools = await ben.context.newCDPSession(ben.page);
+  await until(async () => (await syncTags()).some(tag => !oldTags.includes(tag)), 'the registration');
+  // Only a hidden tab can freeze, and only Playwright's own session can end the emulation that keeps it visible.
+  const devtools = ben.page._connection.toImpl(ben.page).delegate._mainFrameSession._client;
 
-  // Playwright keeps its tabs visible, so the debugger stands in for the browser's freezing.
-  await devtools.send('Debugger.enable');
-  await devtools.send('Debugger.pause');
-  await sees(ada.page, 'From the pocket');
-  await devtools.send('Debugger.disable');
+  await devtools.send('Emulation.setFocusEmulationEnabled', { enabled: false });
+  await devtools.send('Page.setWebLifecycleState', { state: 'frozen' });
+  await sees(ada.page, 'Behind it');
+  await devtools.send('Page.setWebLifecycleState', { state: 'active' });
+  await devtools.send('Emulation.setFocusEmulationEnabled', { enabled: true });
 
   await ben.page.evaluate(() => window.failRequest(new TypeError('timeout')));
   await write(ben.page, 'Back again');
-  const all = ['Hello', 'Training is cancelled', 'Pity', 'In a hurry', 'From the pocket', 'Back again'];
+  const all = ['Hello', 'Training is cancelled', 'Pity', 'In a hurry', 'From the pocket', 'Behind it', 'Back again'];
   for (const { page } of [ada, ben]) await expect.poll(() => texts(page)).toStrictEqual(all);
 });
 

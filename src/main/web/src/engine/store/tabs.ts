@@ -1,5 +1,4 @@
 /** The tabs of one browser: they broadcast their changes, and elect a leader that talks with the node. */
-import { aborted, childController } from '../base/abort';
 
 export type TabMessage = { readonly [type: string]: unknown };
 
@@ -23,32 +22,26 @@ export class Tabs<T extends TabMessage> {
   }
 
   /**
-   * Leader election: resolves when this tab becomes the leader, with a signal that aborts on `end` or when the lock is
-   * stolen. Over plain HTTP from another machine browsers have no locks. Then every tab is a leader, and all store the
-   * same data.
+   * Leader election: resolves when this tab becomes the leader, which it stays until `end`. Over plain HTTP from
+   * another machine browsers have no locks. Then every tab is a leader, and all store the same data.
    */
-  lead(end: AbortSignal): Promise<AbortSignal> {
+  lead(end: AbortSignal): Promise<void> {
     const locks = globalThis.navigator?.locks;
-    if (!locks) return Promise.resolve(end);
-    const leadership = childController(end);
+    if (!locks) return Promise.resolve();
     return new Promise((resolve, reject) => {
-      const hold = (): Promise<void> => {
-        resolve(leadership.signal);
-        return aborted(leadership.signal);
-      };
-      locks.request(this.leaderLock, { signal: end }, hold).catch(e => {
-        leadership.abort();
-        reject(e);
-      });
+      const hold = (): Promise<void> =>
+        new Promise(release => {
+          if (end.aborted) release();
+          end.addEventListener('abort', () => release());
+          resolve();
+        });
+      locks.request(this.leaderLock, { signal: end }, hold).catch(reject);
     });
   }
 
-  /** Runs `work` as the leader, without queueing for the lock. Returns false if the lock was not available. */
-  async leadNow(how: 'ifAvailable' | 'steal', work: () => Promise<void>): Promise<boolean> {
-    return navigator.locks.request(this.leaderLock, { [how]: true }, async lock => {
-      if (lock) await work();
-      return lock !== null;
-    });
+  /** Runs `work` as the leader, unless a tab holds the lock or waits for it. */
+  async leadIfVacant(work: () => Promise<void>): Promise<void> {
+    await navigator.locks.request(this.leaderLock, { ifAvailable: true }, lock => lock && work());
   }
 
   private get leaderLock(): string {

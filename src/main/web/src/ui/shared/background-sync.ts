@@ -14,44 +14,49 @@ export const mustStayOpen = signal(false);
 /** Returns a stop function. */
 export function watchUnsent({ unsent, me, connection }: Parley): () => void {
   // The registration is looked up in advance, since a closing tab cannot wait for it.
-  const manager = signal<Registration['sync']>(undefined);
-  void navigator.serviceWorker?.ready.then(({ scope, sync }: Registration) => {
-    if (scope === pageBase().href) manager.value = sync;
+  const registration = signal<Registration | undefined>(undefined);
+  void navigator.serviceWorker?.ready.then((ready: Registration) => {
+    if (ready.sync && ready.scope === pageBase().href) registration.value = ready;
   });
-  const [isDelayed, isRefused, isHidden] = [signal(false), signal(false), signal(document.hidden)];
+  const [isDelayed, isHidden] = [signal(false), signal(document.hidden)];
+  /** The browser's answer for the current backlog. */
+  const answer = signal<'registered' | 'refused' | undefined>(undefined);
   const oldest = computed(() => unsent.value?.oldest);
   const hasUnsent = computed(() => oldest.value !== undefined);
   // The service worker does not have the passphrase.
-  const usable = computed(() => (me.value?.locked ? undefined : manager.value));
+  const usable = computed(() => (me.value?.locked ? undefined : registration.value));
   const isStuck = computed(() => isDelayed.value || connection.value.state !== 'live');
 
   const register = (): void => {
     // A tag that has failed before would keep its backoff and its count of attempts, so each backlog gets a new one.
-    usable.value?.register(`outbox-${oldest.peek()}`).then(
-      () => (isRefused.value = false),
-      () => (isRefused.value = true),
+    usable.value?.sync?.register(`outbox-${oldest.peek()}`).then(
+      () => (answer.value = 'registered'),
+      () => (answer.value = 'refused'),
     );
   };
-  const followVisibility = (): void => void (isHidden.value = document.hidden);
-  document.addEventListener('visibilitychange', followVisibility);
+  // Chromium may not fire a sync that a tab registers as it closes or freezes, but it delivers a message.
+  const handOver = (): void => {
+    if (hasUnsent.value && !answer.value) usable.value?.active?.postMessage('send');
+  };
+  const listeners = new AbortController();
+  addEventListener('pagehide', handOver, { signal: listeners.signal });
+  document.addEventListener('freeze', handOver, { signal: listeners.signal });
+  addEventListener('visibilitychange', () => (isHidden.value = document.hidden), { signal: listeners.signal });
   const stops = [
-    () => document.removeEventListener('visibilitychange', followVisibility),
+    () => listeners.abort(),
     effect(() => {
       isDelayed.value = false;
+      answer.value = undefined;
       if (!hasUnsent.value) return undefined;
       const timer = setTimeout(() => (isDelayed.value = true), GRACE_MS);
-      // This event comes early enough: browsers refuse a registration once the tab is gone.
-      addEventListener('beforeunload', register);
-      return () => {
-        clearTimeout(timer);
-        removeEventListener('beforeunload', register);
-      };
+      return () => clearTimeout(timer);
     }),
     effect(() => {
       if (hasUnsent.value && (isHidden.value || isStuck.value)) register();
     }),
     effect(() => {
-      mustStayOpen.value = isDelayed.value && (!usable.value || isRefused.value || unsent.value?.isEncrypting === true);
+      mustStayOpen.value =
+        isDelayed.value && (!usable.value || answer.value === 'refused' || unsent.value?.isEncrypting === true);
     }),
   ];
   return () => stops.forEach(stop => stop());
