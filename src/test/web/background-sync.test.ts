@@ -36,7 +36,10 @@ import { WebLocks } from './web-locks';
 
 const locks = new WebLocks();
 Object.defineProperty(globalThis, 'navigator', { value: { locks, languages: ['en'], userAgent: '' } });
-Object.assign(globalThis, { Notification: { permission: 'granted' }, caches: { match: async () => undefined } });
+Object.assign(globalThis, {
+  Notification: { permission: 'granted' },
+  caches: { match: async () => undefined, delete: async () => false },
+});
 after(closeAll);
 
 const isSend = ({ method, url }: IncomingMessage): boolean => method === 'POST' && /\/messages(\?|$)/.test(url!);
@@ -215,21 +218,25 @@ test('the worker leaves the lock to a running tab, and sends once that tab close
 });
 
 test('a frozen tab leaves the sending to the worker, and leads again when it resumes', async context => {
-  const { ada, atBen, id, handler } = await scene(context);
+  const { ada, atBen, id, proxy, handler } = await scene(context);
   const document = new EventTarget();
   Object.assign(globalThis, { document, location: new URL(localNode), addEventListener: () => undefined });
   context.after(() => ['document', 'location'].forEach(name => Reflect.deleteProperty(globalThis, name)));
-  const [again, atAda] = await reloaded(ada, id);
+  const [again, atAda] = await reloaded(ada, id, proxy.url);
   await connected(again);
+  proxy.setConnected(false);
+  await until(() => again.connection.value.state === 'offline', 'the lost connection');
+  await atAda.send({ text: 'later' });
 
   for (const type of ['freeze', 'resume', 'freeze']) document.dispatchEvent(new Event(type));
-  await atAda.send({ text: 'later' });
-  await idle(again);
-  assert.ok(again.unsent.value);
+  again.change({ theme: 'night' });
+  proxy.setConnected(true);
   await handler.handle(false);
   await messageWith(atBen, 'later');
+  assert.equal(again.settings.value.theme, 'system', 'no transaction while frozen');
 
   document.dispatchEvent(new Event('resume'));
+  await until(() => again.settings.value.theme === 'night', 'the deferred transaction');
   await say(atBen, 'reply');
   await messageWith(atAda, 'reply');
 });

@@ -2,8 +2,9 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Arrival, ChatId, Conversation, Me, Unsent } from '../model';
 import { BACKGROUND_JOBS } from '../registry/engine';
+import { childController } from './base/abort';
 import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
-import { whileNotFrozen } from './browser/lifecycle';
+import { Lifecycle, onFreeze } from './browser/lifecycle';
 import { Deletions } from './features/deletions';
 import type { Shared } from './features/devices';
 import type { DeviceList } from './features/devices/device-list';
@@ -177,7 +178,13 @@ export class User extends Replica {
       if (ask && this.leads) tabs.broadcast({ status: this.status.peek() });
     });
     globalThis.addEventListener?.('online', () => this.leads && this.sync.retry());
-    await whileNotFrozen(end, frozen => this.lead(frozen));
+    const lifecycle = new Lifecycle(end);
+    while (!end.aborted) {
+      const candidacy = childController(end);
+      onFreeze(candidacy.signal, () => candidacy.abort());
+      await this.lead(candidacy.signal).catch(e => (candidacy.signal.aborted && isAbort(e)) || Promise.reject(e));
+      while (lifecycle.resumed) await lifecycle.resumed;
+    }
   }
 
   /** Waits until this tab is the leader, then syncs with the node and runs the background jobs until `end`. */

@@ -4,6 +4,7 @@ import { Activity } from '../base/activity';
 import { hex } from '../base/bytes';
 import type { Cancel, Environment } from '../base/environment';
 import { ExpectedError, isAbort, tolerate } from '../base/errors';
+import { Lifecycle } from '../browser/lifecycle';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
@@ -36,7 +37,8 @@ export class Transactions {
   /** Transactions start in the order of the calls, even if one has to read the keys first. */
   private queue: Promise<unknown> = Promise.resolve();
   readonly activity = new Activity();
-  private isClosed = false;
+  private readonly closed = new AbortController();
+  private readonly lifecycle = new Lifecycle(this.closed.signal);
   private cancelRenewal: Cancel | undefined;
 
   /** @param isReadOnly makes every write fail, also those that renew keys or clean up after lost ones */
@@ -52,7 +54,7 @@ export class Transactions {
   }
 
   close(): void {
-    this.isClosed = true;
+    this.closed.abort();
     this.cancelRenewal?.();
   }
 
@@ -82,7 +84,7 @@ export class Transactions {
   private track<T>(work: Promise<T>): Promise<T> {
     return this.activity.track(work).catch(e => {
       // Work may still be running when the engine ends.
-      const isLate = this.isClosed && e instanceof DOMException && e.name === 'InvalidStateError';
+      const isLate = this.closed.signal.aborted && e instanceof DOMException && e.name === 'InvalidStateError';
       throw isLate ? new DOMException('the database is closed', 'AbortError') : e;
     });
   }
@@ -114,6 +116,8 @@ export class Transactions {
 
   private enqueue<T>(step: (keys: Keys) => Promise<T>): Promise<T> {
     const result = this.queue.then(async () => {
+      // A frozen tab still handles broadcasts. A transaction that it started would block all writers until it resumes.
+      if (this.lifecycle.resumed) await this.lifecycle.resumed;
       for (;;) {
         try {
           return await step((this.keys ??= await this.loadKeys()));
