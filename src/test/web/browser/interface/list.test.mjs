@@ -45,7 +45,7 @@ for (const phone of [true, false]) {
 test('the keyboard moves among rows and opens their menu, and the focus outlives a row', () =>
   visit('', {}, async page => {
     await page.keyboard.press('Control+k');
-    for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowDown');
+    for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown');
     await hasFocus(row(page, 'Harbour crew'));
 
     await page.keyboard.press('Shift+F10');

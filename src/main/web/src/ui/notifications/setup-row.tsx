@@ -45,8 +45,10 @@ export function SetupRow(): JSX.Element | null {
   return (
     <button type="button" class="folder-row setup-row" aria-busy={isBusy} onClick={turnOn}>
       <Icon name="mute" />
-      <span class="folder-name">{t(isOn && !isBusy ? 'notifications.offWhileClosed' : 'notifications.off')}</span>
-      <b>{t('notifications.enable')}</b>
+      <span class="folder-name">
+        <span>{t(isOn && !isBusy ? 'notifications.offWhileClosed' : 'notifications.off')}</span>
+        <b>{t('notifications.enable')}</b>
+      </span>
     </button>
   );
 }
