@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { newChat } from 'engine/sync/chats';
-import type { People } from 'engine/sync/people';
 import { hlcAt } from 'engine/protocol/records';
-import { readingOf } from 'engine/views/delivery';
+import { covers } from 'engine/sync/recipients';
 import type { WireMessage } from 'engine/protocol/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
-import { env } from './environment';
 import { addressOf, browser, closeAll, dialog, localNode, openGroup, person, rowOf, say, texts } from './people';
 import { startProxy } from './proxy';
 import { eventually, until } from './wait.mjs';
@@ -30,11 +27,8 @@ async function deviceOf(user: Parley, node: string): Promise<Parley> {
 }
 
 test('a message that expired before its reader came is not read', () => {
-  const people = { at: (address: string) => ({ value: { address } }) } as People;
-  const isRead = (position: number, time: number): boolean => {
-    const chat = { ...newChat('', { kind: 'dm' }, env.now()), reads: { ben: { position: hlcAt(position), time } } };
-    return readingOf(chat, { hlc: hlcAt(1_000) }, undefined, people, 500) !== undefined;
-  };
+  const isRead = (position: number, time: number): boolean =>
+    covers({ position: hlcAt(position), time }, hlcAt(1_000), 500);
   assert.deepEqual([isRead(1_200, 1_500), isRead(1_200, 1_501), isRead(1_000, 9_000)], [true, false, true]);
 });
 

@@ -121,33 +121,14 @@ test('a message counts as read only by those for whom it was encrypted, on all d
   for (const chat of [atBen, atCem]) chat.markRead(chat.messages.value[texts(chat).indexOf('welcome')]!.id);
 
   for (const chat of [atAda, await openGroup(await restored(ada), id)]) {
+    chat.watchReaders();
     const readers = () =>
-      chat.messages.value.flatMap(({ delivery }) =>
-        delivery?.state === 'read' ? [delivery.by.map(({ address }) => address)] : [],
-      );
+      chat.messages.value
+        .flatMap(({ id: message }) => chat.readersOf(message) ?? [])
+        .map(({ read }) => read.map(({ address }) => address));
     await until(() => readers().at(-1)?.length === 2, 'that both have read the last message');
     await eventually(() => assert.deepEqual(readers().slice(0, -1), [[addressOf(ben)], [addressOf(ben)]]));
   }
-});
-
-test('the author of an earlier message learns that it was read, and its details name all readers', async () => {
-  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
-  const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben), addressOf(cem)]);
-  await say(await openGroup(ada, id), 'first');
-  const [atBen, atCem] = [await openGroup(ben, id), await openGroup(cem, id)];
-  await say(atBen, 'second');
-  await until(() => texts(atCem).includes('second') && texts(atBen).includes('first'), 'both messages');
-  await cem.people.accept(id);
-  await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'read', 'the receipt for Ben');
-
-  const atAda = await openGroup(ada, id);
-  const readers = () => {
-    const { delivery } = atAda.messages.value[texts(atAda).indexOf('first')]!;
-    return delivery?.state === 'read' ? delivery.by.length : 0;
-  };
-  await until(() => readers() > 0, 'that Ada sees two ticks');
-  await ben.people.accept(id);
-  await until(async () => (await atAda.askReaders(), readers() === 2), 'both readers');
 });
 
 test('a receipt is sent once, and those that follow at once become one', async t => {

@@ -168,6 +168,7 @@ test('a text takes 1 round trip although somebody has joined the network', async
 test('after a long absence the open chat shows that a text was read meanwhile', async () => {
   const { chat, members } = club.rooms[2]!;
   const crew = await openGroup(ada, chat.id);
+  crew.watchReaders();
   await say(crew, 'Who has the key?');
   await idle(ada);
   proxy.setConnected(false);
@@ -179,7 +180,7 @@ test('after a long absence the open chat shows that a text was read meanwhile', 
 
   proxy.setConnected(true);
 
-  await until(() => crew.messages.value.at(-1)!.delivery?.state === 'read', 'the ticks');
+  await until(() => crew.readersOf(crew.messages.value.at(-1)!.id)?.read.length, 'the reader');
 });
 
 test('a chat that is open during a long absence goes on at its first unread text, without a gap', async () => {

@@ -38,7 +38,7 @@ export function club(now: number): Scene[] {
   );
   const yesterday = (minutes: number): number => now - DAY - 3 * HOUR + minutes * MINUTE;
   const today = (minutes: number): number => now - 3 * HOUR + minutes * MINUTE;
-  const read = { delivery: { state: 'read', by: [jonas, priya, tom, lena] } } as const;
+  const read = { delivery: { state: 'read' } } as const;
   const plan = message(
     jonas,
     yesterday(31),
@@ -76,7 +76,7 @@ export function club(now: number): Scene[] {
     ),
     message(omar, today(12), 'Beautiful.'),
     trailer,
-    reply(mara, today(44), trailer, 'I can, if somebody helps me load it on Friday.', read),
+    reply(mara, today(44), trailer, 'I can, if somebody helps me load it on Friday.', { delivery: { state: 'sent' } }),
     message(tom, today(130), 'Great, I will be there at six.'),
     message(elise, today(141), file('Regatta schedule.pdf', 482_300)),
     message(
@@ -99,7 +99,7 @@ export function club(now: number): Scene[] {
     scene({ id: CLUB, kind: 'group', title: 'Rowing club', role: 'admin', unread: 6 }, messages, members),
     scene({ id: chatWith(tom), peer: tom, archived: true }, [
       message(tom, now - 12 * DAY, 'Do you still have my spanner?'),
-      message(mara, now - 12 * DAY + HOUR, 'It is in your locker.', { delivery: { state: 'read', by: [tom] } }),
+      message(mara, now - 12 * DAY + HOUR, 'It is in your locker.', { delivery: { state: 'read' } }),
     ]),
     scene({ id: chatWith(sofia), peer: sofia, archived: true }, [
       message(sofia, now - 20 * DAY, 'Thanks for the lift!'),

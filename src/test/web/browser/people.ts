@@ -107,7 +107,7 @@ export function member(who: Person, addedBy: Person, rank?: number): Member {
 /** A day in the life of Mara, with everything that a conversation can have. */
 export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
   const asked = message(ada, now - 67 * MINUTE, 'Did the second node catch up last night?');
-  const read = { delivery: { state: 'read', time: now - 2 * MINUTE, by: [ada] } } as const;
+  const read = { delivery: { state: 'read', time: now - 2 * MINUTE } } as const;
   const dialog = [
     message(
       ada,
@@ -134,7 +134,7 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
       'Nine, at the pier. The crane is free until noon, so everything heavy has to be on board by then: both anchors, the new mast and the stove.',
     ),
     message(mara, now - 125 * MINUTE, 'I bring the rope.', {
-      delivery: { state: 'read', time: now - 2 * HOUR, by: [ken, noor] },
+      delivery: { state: 'read', time: now - 2 * HOUR },
     }),
     message(ada, now - 50 * MINUTE, 'Wind from the west, 6 to 7. I would wait a day.'),
     message(ken, now - 21 * MINUTE, 'Right.'),

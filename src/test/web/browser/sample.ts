@@ -396,7 +396,19 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       markSeen: ids => ids.some(one => unseen.value.includes(one)) && (unseen.value = []),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       checkCopies: async message => (called('checkCopies', message), 'unknown'),
-      askReaders: async () => undefined,
+      readersOf: message => {
+        const { delivery, time = 0 } = shown.messages.value.find(one => one.id === message) ?? {};
+        const others = shown.members.value
+          .map(({ person }) => person)
+          .filter(({ address }) => address !== mara.address);
+        // Nobody reads what a test sends.
+        const count = delivery?.state === 'read' ? others.length : messages.some(one => one.time >= time) ? 4 : 0;
+        const isSent = delivery?.state === 'read' || delivery?.state === 'sent';
+        return isSent && others.length > 0
+          ? { read: others.slice(0, count), unconfirmed: others.slice(count) }
+          : undefined;
+      },
+      watchReaders: () => () => undefined,
       found: foundHere,
       search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),
     };

@@ -17,8 +17,8 @@ before(async () => (browser = await launch()));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
-export async function createGroup(page, title, member) {
+export async function createGroup(page, title, ...members) {
   await press(page, 'New chat');
-  await newGroup(page, title, { members: [member] });
+  await newGroup(page, title, { members });
   await page.getByRole('heading', { name: title }).waitFor();
 }

@@ -5,7 +5,7 @@ import type { Draft, DraftMention } from './drafts';
 import type { Answer, ChatFeatures, ResponseNames } from './features';
 import type { ChatFile } from './files';
 import type { Member } from './groups';
-import type { Message } from './messages';
+import type { Message, Readers } from './messages';
 import type { Person } from './people';
 import type { Problem } from './problems';
 import type { Found, SearchFilter } from './search';
@@ -120,8 +120,13 @@ export interface Chat {
   markSeen(messages: readonly MessageId[]): void;
   /** Checks whether a sent message is replicated to a second node, and updates its `delivery`. Never rejects. */
   checkCopies(message: MessageId): Promise<Copies>;
-  /** Fetches all read positions of a group. Until then, the readers in a `delivery` are incomplete. Never rejects. */
-  askReaders(): Promise<void>;
+  /** Who has read the user's sent message in a group. Undefined if it has no recipients. Reactive. */
+  readersOf(message: MessageId): Readers | undefined;
+  /**
+   * Keeps the readers of a message up to date, by default those of the user's latest text. This polls the node, so call
+   * the returned stop function as soon as they are not visible.
+   */
+  watchReaders(message?: MessageId): () => void;
 }
 
 /**

@@ -108,6 +108,13 @@ export interface Quote {
   readonly files?: readonly Attachment[];
 }
 
+/** The recipients of a message: the people who were in the group at its time and still are, without bots and its author. */
+export interface Readers {
+  readonly read: readonly Person[];
+  /** Those without a read receipt, who may have turned receipts off. */
+  readonly unconfirmed: readonly Person[];
+}
+
 export type Delivery =
   /**
    * The message is in the outbox. It waits for a connection if `offline`, or for `reader` to publish a key, or else
@@ -120,7 +127,7 @@ export type Delivery =
   /** The node has lost the sent message, and has not accepted its re-upload yet. The device keeps retrying. */
   | { readonly state: 'lost' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
-  /** The message was read. `time` is when the last reader read it, known only while they have read nothing newer. */
-  | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
+  /** All recipients have read the message. `time` is known only in a dialog, while the peer has read nothing newer. */
+  | { readonly state: 'read'; readonly time?: Time; readonly nodes?: number }
   /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
   | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };

@@ -59,7 +59,11 @@ export default [
     steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Reply'), type('I can wait. '.repeat(7))),
   ],
   ['message menu', '', steps(chat('Rowing club'), messageMenu('if somebody helps'))],
-  ['message info', '', steps(chat('Rowing club'), messageMenu('if somebody helps'), choose('Info'), see('Read by 4'))],
+  [
+    'message info',
+    '',
+    steps(chat('Rowing club'), messageMenu('if somebody helps'), choose('Info'), see('Not confirmed')),
+  ],
   ['menu', '', steps(chat('Ada'), press('Chat options'), dialog)],
   ['warnings', '', steps(chat('Harbour crew'), trouble, see('Ten minutes'))],
   ['long text', '', steps(chat('Ada'), longText, see('Read more'))],

@@ -26,10 +26,12 @@ import type { Messages } from '../store/messages/messages';
 import type { Groups } from './groups';
 import { ApiError } from './node/api';
 import { isRetryable } from './node/problems';
+import { Recipients } from './recipients';
 import { isFormerDialog, type Session } from './session';
 
-/** The maximum number of read positions stored per group (the highest ones), and their page size. */
-const MAX_READINGS = 256;
+/** The maximum number of read positions stored per group (the highest ones). */
+export const MAX_READINGS = 256;
+const MEMBERS_PAGE = 500;
 /** The minimum interval between two read receipts for a chat. */
 export const RECEIPT_INTERVAL_MS = 3_000;
 
@@ -249,28 +251,35 @@ export class Chats {
   }
 
   private async readBy(id: ChatId, readings: ReadonlyMap<Address, WireReading>): Promise<void> {
-    await this.table.change(id, old => old && withReadings(old, readings));
+    const chat = this.table.at(id).peek();
+    // Most polls bring nothing to store.
+    if (!chat || JSON.stringify(withReadings(chat, readings).reads) === JSON.stringify(chat.reads)) return;
+    const isAwaited = !chat.peer && chat.last?.author === this.session.self;
+    const state = isAwaited && resolved((await this.session.store.tables.group.read(id))?.ops ?? []);
+    await this.table.change(id, old => {
+      const next = old && withReadings(old, readings);
+      return next && state ? new Recipients(this.session, state).withReadByAll(next) : next;
+    });
   }
 
   /**
    * Fetches the read marks of a group's members. Events cover only those whose position is at one of the user's
    * messages.
    */
-  async fetchReadMarks(id: ChatId, isEnough = (): boolean => false): Promise<ReadonlyMap<Address, WireReading>> {
+  async fetchReadMarks(id: ChatId): Promise<ReadonlyMap<Address, WireReading>> {
     const { api, self, store } = this.session;
     const readings = new Map<Address, WireReading>();
     // Bound the pagination by the number of ops, since each member has at least one.
-    const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MAX_READINGS);
-    for (let page = 0, after = ''; page < pages && !isEnough(); page++) {
-      const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MAX_READINGS}${after}`);
-      const incoming = new Map(
-        members.flatMap(({ address, read }) => (read && address !== self ? [[address, read]] : [])),
-      );
-      incoming.forEach((read, address) => readings.set(address, read));
-      await this.readBy(id, incoming);
+    const pages = Math.ceil((store.tables.group.at(id).peek()?.ops.length ?? 1) / MEMBERS_PAGE);
+    for (let page = 0, after = ''; page < pages; page++) {
+      const { members, next } = await api.get<MembersPage>(`/groups/${id}/members?limit=${MEMBERS_PAGE}${after}`);
+      require(Array.isArray(members), 'a list of members');
+      for (const { address, read } of members.slice(0, MEMBERS_PAGE))
+        if (read && address !== self) readings.set(address, read);
       if (!isAddress(next)) break;
       after = `&after=${next}`;
     }
+    await this.readBy(id, readings);
     return readings;
   }
 

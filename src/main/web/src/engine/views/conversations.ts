@@ -25,7 +25,6 @@ import {
 import type { Chat, Outgoing } from '../store/documents';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
-import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
 import { identityOf, type People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
@@ -244,7 +243,7 @@ export class Conversations {
         !last.deleted && {
           delivery:
             (isUndelivered(chat, last) ? ({ state: 'lost' } as const) : undefined) ??
-            readingOf(chat, last, this.stateOf(id), this.people, expiryMs(this.session.store)) ??
+            readingOf(this.session, chat, last.hlc) ??
             storedOn(this.nodesWithLast(id).value),
         }),
     };

@@ -43,7 +43,7 @@ export class GroupView {
     const { group, network } = this.session.store.tables;
     return group.get(network.get('current')?.roster?.id ?? '');
   });
-  private readonly state = computed(() => resolved(this.ops.value));
+  readonly state = computed(() => resolved(this.ops.value));
   private readonly byId = computed(() => new Map(this.ops.value.map(op => [op.op_id, op])));
   /** The authorized ops that have a title, oldest first. */
   private readonly titles = computed(() =>

@@ -9,7 +9,6 @@ import type { Status } from '../store/status';
 import { watchPeople } from '../sync/watchers';
 import { ChatView } from './chat';
 import type { Parts } from './chat/scope';
-import { watchReads } from './delivery';
 import { GroupView } from './group';
 import { Search, type SearchParts } from './search';
 
@@ -24,13 +23,12 @@ interface OpenChatParts extends SearchParts, Omit<MessageParts, 'contents'> {
 export class OpenChat {
   readonly view: Signal<ChatView | undefined> = signal(undefined);
   private stopWatchingPeople = (): void => undefined;
-  private stopWatchingReads = (): void => undefined;
 
   constructor(private readonly parts: OpenChatParts) {}
 
   async open(id: ChatId): Promise<void> {
     this.close();
-    const { session, status, people, groups, chats, successors, isAccepted } = this.parts;
+    const { session, status, people, groups, successors, isAccepted } = this.parts;
     const chat = session.store.tables.chat.at(id).peek();
     if (!chat) return;
     if (chat.markedUnread)
@@ -44,19 +42,16 @@ export class OpenChat {
     const view = isContinued
       ? (await import('./continued-chat')).continuedChat(session, successors, id, one => this.partsOf(one))
       : new ChatView(id, this.partsOf(id, group));
-    this.stopWatchingReads();
     this.view.peek()?.close();
     this.view.value = view;
     this.stopWatchingPeople();
     this.stopWatchingPeople = watchPeople(session, status, people, () => group?.named.value ?? [chat.peer!]);
     await view.start();
     if (!chat.accepted && isAccepted(id)) await this.accept(chat);
-    if (group && this.view.peek() === view) this.stopWatchingReads = watchReads(session, chats, id, view);
   }
 
   close(): void {
     this.stopWatchingPeople();
-    this.stopWatchingReads();
     this.view.peek()?.close();
     this.view.value = undefined;
   }

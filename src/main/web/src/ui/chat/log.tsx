@@ -19,6 +19,7 @@ import { Beginning, ComingsLine, EventLine, ExpiredLine, MissingLine, ShowMore, 
 import { MessageRow } from './message';
 import { mark } from './message-actions';
 import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from './quote-jump';
+import { useWatchReaders } from './readers';
 import { useMessageInput } from './use-message-input';
 import { useReading } from './use-reading';
 import { useScrollAnchor } from './use-scroll-anchor';
@@ -74,6 +75,9 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
     floating.follow(isAway.peek() || chat.later.peek() ? top : undefined),
   );
 
+  useWatchReaders(chat, kind !== 'dialog' && !isCovered);
+  const latestSent = hasLater ? undefined : messages.findLast(({ own, content }) => own && content.type === 'text');
+
   const rowOf = (entry: Entry): JSX.Element => {
     const { key, message } = entry;
     switch (entry.type) {
@@ -85,6 +89,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
             message={message}
             startsRun={entry.startsRun}
             inGroup={kind !== 'dialog'}
+            isLatestSent={message.id === latestSent?.id}
             searched={hit?.message === message.id ? hit.words : undefined}
           />
         );

@@ -84,7 +84,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       label: t('message.info'),
       value: delivery && describeDelivery(delivery),
       key: shortcut('I'),
-      select: () => present(close => <MessageInfo chat={chat} message={message} onClose={close} />),
+      select: () => showInfo(chat, message),
     },
     ...moderateMessage(parley, chat, message),
     (can.delete || isText) &&
@@ -128,4 +128,8 @@ function open(context: MessageContext, message: Message, anchor: Anchor, title: 
     anchor,
     onClose: mark(document.getElementById(message.id)!, 'menu'),
   });
+}
+
+export function showInfo(chat: Chat, message: Message): void {
+  present(close => <MessageInfo chat={chat} message={message} onClose={close} />);
 }

@@ -4,7 +4,7 @@ import { isOneEmoji } from '../../engine/protocol/conversation/emoji';
 import type { Message, Quote as Quoted } from '../../model';
 import { UI_FEATURES } from '../../registry/ui';
 import { Reactions } from '../changes/reactions';
-import { IconButton } from '../components/button';
+import { Button, IconButton } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { describeFiles, isVisual } from '../files/describe-files';
@@ -16,10 +16,11 @@ import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
 import { messageText } from '../text/message-text';
-import { type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
+import { type MessageContext, openMessageMenu, openReactionMenu, reply, showInfo } from './message-actions';
 import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
 import { canReact, canReply } from './read-only';
+import { describeReaders } from './readers';
 import { SendFailure } from './send-failure';
 
 /** Matches stacked combining marks. Only such texts are clipped, since clipping makes painting more expensive. */
@@ -30,12 +31,21 @@ interface Props {
   message: Message;
   startsRun: boolean;
   inGroup: boolean;
+  /** Whether this is the user's latest text, which shows how many have read it. */
+  isLatestSent: boolean;
   /** The words of the search that led to this message. */
   searched: string | undefined;
 }
 
 /** The row of one message bubble. It is stateless, and re-renders only when its props change. */
-export function MessageRow({ context, message, startsRun, inGroup, searched }: Props): JSX.Element | null {
+export function MessageRow({
+  context,
+  message,
+  startsRun,
+  inGroup,
+  isLatestSent,
+  searched,
+}: Props): JSX.Element | null {
   const { chat, hovered, focused } = context;
   const { id, own, author, content, delivery } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
@@ -128,6 +138,7 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
           <Icon name="clock" inline /> {t('message.late')}
         </p>
       )}
+      {inGroup && isLatestSent && <ReadCount context={context} message={message} isTabbable={hasTools} />}
       {delivery?.state === 'lost' && (
         <p class="message-note warn" role="status">
           {t('message.lost')}
@@ -135,6 +146,22 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
       )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
+  );
+}
+
+function ReadCount({
+  context: { chat },
+  message,
+  isTabbable,
+}: Pick<Props, 'context' | 'message'> & { isTabbable: boolean }): JSX.Element | null {
+  const readers = chat.readersOf(message.id);
+  if (!readers?.read.length) return null;
+  return (
+    <p class="message-note">
+      <Button look="link" tabIndex={isTabbable ? 0 : -1} aria-haspopup="dialog" onClick={() => showInfo(chat, message)}>
+        {describeReaders(readers)}
+      </Button>
+    </p>
   );
 }
 

@@ -8,6 +8,11 @@ export interface ReadingFields {
   readonly untold?: boolean | undefined;
   /** How far others have read. */
   readonly reads: { readonly [address: Address]: Reading };
+  /**
+   * The HLC timestamp of the user's message that all recipients had read while it was a group's last. The chat list
+   * cannot derive that: it loads no ops, and a large group's `reads` are incomplete.
+   */
+  readonly readByAll?: string | undefined;
   /** How many stored messages after the read position are unread. */
   readonly unread: number;
   /** Whether the user has marked the chat as unread. That does not move the read position. */

@@ -101,14 +101,16 @@ export class ChatView implements Chat {
     return this.readPosition.firstUnread;
   }
 
-  start(): Promise<void> {
-    return this.readPosition.start();
+  async start(): Promise<void> {
+    await this.readPosition.start();
+    this.receipts.start();
   }
 
   close(): void {
     this.parts.finder.search('');
     this.window.close();
     this.timeline.close();
+    this.receipts.close();
     this.stopFollowing();
   }
 
@@ -232,8 +234,12 @@ export class ChatView implements Chat {
     return this.changes.setTimer(seconds);
   }
 
-  askReaders(): Promise<void> {
-    return this.receipts.askReaders();
+  readersOf(id: MessageId): ReturnType<Chat['readersOf']> {
+    return this.receipts.readersOf(id);
+  }
+
+  watchReaders(id?: MessageId): () => void {
+    return this.receipts.watchReaders(id);
   }
 
   checkCopies(id: MessageId): Promise<Copies> {
