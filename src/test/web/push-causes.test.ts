@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { DAY } from 'engine/base/time';
 import { checkMessage, type WireMessage } from 'engine/protocol/wire';
-import type { WireNotification } from 'engine/views/push/push-reader';
+import { PushReader, type WireNotification } from 'engine/views/push/push-reader';
 import type { Chat, Parley } from 'model';
+import { env } from './environment';
 import { Node, privateNetwork } from './nodes.mjs';
 import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say, storedIn, texts } from './people';
 import { apiOf, codeOf, newcomer } from './private-network';
@@ -85,9 +86,10 @@ async function applicant(name: string) {
   const one = await browser(node.url);
   await one.joining.join(codeOf(await ada.links.forPoster()), name);
   const [address, api, pushes] = [addressOf(one), await apiOf(one, node.url), await service.subscribe(one, node.url)];
+  await until(() => ada.colleagues.waiting.value.some(person => person.name === name), 'the identity');
   await closeTabs(one);
   const causes = async () => (await api.get<{ news: WireNotification[] }>('/push')).news.map(({ cause }) => cause);
-  return { address, api, pushes, causes };
+  return { address, api, pushes, causes, database: databaseOf(one) };
 }
 
 test('an applicant is pushed the approval once, and a declined one loses the subscription', async () => {
@@ -110,4 +112,18 @@ test('an applicant is pushed the approval once, and a declined one loses the sub
 
   await eventually(async () => assert.deepEqual(await mara.causes(), ['text', 'approval']));
   await eventually(() => assert.deepEqual([mara.pushes(), eve.pushes()], [2, 0]));
+
+  // Her page has not been open since, so her service worker knows neither the roster nor the group.
+  const [welcome, invented] = await PushReader.use(
+    env,
+    mara.database,
+    new URL(node.url),
+    new AbortController().signal,
+    async reader => {
+      const [text, approval] = await reader.list();
+      return [await reader.read(text!), await reader.read({ ...approval!, cause: 'request', applicant: eve.address })];
+    },
+  );
+  assert.ok(welcome && 'message' in welcome && welcome.message.content.type === 'text');
+  assert.deepEqual([welcome.chat.title, welcome.message.content.text, invented], ['General', 'Welcome', undefined]);
 });

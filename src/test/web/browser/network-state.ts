@@ -183,7 +183,15 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       const settings = { messageDays: 365, fileDays: 0, quota: 500 * MB, largestFile: 100 * MB };
       access.value = 'private';
       people = colleaguesOf(more?.people ?? 42);
-      network.value = { name: NAME, people: 42, role: 'member', settings, stored: 96 * MB, ...more };
+      network.value = {
+        id: 'c1'.repeat(32),
+        name: NAME,
+        people: 42,
+        role: 'member',
+        settings,
+        stored: 96 * MB,
+        ...more,
+      };
     },
     flood: () => void (overview = overviewOf(true)),
     ask: (...names) => void (waiting.value = names.map((name, i) => person(addressOf(800 + i), name))),

@@ -207,7 +207,6 @@ export interface StoredPurges {
 }
 
 export interface ListedRoster extends Network {
-  readonly id: ChatId;
   /** The address of the root key, which belongs to no person. */
   readonly root: Address;
   /** For an admin: those who wait for approval, if there are any. */

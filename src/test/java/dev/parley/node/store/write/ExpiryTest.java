@@ -184,6 +184,22 @@ class ExpiryTest {
   }
 
   @Test
+  void an_addressed_message_is_deleted_with_all_its_rows_after_its_until() {
+    Directive both = Directive.to(List.of(user(0), user(1))).withUntil(NOW + 1);
+    store.local(Records.with(Records.dialog(user(0), user(1), "hi", NOW), both));
+    assertThat(count()).isEqualTo(1);
+    assertThat(store.verify()).isEmpty();
+
+    store.nowMs = NOW + 2 * Hlc.HOUR_MS - 1;
+    RunningStore running = run();
+    running.expireNow();
+
+    await().until(() -> count() == 0);
+    await(running.undeployWriter());
+    assertThat(store.verify()).isEmpty();
+  }
+
+  @Test
   void the_next_run_is_at_once_if_an_hour_has_begun_during_the_last() throws RocksDBException {
     store.nowMs = NOW + Hlc.HOUR_MS - 5;
     store.writes.expire(EVERYTHING);
