@@ -1,11 +1,12 @@
 /** Turns pushes into notifications, in the service worker. Every push shows something, or Safari ends the subscription. */
-import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
+import { notificationIcons, pushCache, scopedName } from '../../base-url';
 import { type Environment, timeoutSignal } from '../../engine/base/environment';
 import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { PushReader, type WireNotification } from '../../engine/views/push/push-reader';
-import { preferred, setLanguage, t } from '../shared/texts';
+import { t } from '../shared/texts';
 import { mayRing } from './alert-limit';
 import { notificationText } from './notification-text';
+import { loadLanguage } from './worker-language';
 
 /** The timeout for handling a push, for which browsers give a service worker little time. */
 const TIMEOUT_MS = 8_000;
@@ -42,7 +43,7 @@ export class PushHandler {
   handle(end = timeoutSignal(this.env, TIMEOUT_MS)): Promise<void> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
-      await Promise.race([this.useLanguage(), late]);
+      await Promise.race([loadLanguage(this.base).catch(tolerate(this.env)), late]);
       const outcome = { shown: new Set<string>(), hasRung: false, isComplete: false };
       const work = PushReader.use(this.env, this.database, this.base, end, reader =>
         this.showNotifications(reader, outcome),
@@ -52,12 +53,6 @@ export class PushHandler {
     });
     this.queue = handled.catch(() => undefined);
     return handled;
-  }
-
-  /** Loads the user's language. If that fails, notifications are in English. */
-  private async useLanguage(): Promise<void> {
-    const language = await this.recall(LANGUAGE_KEY);
-    await setLanguage(preferred(language ? [language] : navigator.languages), this.base).catch(tolerate(this.env));
   }
 
   /** Shows new notifications, and updates those that are still displayed. */

@@ -1,11 +1,12 @@
 /** Handles Background Sync events in the service worker, and notifies the user of what could not be sent. */
-import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
+import { notificationIcons, scopedName } from '../../base-url';
 import { sendInBackground } from '../../engine/background-sender';
 import { type Environment, timeoutSignal, within } from '../../engine/base/environment';
 import { ExpectedError, reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { Queue } from '../../engine/base/queue';
 import type { ChatId } from '../../model';
-import { preferred, setLanguage, t } from '../shared/texts';
+import { t } from '../shared/texts';
+import { loadLanguage } from './worker-language';
 
 /** Chromium ends a sync event after three minutes, and the notification must be shown before that. */
 const TIMEOUT_MS = 150_000;
@@ -41,13 +42,8 @@ export class SyncHandler {
 
   private async notify(chat: ChatId): Promise<void> {
     if (Notification.permission !== 'granted' || (await this.isPageVisible())) return;
-    await within(this.env, LANGUAGE_TIMEOUT_MS, this.useLanguage().catch(tolerate(this.env)));
+    await within(this.env, LANGUAGE_TIMEOUT_MS, loadLanguage(this.base).catch(tolerate(this.env)));
     const options = { body: t('unsent.retry'), tag: UNSENT_TAG + chat, ...notificationIcons(this.base) };
     await this.registration.showNotification(t('unsent'), options);
-  }
-
-  private async useLanguage(): Promise<void> {
-    const language = await (await caches.match(LANGUAGE_KEY, { cacheName: pushCache(this.base) }))?.text();
-    await setLanguage(preferred(language ? [language] : navigator.languages), this.base);
   }
 }
