@@ -133,3 +133,22 @@ test('a poll with a date is an event whose answers are votes, and a forwarded on
     ],
   );
 });
+
+test('a newcomer who can read an event also learns of a cancellation from while the history was off', async () => {
+  const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+  const id = await ada.groups.create('group', 'Crew', [addressOf(ben)]);
+  await ada.groups.setHistory(id, true);
+  const chat = await openGroup(ada, id);
+  await chat.send(eventFormat.encode(TRAINING));
+  const { events, view } = await eventAt(ada);
+  await ada.groups.setHistory(id, false);
+  await events.change(view, CANCEL, 'Cancelled');
+  await say(chat);
+
+  await ada.groups.setHistory(id, true);
+  await ada.groups.add(id, [addressOf(cem)]);
+
+  await openGroup(cem, id);
+  await cem.people.accept(id);
+  await eventAt(cem, one => one.occurrences[1]!.isCancelled);
+});

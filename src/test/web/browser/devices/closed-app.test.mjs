@@ -76,10 +76,13 @@ before(async () => {
   await ada.page.getByText('Link copied').last().waitFor();
   poster = await ada.page.evaluate(() => navigator.clipboard.readText());
   await ada.page.keyboard.press('Escape');
-  await press(ada.page, 'Settings');
-  const previews = { name: /Show message previews/ };
-  if (!(await ada.page.getByRole('switch', previews).isChecked())) await ada.page.getByRole('switch', previews).click();
-  await ada.page.getByRole('switch', { ...previews, checked: true }).waitFor();
+  await chatRow(ada.page, 'General').click();
+  await press(ada.page, 'Attach');
+  await ada.page.locator('dialog[open] button', { hasText: 'Event' }).click();
+  await ada.page.getByLabel('Title').fill('Training');
+  await ada.page.getByLabel('Starts').fill('2031-03-22T10:00');
+  await press(ada.page, 'Send event');
+  await ada.page.getByRole('img', { name: 'Sent' }).first().waitFor();
   await closePage(ada);
 });
 
@@ -108,11 +111,27 @@ test('a tap opens the requests, and the approval reaches the newcomer', async ()
   assert.deepEqual(shown, ['Riverside | You’re in! Your request was approved.']);
 });
 
-test('a text shows its sender and its words', async () => {
-  await mara.page.goto(b.url);
-  await mara.page.locator('.chat-header').getByText('2 members').waitFor();
+test('a cancellation reaches the newcomer, who has not opened the page since', async () => {
+  await ada.page.getByRole('dialog').waitFor({ state: 'detached' });
+  await chatRow(ada.page, 'General').click();
+  await ada.page.locator('.chat-header').getByText('2 members').waitFor();
+  await press(ada.page, 'View event');
+  await press(ada.page, 'Cancel this date');
+  await press(ada.page, 'Cancel it and tell everybody');
+
+  const [shown] = await mara.rings();
+  assert.match(shown, /^General \| Ada: ❌ Cancelled: Training Sat.* @all$/);
+});
+
+test('the newcomer finds the event while nobody else is online', async () => {
   await closePage(ada);
 
+  await mara.page.goto(b.url);
+
+  await mara.page.getByRole('group', { name: 'Training' }).getByText('Cancelled').waitFor();
+});
+
+test('a text shows its sender and its words', async () => {
   await write(mara.page, 'Hello everybody');
 
   const shown = await ada.rings();

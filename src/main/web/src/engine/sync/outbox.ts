@@ -18,12 +18,14 @@ import {
   messageKind,
   MOVED,
   NOT_FOR_READING,
+  RESPONSE,
   TEXT,
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
+import { responseKind } from '../protocol/extensions';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
@@ -336,9 +338,11 @@ export class Outbox {
    */
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
-    // Whoever may read a text must learn of its delete, even if the history is off now.
-    return ({ history }) =>
-      (history || outgoing.content.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
+    // Whoever may read a text must learn of its delete and its amendments, even if the history is off now.
+    const { content } = outgoing;
+    const isForAllReaders =
+      content.type === DELETE || (content.type === RESPONSE && !!responseKind(content.kind)?.isAmendment);
+    return ({ history }) => (history || isForAllReaders) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
   /** When the last of these texts disappears; undefined if any is permanent. */

@@ -13,8 +13,8 @@ import java.util.Optional;
 public final class ChatTimer {
 
   /**
-   * How far in the future a timer message may be signed. A later one is deferred, since no
-   * other message could supersede it.
+   * How far in the future a timer message may be signed. A later one is deferred, since no other
+   * message could supersede it.
    */
   private static final long MAX_AHEAD_MS = 10 * 60_000;
 
