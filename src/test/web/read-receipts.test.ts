@@ -184,3 +184,26 @@ test('all readers count in a group with more members than stored positions', asy
   await shows(chat, size);
   await until(() => ticksInList(id) === 'read', 'two ticks in the list');
 });
+
+test('a person who has not read stays missing through a lock-out, and after being added again', async context => {
+  const [uma, lea] = [await colleague('Uma'), await rogue('Lea')];
+  const id = await admin.groups.create('group', 'Seniors', [addressOf(uma), lea.address]);
+  const chat = await announce(id);
+  context.after(chat.watchReaders());
+  await markRead(id, lea.api);
+  await admin.groups.remove(id, addressOf(uma));
+  await until(() => ticksInList(id) === 'read', 'two ticks');
+
+  await admin.groups.add(id, [addressOf(uma)]);
+  await shows(chat, 1, 'Uma');
+  await until(() => ticksInList(id) === 'sent', 'one tick');
+
+  await uma.lostDevice.lockOut();
+  await connected(uma);
+  await until(() => admin.colleagues.unconfirmed.value.length > 0, 'the succession');
+  await idle(admin);
+  await shows(chat, 1, 'Uma');
+  await (await admin.admin()).confirm(admin.colleagues.unconfirmed.value[0]!);
+  await idle(admin);
+  await shows(chat, 1, 'Uma');
+});

@@ -31,7 +31,9 @@ export class Recipients {
     const isRecipient = (key: Address): boolean => {
       const person = tables.person.get(key);
       const isInNetwork = !person?.out && (roster.size === 0 || roster.has(key));
-      return !!roleOf(group, key) && isInNetwork && key !== session.self && !isBot(identityOf(person));
+      // A successor that is not in the group yet stands in for its earlier keys.
+      const isPresent = isInNetwork && (!!roleOf(group, key) || !group.byUser.has(key));
+      return (isPresent || !!person?.succession) && !isOwn(session, key) && !isBot(identityOf(person));
     };
     for (const key of group.byUser.keys()) append(this.keys, personMap.value.currentKey(key), key);
     for (const key of this.keys.keys()) if (!isRecipient(key)) this.keys.delete(key);
@@ -49,7 +51,11 @@ export class Recipients {
       // A read position at the key's own join only signals acceptance of the group.
       return !membershipsOf(this.group, key).some(({ from }) => String(from) === read.position);
     };
-    for (const [person, keys] of this.keys) if (keys.some(wasMember)) yield [person, keys.some(hasRead)];
+    // A key whose successor is not confirmed yet is still expected to read what was sent before it was replaced.
+    const wasInUse = (key: Address): boolean =>
+      timeOf(hlc) < (this.session.store.tables.person.get(key)?.succession?.time ?? Infinity);
+    for (const [person, keys] of this.keys)
+      if (keys.some(wasMember) && wasInUse(person)) yield [person, keys.some(hasRead)];
   }
 
   /** Whether a message has recipients, and all have read it. */
@@ -64,8 +70,9 @@ export class Recipients {
 
   /** Updates `readByAll` if the chat's last message is the user's. */
   withReadByAll(chat: Chat, reads = chat.reads): Chat {
-    const { last, readByAll } = chat;
-    const isNew = last && last.hlc !== readByAll && isOwn(this.session, last.author) && this.haveAllRead(last, reads);
-    return isNew ? { ...chat, readByAll: last.hlc } : chat;
+    const { last } = chat;
+    if (!last || !isOwn(this.session, last.author)) return chat;
+    const readByAll = this.haveAllRead(last, reads) ? last.hlc : undefined;
+    return readByAll === chat.readByAll ? chat : { ...chat, readByAll };
   }
 }

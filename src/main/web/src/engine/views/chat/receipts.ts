@@ -50,7 +50,7 @@ export class Receipts {
     if (isUndelivered(this.scope.get(), message)) return { state: 'lost' };
     const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
     if (this.recipients.value?.haveAllRead(message, this.reads.value)) return { state: 'read', nodes };
-    const read = readingOf(session, this.scope.get(), message.hlc);
+    const read = !this.parts.group && readingOf(session, this.scope.get(), message.hlc);
     return read ? { ...read, nodes } : storedOn(nodes);
   }
 
@@ -67,10 +67,9 @@ export class Receipts {
     const { session, people } = this.parts;
     const message = this.scope.window.messages.value.findLast(one => idOf(one) === id);
     if (!message || !isOwn(session, message.author)) return undefined;
-    const isReadByAll = this.scope.get().readByAll === message.hlc;
     const [read, unconfirmed]: [Person[], Person[]] = [[], []];
     for (const [address, hasRead] of this.recipients.value?.of(message, this.reads.value) ?? [])
-      (hasRead || isReadByAll ? read : unconfirmed).push(people.at(address).value);
+      (hasRead ? read : unconfirmed).push(people.at(address).value);
     return read.length + unconfirmed.length > 0 ? { read, unconfirmed } : undefined;
   }
 
@@ -119,7 +118,8 @@ export class Receipts {
     const updated = (chat: Chat): Chat => this.recipients.value?.withReadByAll(chat, this.reads.value) ?? chat;
     const due = computed(() => this.isActive.value && updated(this.scope.get()).readByAll);
     return due.subscribe(hlc => {
-      if (hlc && hlc !== this.scope.peek().readByAll) this.parts.session.background(this.scope.change(updated));
+      if (hlc !== false && hlc !== this.scope.peek().readByAll)
+        this.parts.session.background(this.scope.change(updated));
     });
   }
 
