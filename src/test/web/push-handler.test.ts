@@ -244,3 +244,17 @@ describe('a push', () => {
     assert.ok(!(await indexedDB.databases()).some(({ name, version }) => name === missing && version));
   });
 });
+
+test('in a muted group, a deleted text with a false hint does not displace a mention', async context => {
+  const { ada, address, ben, group, node, push, write } = await closedPage(context);
+  await editDocuments(ada, 'chat', chat => ({ ...chat, muted: true }));
+  const chat = await openGroup(ben, group);
+  await write(chat, '@Ada cancelled', address);
+  const mention = node.news[0]!;
+  await write(chat, 'Nothing');
+  await chat.delete([chat.messages.value.at(-1)!.id]);
+  await ben.idle();
+  node.news = [node.news[0]!, mention];
+
+  assert.match((await push()).join(), /cancelled$/);
+});

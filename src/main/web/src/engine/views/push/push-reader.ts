@@ -252,7 +252,7 @@ export class PushReader {
       all = await opener.open(chat, all);
     }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
-    if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
+    if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), id!);
     // The local database may have a delete that the node omits.
     const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
