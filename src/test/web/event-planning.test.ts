@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { EventView } from 'engine/features/events/api';
-import { eventFormat, reminderFormat, withText } from 'engine/features/events/format';
+import { decodeLink, eventFormat, withText } from 'engine/features/events/format';
 import { voteFor } from 'engine/features/polls/format';
 import type { Parley, Person } from 'model';
 import {
@@ -59,7 +59,7 @@ test('readers answer without opening the chat, and only those without an answer 
   await atBen.events.answer(atBen.view, atBen.first, 'yes');
   await atCem.events.answer(atCem.view, atCem.first, 'no');
   await atDan.events.answer(atDan.view, atDan.view.occurrences[1]!, 'yes');
-  await assert.rejects(atBen.events.change(atBen.view, CANCEL, 'Cancelled'), /not_admin/);
+  await assert.rejects(atBen.events.change(atBen.view, [CANCEL], 'Cancelled'), /not_admin/);
   await assert.rejects(atBen.events.remind(atBen.view, atBen.first, 'Coming?'), /not_admin/);
   await assert.rejects(atBen.events.answer(atBen.view, { ...atBen.first, index: 4 }, 'yes'), /refused/);
 
@@ -74,13 +74,15 @@ test('readers answer without opening the chat, and only those without an answer 
 
   await events.remind(view, first, 'Coming?');
 
-  assert.deepEqual(events.attendance(view, first).remindable, []);
-  assert.equal(namesOf(ada.conversations.value.flatMap(({ peer }) => peer ?? [])), 'Dan');
+  assert.deepEqual(events.attendance(view, (await eventAt(ada)).first).remindable, []);
+  await idle(ada);
+  assert.equal(ada.conversations.value.length, 1);
+  assert.equal(namesOf(ada.archived.value.flatMap(({ peer }) => peer ?? [])), 'Dan');
   const { messages } = await dialog(dan, ada);
   const reminders = () =>
-    messages.value.flatMap(({ content }) => (content.type === 'text' && reminderFormat.decode(content)) || []);
+    messages.value.flatMap(({ content }) => (content.type === 'text' && decodeLink(content)) || []);
   await until(() => reminders().length > 0, 'the reminder');
-  assert.deepEqual(reminders(), [{ text: 'Coming?', chat: id, event: view.id, index: 0 }]);
+  assert.deepEqual(reminders(), [{ chat: id, event: view.id, index: 0 }]);
 });
 
 test('a cancellation survives a crash, passes a mute, and outlasts its notice', async () => {
@@ -94,7 +96,7 @@ test('a cancellation survives a crash, passes a mute, and outlasts its notice', 
   const arrivals = arrivalsAt(ben);
   const { events, view } = await eventAt(ada);
 
-  await events.change(view, CANCEL, 'Cancelled: Training');
+  await events.change(view, [CANCEL], 'Cancelled: Training');
   await closeTabs(ada);
   const reopened = await browser(localNode, databaseOf(ada));
 
@@ -142,7 +144,7 @@ test('a newcomer who can read an event also learns of a cancellation from while 
   await chat.send(eventFormat.encode(TRAINING));
   const { events, view } = await eventAt(ada);
   await ada.groups.setHistory(id, false);
-  await events.change(view, CANCEL, 'Cancelled');
+  await events.change(view, [CANCEL], 'Cancelled');
   await say(chat);
 
   await ada.groups.setHistory(id, true);

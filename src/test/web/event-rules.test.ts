@@ -13,7 +13,7 @@ import {
   withText,
 } from 'engine/features/events/format';
 import { nextOf, type Occurrence, occurrencesOf } from 'engine/features/events/occurrences';
-import { RESPONSE, TEXT } from 'engine/protocol/content';
+import { EDIT, RESPONSE, type Text, TEXT } from 'engine/protocol/content';
 import { messageView } from 'engine/protocol/conversation/message-view';
 import type { Op } from 'engine/protocol/group';
 import { hlcAt } from 'engine/protocol/records';
@@ -70,7 +70,9 @@ function response(author: string, second: number, answer: Answer, event = TRAINI
 const cancel = (index: number, isCancelled = true, andFollowing = false): Answer =>
   encodeChange({ type: 'cancel', index, andFollowing, isCancelled });
 const move = (index: number, start: number, andFollowing = false): Answer =>
-  encodeChange({ type: 'move', index, andFollowing, start, minutes: 60, place: 'Gym' });
+  encodeChange({ type: 'move', index, andFollowing, start, minutes: 60 });
+const relocate = (index: number, place: string): Answer =>
+  encodeChange({ type: 'relocate', index, andFollowing: true, place });
 const rsvp = (index: number, choice: Choice | undefined): Answer =>
   encodeRsvp(TRAINING, occurrencesOf(TRAINING)[index]!, choice);
 
@@ -127,6 +129,36 @@ test('moves, cancellations and answers give the same view in every order of arri
   for (const order of permutations(all)) assert.deepEqual(viewAfter(order), expected);
 });
 
+test('a new place for a series keeps the times of later dates, and a new time keeps their places', () => {
+  const view = viewAfter([
+    response(BEN, 1, move(2, FIRST + 14 * DAY + HOUR)),
+    response(BEN, 2, relocate(1, 'Gym')),
+    response(BEN, 3, move(4, FIRST + 28 * DAY + HOUR, true)),
+  ]);
+
+  assert.equal(timesIn('Europe/Berlin', view), '10:00 10:00 11:00 10:00 12:00');
+  assert.equal(view.map(({ place }) => place).join(), 'Pier,Gym,Gym,Gym,Gym');
+});
+
+test('an edit cannot turn a text into an event', () => {
+  const text = {
+    ...response(BEN, 0, cancel(0)),
+    type: TEXT,
+    content: { type: TEXT, ...eventFormat.encode(TRAINING), text: 'Hello' },
+  } as const;
+  const edit = {
+    ...text,
+    id: idOf(98),
+    type: EDIT,
+    content: { type: EDIT, target: text.id, text: TRAINING.text },
+  } as const;
+
+  const content = messageView(text, [edit], { self: CEM, group, roster: undefined, blocked: () => false }, POSTED)
+    .content as Text;
+
+  assert.deepEqual([content.text, eventFormat.decode(content)], [TRAINING.text, undefined]);
+});
+
 test('an answer counts for one date, and not after a move to another day', () => {
   const answers = [0, 1, 2].map(index => response(CEM, 1, rsvp(index, 'yes')));
   const view = viewAfter([
@@ -148,6 +180,7 @@ test('only the author and the admins of that time cancel a date, even if the rea
     response(CEM, 2, cancel(0, false)),
     response(CEM, 1, cancel(1)),
     response(DAN, 1, cancel(2)),
+    response(DAN, 60, cancel(2, false)),
     response(DAN, 60, cancel(3)),
     response(EVE, -20, cancel(4)),
     response(ADA, 1, cancel(1), { ...TRAINING, count: 4 }),
@@ -189,10 +222,11 @@ test('malformed responses are ignored', () => {
     { ...cancel(0), subKey: '000000' },
     { ...cancel(0), payload: '' },
     { ...yes, payload: `0003${yes.payload.slice(4)}` },
-    { ...yes, kind: 4 },
+    { ...yes, kind: 6 },
     { kind: 0, subKey: '', payload: '0001' },
     { ...moved, payload: `${moved.payload}ff` },
-    { ...moved, payload: moved.payload + '61'.repeat(202) },
+    relocate(0, 'a'.repeat(205)),
+    { ...relocate(0, ''), payload: 'ff' },
   ];
   for (const one of malformed) assert.equal(decodeResponse(TRAINING, one), undefined, JSON.stringify(one));
 });
@@ -232,7 +266,7 @@ test('a calendar file has an alarm for each date, and updates the entries of the
     ),
     [
       'CANCELLED 2027-03-13T09:00:00Z PT1H30M Pier silent',
-      'CONFIRMED 2027-03-21T09:00:00Z PT1H Gym -PT1H',
+      'CONFIRMED 2027-03-21T09:00:00Z PT1H Pier -PT1H',
       'CONFIRMED 2027-03-27T09:00:00Z PT1H30M Pier -PT1H',
       'CONFIRMED 2027-04-03T08:00:00Z PT1H30M Pier -PT1H',
       'CONFIRMED 2027-04-10T08:00:00Z PT1H30M Pier -PT1H',

@@ -22,7 +22,7 @@ test('a club plans its weekly training in two time zones', async () => {
   await ada.locator('dialog[open] button', { hasText: 'Event' }).click();
   await ada.getByLabel('Title').fill('Training');
   await ada.getByLabel('Starts').fill('2021-03-22T10:00');
-  await ada.getByText('This time is in the past').waitFor();
+  await ada.getByText('The start is in the past').waitFor();
   await ada.getByLabel('Starts').fill('2031-03-22T10:00');
   await ada.getByRole('switch', { name: 'Repeat every week' }).check();
   await ada.getByLabel('Repeat until').fill('2033-04-05');
@@ -55,7 +55,7 @@ test('a club plans its weekly training in two time zones', async () => {
   await press(ada, 'Next date');
   await button(ada, 'Remind those').click();
   await chatRow(ken, 'Are you coming? Training').click();
-  await press(ken, 'Answer');
+  await press(ken, 'View this date');
   await button(sheet(ken), 'No 0').click();
   await sheet(ada).locator('section', { hasText: 'Not coming · 1' }).getByText('Ken').waitFor();
 

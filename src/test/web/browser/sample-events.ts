@@ -37,6 +37,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
           event,
           occurrences: occurrencesOf(event, responses),
           isSent: true,
+          hasUnsent: false,
           mayAnswer: true,
           isOrganizer: true,
         }
@@ -46,12 +47,12 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
 export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
   all: async () => signal([...scenes.values()].flatMap(viewsIn)),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
-  attendance({ chat }, { answers, lastChange }) {
+  attendance({ chat }, { answers, changes }) {
     const members = scenes.get(chat.id)!.members.map(({ person }) => person);
     const among = (addresses: readonly string[]) => members.filter(({ address }) => addresses.includes(address));
     const [yes, no] = [among(answers.yes), among(answers.no)];
     const unanswered = members.filter(one => !yes.includes(one) && !no.includes(one));
-    return { yes, maybe: [], no, unanswered, remindable: unanswered, changedBy: lastChange && ada };
+    return { yes, maybe: [], no, unanswered, remindable: unanswered, changedBy: changes[0] && ada };
   },
   answer: async () => undefined,
   change: async () => undefined,

@@ -1,5 +1,5 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
-import { lazyEvents } from '../engine/features/events';
+import { lazyEvents, watchPurgedChanges } from '../engine/features/events';
 import type { BackgroundJob, ChatContext, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
 import { watchPins } from '../engine/features/pins/watcher';
@@ -13,4 +13,4 @@ export const chatFeatures = (context: ChatContext): ChatFeatures => ({
 
 export const userFeatures = (context: UserContext): UserFeatures => ({ events: lazyEvents(context) });
 
-export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins];
+export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchPurgedChanges];

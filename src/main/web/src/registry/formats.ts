@@ -1,7 +1,7 @@
 /** Registers the features' message formats. All imports end up in the initial bundle and the service worker. */
-import { eventFormat, reminderFormat } from '../engine/features/events/format';
+import { eventFormat } from '../engine/features/events/format';
 import { pollFormat } from '../engine/features/polls/format';
 import type { TextFormat } from '../engine/protocol/format';
 
 /** The first format that decodes a text applies. Events precede polls, since a poll with a date is an event. */
-export const FORMATS: readonly TextFormat<unknown>[] = [eventFormat, reminderFormat, pollFormat];
+export const FORMATS: readonly TextFormat<unknown>[] = [eventFormat, pollFormat];

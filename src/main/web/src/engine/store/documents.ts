@@ -482,6 +482,8 @@ export interface Outgoing {
   readonly chat: ChatId;
   /** The content. A reply or a change can reference a message that is still in the outbox. */
   readonly content: Content | RawContent;
+  /** Shared by entries that belong together. If a change is rolled back, the rest of its batch is discarded. */
+  readonly batch?: string | undefined;
   /** Set before the message's file records are sent. */
   readonly announced?: boolean | undefined;
   /** When the upload of the message's files completed. */

@@ -18,24 +18,25 @@ import {
   messageKind,
   MOVED,
   NOT_FOR_READING,
-  RESPONSE,
   TEXT,
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
-import { responseKind } from '../protocol/extensions';
+import { NOW } from '../protocol/conversation/chat-facts';
+import { isAmendment, mayAmend } from '../protocol/conversation/responses';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
-import type { Chat, Message, Outgoing, Signed } from '../store/documents';
+import type { Change, Chat, Message, Outgoing, Signed } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import {
   changedBy,
+  contentToSend,
   filesToSend,
   mapReferences,
   needsUpload,
@@ -66,6 +67,9 @@ const UPLOAD_VALID_MS = HOUR;
  * The backoff after a network failure, or after repeated precondition failures because the membership keeps changing.
  */
 const BACKOFF_MS = 2_000;
+
+/** How far an amendment is postdated to supersede another author's. Nodes reject a time that is much further ahead. */
+const MAX_POSTDATING_MS = 25_000;
 
 /** The size of the header inside encrypted content: the type and two lengths. */
 const FRAME_BYTES = 9;
@@ -201,13 +205,15 @@ export class Outbox {
    * changes are rolled back, and the chat shows a notice.
    */
   private async fail(outgoing: Outgoing, problem: Problem): Promise<void> {
-    const { id, chat } = outgoing;
+    const { id, chat, batch } = outgoing;
     const { store, self } = this.session;
     const [targetId] = changedBy(outgoing);
     const target = targetId && (await store.db.message(store.tables.chat.numberOf(chat)!, targetId));
     const change = refusedAs(outgoing) ?? (target && target.author !== self ? 'delete' : undefined);
-    if (change) await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
-    await this.table.change(id, old => (old && !change ? { ...old, problem } : undefined));
+    if (!change) return void (await this.table.change(id, old => old && { ...old, problem }));
+    await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
+    const discarded = batch ? this.table.ids.peek().filter(one => this.table.at(one).peek()!.batch === batch) : [id];
+    await this.table.changeAll(new Map(discarded.map(one => [one, () => undefined])));
   }
 
   private async sendOne(outgoing: Outgoing): Promise<void> {
@@ -224,6 +230,7 @@ export class Outbox {
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     if (await this.isStored(outgoing)) return this.finish(outgoing);
+    if (isAmendment(contentToSend(outgoing))) await this.requireMayAmend(outgoing);
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
     // Check before signing a change again, since a duplicate would override newer changes from another device.
@@ -247,6 +254,13 @@ export class Outbox {
     }
     await this.ingest.take(chat.id, [wire]);
     await this.finish(outgoing, wire.msg_id);
+  }
+
+  /** Nodes cannot check an amendment, and readers would silently ignore one whose author has lost the role meanwhile. */
+  private async requireMayAmend(outgoing: Outgoing): Promise<void> {
+    const facts = await this.messages.loadFacts(outgoing.chat);
+    for (const target of await this.targetsOf(outgoing))
+      if (!mayAmend(facts, { author: facts.self, hlc: NOW }, target)) throw new Refusal({ code: 'not_admin' });
   }
 
   /** Whether the event stream has already delivered one of a text's send attempts. */
@@ -307,7 +321,7 @@ export class Outbox {
     const sealed = seal(key, { chat: chat.id, author: self }, { type, text, control }, env.random);
     const fields = { msg_type: messageKind(type).isUnread ? type : NOT_FOR_READING, text: '', control: sealed, until };
     await this.sealer.use(chat, choice);
-    const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, type, targets[0]));
+    const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, outgoing, targets[0]));
     return { ...signed, keyId: key.id, timer, conditions };
   }
 
@@ -339,9 +353,7 @@ export class Outbox {
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
     // Whoever may read a text must learn of its delete and its amendments, even if the history is off now.
-    const { content } = outgoing;
-    const isForAllReaders =
-      content.type === DELETE || (content.type === RESPONSE && !!responseKind(content.kind)?.isAmendment);
+    const isForAllReaders = outgoing.content.type === DELETE || isAmendment(contentToSend(outgoing));
     return ({ history }) => (history || isForAllReaders) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
@@ -357,10 +369,14 @@ export class Outbox {
   }
 
   /** The signed time of the message that a change or timer setting supersedes; 0 if there is none. */
-  private replacedBy(chat: Chat, type: number, target: Message | undefined): Time {
-    if (type === TIMER) return latestTimer(chat.timers ?? [], this.session.env.now())?.ts ?? 0;
-    const own = target?.changes?.filter(one => one.author === this.session.self && one.type === type) ?? [];
-    return Math.max(0, ...own.map(({ ts }) => ts));
+  private replacedBy(chat: Chat, outgoing: Outgoing, target: Message | undefined): Time {
+    const [{ type }, now] = [outgoing.content, this.session.env.now()];
+    if (type === TIMER) return latestTimer(chat.timers ?? [], now)?.ts ?? 0;
+    const competes = ({ author, content, ts }: Change): boolean =>
+      author === this.session.self ||
+      (isAmendment(contentToSend(outgoing)) && isAmendment(content) && ts < now + MAX_POSTDATING_MS);
+    const replaced = target?.changes?.filter(one => one.type === type && competes(one)) ?? [];
+    return Math.max(0, ...replaced.map(({ ts }) => ts));
   }
 
   /** Returns the user's files that a delete withdraws. They must be read before the delete erases their messages. */

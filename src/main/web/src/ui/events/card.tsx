@@ -1,7 +1,7 @@
-/** Events and reminders in their bubbles. */
+/** Events, and the links to them, in their bubbles. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { type CalendarEvent, encodeRsvp, type Reminder } from '../../engine/features/events/format';
+import { type CalendarEvent, encodeRsvp, type EventLink } from '../../engine/features/events/format';
 import { nextOf, occurrencesOf } from '../../engine/features/events/occurrences';
 import type { BodyProps } from '../chat/feature';
 import { canReact } from '../chat/read-only';
@@ -47,8 +47,8 @@ export function EventCard({ context, message, event, isTabbable }: Props): JSX.E
   );
 }
 
-export function ReminderButton({ reminder, isTabbable }: { reminder: Reminder; isTabbable: boolean }): JSX.Element {
-  const { chat, event, index } = reminder;
+export function LinkButton({ link, isTabbable }: { link: EventLink; isTabbable: boolean }): JSX.Element {
+  const { chat, event, index } = link;
   return (
     <div class="event-card">
       <Button
@@ -57,7 +57,7 @@ export function ReminderButton({ reminder, isTabbable }: { reminder: Reminder; i
         aria-haspopup="dialog"
         onClick={() => showDetails(chat, event, index)}
       >
-        {t('event.answer')}
+        {t('event.viewDate')}
       </Button>
     </div>
   );

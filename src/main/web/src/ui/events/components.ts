@@ -1,4 +1,4 @@
 /** The lazily loaded components, in one chunk. */
-export { EventCard, ReminderButton } from './card';
+export { EventCard, LinkButton } from './card';
 export { NewEventForm } from './forms';
 export { Upcoming } from './upcoming';

@@ -17,11 +17,12 @@ import { useParley } from '../shared/context';
 import { download } from '../shared/download';
 import { Name, nameOf, titleOf } from '../shared/person';
 import { locale, t } from '../shared/texts';
+import { brief } from '../shared/time';
 import { useLoad } from '../shared/use-load';
 import { usePaging } from '../shared/use-paging';
 import { joinLines, timeWithZone } from './describe';
 import { CancelForm, MoveForm, type Selection } from './forms';
-import { RsvpButtons, WhenAndWhere } from './occurrence';
+import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
 
 /** How many characters of an event's title go into its file name. The browser replaces illegal ones. */
 const NAME_LENGTH = 60;
@@ -55,6 +56,7 @@ function DetailsSheet({
     );
   return (
     <Sheet title={clean(view.event.title)} text={<bdi>{titleOf(view.chat)}</bdi>} onClose={onClose}>
+      {view.hasUnsent && <UnsentStrip />}
       <Details events={loaded.events} view={view} initialIndex={index} />
     </Sheet>
   );
@@ -106,6 +108,11 @@ function Details({
           <RemindRow {...selection} count={attendance.remindable.length} />
         )}
       </Actions>
+      {view.isOrganizer && occurrence.remindedAt && (
+        <small class="centered">
+          {t('event.remindedAt', { time: brief(Math.min(occurrence.remindedAt, Date.now())) })}
+        </small>
+      )}
       {[...CHOICES, 'unanswered' as const].map(answer => (
         <People label={t(`event.people.${answer}`)} people={attendance[answer]} />
       ))}
@@ -123,7 +130,7 @@ function Actions({ children, ...selection }: Selection & { children: ComponentCh
       <Row
         icon="download"
         label={t('event.addToCalendar')}
-        detail={occurrence.lastChange && t('event.addAgain')}
+        detail={occurrence.changes.length > 0 && t('event.addAgain')}
         disabled={!view.isSent}
         onClick={save}
       />

@@ -3,7 +3,13 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { DAY } from '../../engine/base/time';
 import type { Events, EventView } from '../../engine/features/events/api';
-import { eventFormat, MAX_OCCURRENCES, type Scope, withText } from '../../engine/features/events/format';
+import {
+  type EventChange,
+  eventFormat,
+  MAX_OCCURRENCES,
+  type Scope,
+  withText,
+} from '../../engine/features/events/format';
 import { addWeeks, ANSWER_TOLERANCE_MS, type Occurrence } from '../../engine/features/events/occurrences';
 import { clean } from '../../engine/protocol/names';
 import type { FormProps } from '../chat/feature';
@@ -89,24 +95,31 @@ export function MoveForm({ events, view, occurrence, onClose }: ChangeProps): JS
   const [scheduleFields, schedule] = useScheduleFields(occurrence);
   const [changeFields, scope, ending] = useChangeFields(view, occurrence);
   const { start, minutes, place } = schedule ?? occurrence;
-  const differs = start !== occurrence.start || minutes !== occurrence.minutes || place !== occurrence.place;
+  // Only what the user has edited is sent, since later dates may have a time or a place of their own.
+  const changes: EventChange[] = [];
+  if (start !== occurrence.start || minutes !== occurrence.minutes)
+    changes.push({ type: 'move', ...scope, start, minutes });
+  if (place !== occurrence.place) changes.push({ type: 'relocate', ...scope, place });
+  const keepsCancelled = scope.andFollowing && view.occurrences.slice(scope.index).some(one => one.isCancelled);
   const resetsAnswers = Math.abs(start - occurrence.start) >= ANSWER_TOLERANCE_MS;
   const move = (): Promise<void> => {
     const notice = joinLines(
       `🔁 ${t('event.notice.moved', { title: clean(view.event.title) })}`,
       timeWithZone(schedule!),
-      place,
+      place !== occurrence.place && place && `📍 ${place}`,
       start !== occurrence.start && t('event.notice.was', { time: timeWithZone(occurrence) }),
       resetsAnswers && t('event.notice.answerAgain'),
       ending,
+      keepsCancelled && t('event.move.keepsCancelled'),
     );
-    return events.change(view, { type: 'move', ...scope, ...schedule! }, notice).then(onClose);
+    return events.change(view, changes, notice).then(onClose);
   };
   return (
     <Sheet title={t('event.move')} text={localTime(occurrence)} onClose={onClose}>
-      <Form action={t('event.move.action')} disabled={!schedule || !(differs || scope.andFollowing)} onSubmit={move}>
+      <Form action={t('event.move.action')} disabled={changes.length === 0} onSubmit={move}>
         {scheduleFields}
         {changeFields}
+        {keepsCancelled && <small class="centered">{t('event.move.keepsCancelled')}</small>}
         {resetsAnswers && <small class="centered">{t('event.move.resets')}</small>}
       </Form>
     </Sheet>
@@ -124,10 +137,14 @@ export function CancelForm({ events, view, occurrence, onClose }: ChangeProps): 
       ? `❌ ${t('event.notice.cancelled', { title })}`
       : `✅ ${t('event.notice.restored', { title })}`;
     const notice = joinLines(headline, timeWithZone(occurrence), ending);
-    return events.change(view, { type: 'cancel', ...scope, isCancelled }, notice).then(onClose);
+    return events.change(view, [{ type: 'cancel', ...scope, isCancelled }], notice).then(onClose);
   };
   return (
-    <Sheet title={t(`event.${action}`)} text={localTime(occurrence)} onClose={onClose}>
+    <Sheet
+      title={t(isCancelled && scope.andFollowing ? 'event.endSeries' : `event.${action}`)}
+      text={localTime(occurrence)}
+      onClose={onClose}
+    >
       <Form action={t(`event.${action}.action`)} onSubmit={submit}>
         {fields}
       </Form>

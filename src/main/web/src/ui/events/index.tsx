@@ -1,4 +1,4 @@
-import { eventFormat, reminderFormat } from '../../engine/features/events/format';
+import { decodeLink, eventFormat } from '../../engine/features/events/format';
 import type { UiFeature } from '../chat/feature';
 import { IconButton } from '../components/button';
 import { present } from '../components/modal';
@@ -8,7 +8,7 @@ import { messageText } from '../text/message-text';
 
 const load = () => import('./components');
 const EventCard = lazy(async () => (await load()).EventCard);
-const ReminderButton = lazy(async () => (await load()).ReminderButton);
+const LinkButton = lazy(async () => (await load()).LinkButton);
 const Upcoming = lazy(async () => (await load()).Upcoming);
 
 export const events: UiFeature = {
@@ -16,16 +16,16 @@ export const events: UiFeature = {
     const { content } = props.message;
     if (content.type !== 'text') return undefined;
     const event = eventFormat.decode(content);
-    const reminder = event ? undefined : reminderFormat.decode(content);
-    if (!event && !reminder) return undefined;
+    const link = event ? undefined : decodeLink(content);
+    if (!event && !link) return undefined;
     const Words = event ? 'b' : 'span';
     return (
       <>
         <p class="words clipped" dir="auto">
-          <Words class="text">{messageText({ text: event?.title ?? content.text }, searched)}</Words>
+          <Words class="text">{messageText(event ? { text: event.title } : content, searched)}</Words>
         </p>
         {event && <EventCard {...props} event={event} />}
-        {reminder && <ReminderButton reminder={reminder} isTabbable={props.isTabbable} />}
+        {link && <LinkButton link={link} isTabbable={props.isTabbable} />}
       </>
     );
   },

@@ -7,7 +7,9 @@ import { clean } from '../../engine/protocol/names';
 import { showToast } from '../components/toast';
 import { describeProblem } from '../shared/descriptions';
 import { problemOf } from '../shared/errors';
+import { SendingStrip } from '../shared/sending-strip';
 import { locale, t } from '../shared/texts';
+import { useConnectionTrouble } from '../shared/use-connection';
 import { localTime } from './describe';
 
 export function WhenAndWhere({ occurrence }: { occurrence: Occurrence }): JSX.Element {
@@ -33,6 +35,9 @@ export function WhenAndWhere({ occurrence }: { occurrence: Occurrence }): JSX.El
     </span>
   );
 }
+
+/** Says that something is not sent yet, since a sheet covers the page's own banner. */
+export const UnsentStrip = (): JSX.Element => <SendingStrip isOffline={useConnectionTrouble() === 'offline'} />;
 
 interface RsvpProps {
   occurrence: Occurrence;

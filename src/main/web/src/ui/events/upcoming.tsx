@@ -11,7 +11,7 @@ import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 import { usePaging } from '../shared/use-paging';
 import { showDetails } from './details';
-import { RsvpButtons, WhenAndWhere } from './occurrence';
+import { RsvpButtons, UnsentStrip, WhenAndWhere } from './occurrence';
 
 /** The coming occurrences of the events in all chats, soonest first. */
 export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
@@ -22,6 +22,7 @@ export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
   }, []);
   return (
     <Sheet title={t('event.upcoming')} onClose={onClose}>
+      {loaded?.views.value.some(({ hasUnsent }) => hasUnsent) && <UnsentStrip />}
       {loaded && <Entries events={loaded.events} views={loaded.views.value} />}
       <ErrorMessage of={problem} />
     </Sheet>

@@ -16,7 +16,10 @@ final class VoteCommand extends MessageCommand {
       parameters("N", String.class, "The numbers of the options, from 1; 0 takes your vote back.");
 
   VoteCommand(ChatCommand chat) {
-    super(chat, "Vote in a poll, or answer an event.", "It replaces your earlier vote there.");
+    super(
+        chat,
+        "Vote in a poll.",
+        "It replaces your earlier vote there. An event from the web client can only be answered in the web client.");
   }
 
   @Override

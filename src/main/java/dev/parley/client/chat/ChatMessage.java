@@ -267,7 +267,7 @@ public final class ChatMessage implements Comparable<ChatMessage> {
   Content.Vote vote(List<Integer> options) {
     Poll poll = poll();
     if (poll == null) {
-      throw new RefusedException(NOT_ALLOWED, "this message is no poll");
+      throw new RefusedException(NOT_ALLOWED, "this message is not a poll");
     }
     Content.Vote vote = Content.Vote.of(id(), options, poll.hash());
     if (!poll.allows(vote.options())) {

@@ -18,6 +18,8 @@ export interface EventView {
   readonly occurrences: readonly Occurrence[];
   /** False while the event is in the outbox. It then has no id for reminders and calendars. */
   readonly isSent: boolean;
+  /** Whether the event, or a response or reply of the user to it, waits in the outbox. */
+  readonly hasUnsent: boolean;
   readonly mayAnswer: boolean;
   /** Whether the user may move and cancel the event, and remind people of it. */
   readonly isOrganizer: boolean;
@@ -25,7 +27,7 @@ export interface EventView {
 
 export interface Attendance extends Readonly<Record<Choice | 'unanswered', readonly Person[]>> {
   readonly changedBy: Person | undefined;
-  /** The people without an answer whom this tab has not reminded in the last hour, except the user. */
+  /** The other people without an answer; nobody within an hour of the last reminder. */
   readonly remindable: readonly Person[];
 }
 
@@ -38,7 +40,7 @@ export interface Events {
   attendance(view: EventView, occurrence: Occurrence): Attendance;
   answer(view: EventView, occurrence: Occurrence, choice: Choice | undefined): Promise<void>;
   /** Moves or cancels occurrences, and tells the chat with `notice`. */
-  change(view: EventView, change: EventChange, notice: string): Promise<void>;
+  change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void>;
   /** Sends `text` privately to each remindable person. */
   remind(view: EventView, occurrence: Occurrence, text: string): Promise<void>;
   /** The event as an iCalendar file. */

@@ -35,14 +35,15 @@ interface Source {
 }
 
 function entryOf({ uid, created, title }: Source, occurrence: Occurrence, now: Time): string[] {
-  const { index, start, minutes, place, isCancelled, lastChange } = occurrence;
+  const { index, start, minutes, place, isCancelled, changes } = occurrence;
+  const lastChange = changes.at(-1);
   const modified = lastChange ? Math.max(created + 1, Math.min(lastChange.time, now)) : created;
   const alarm = ['BEGIN:VALARM', 'ACTION:DISPLAY', `DESCRIPTION:${escape(title)}`, 'TRIGGER:-PT1H', 'END:VALARM'];
   return [
     'BEGIN:VEVENT',
     `UID:${index === 0 ? uid : `${uid}-${index}`}`,
-    // A calendar replaces an entry by one with a higher sequence number. Superseded changes are not stored, so the
-    // number is derived from the time of the latest.
+    // A calendar replaces an entry by one with a higher sequence number. Unlike a count of the changes, their time does
+    // not depend on which of the superseded ones a device has.
     `SEQUENCE:${Math.ceil((modified - created) / 1000)}`,
     `DTSTAMP:${utc(modified)}`,
     `DTSTART:${utc(start)}`,

@@ -1,21 +1,24 @@
-/** The wire formats of an event, of the responses to it, and of a reminder. */
-import type { Answer, ChatId, MessageId, Time } from '../../../model';
+/** The wire formats of an event, of the responses to it, and of a link to one of its occurrences. */
+import type { Answer, ChatId, Extensions, MessageId, Time } from '../../../model';
 import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
-import type { TextFormat } from '../../protocol/format';
-import { encodeItem, findItem, findItems } from '../../protocol/items';
+import type { ExtendedText, TextFormat } from '../../protocol/format';
+import { encodeItem, findItem, findItems, NOTHING } from '../../protocol/items';
 import { hash, LATEST } from '../../protocol/records';
 
 declare module '../../../model/features' {
   interface ResponseNames {
     readonly rsvp: typeof Kind.rsvp;
-    readonly eventChange: typeof Kind.move | typeof Kind.cancel;
+    readonly eventChange: (typeof Kind)[EventChange['type']];
   }
 }
 
-export interface Schedule {
+export interface Period {
   readonly start: Time;
   /** The duration; 0 if the event is open-ended. */
   readonly minutes: number;
+}
+
+export interface Schedule extends Period {
   readonly place: string;
 }
 
@@ -54,26 +57,30 @@ export interface Scope {
 }
 
 export type EventChange = Scope &
-  (({ readonly type: 'move' } & Schedule) | { readonly type: 'cancel'; readonly isCancelled: boolean });
+  (
+    | ({ readonly type: 'move' } & Period)
+    | { readonly type: 'cancel'; readonly isCancelled: boolean }
+    | { readonly type: 'relocate'; readonly place: string }
+    | { readonly type: 'remind' }
+  );
 
-/** A private text that asks its reader to answer for one occurrence. */
-export interface Reminder {
-  readonly text: string;
+/** The occurrence that a notice or a reminder is about. */
+export interface EventLink {
   readonly chat: ChatId;
   readonly event: MessageId;
   readonly index: number;
 }
 
-const Item = { poll: 11, pollDate: 12, event: 15, reminder: 16 } as const;
-const Kind = { vote: 0, rsvp: 1, move: 2, cancel: 3 } as const;
+const Item = { poll: 11, pollDate: 12, event: 15, link: 16 } as const;
+const Kind = { vote: 0, rsvp: 1, move: 2, cancel: 3, relocate: 4, remind: 5 } as const;
 
 /** A series spans at most a year, which is how long nodes keep its message by default. */
 export const MAX_OCCURRENCES = 53;
 export const MAX_MINUTES = 525_600;
-/** A place must fit into the payload of a move. */
+/** A place must fit into the payload of a response. */
 export const MAX_PLACE_BYTES = 204;
 const MAX_LINE_BYTES = 600;
-const REMINDER_BYTES = 65;
+const LINK_BYTES = 65;
 
 const EVENT_TEXT = /^📅 ([^\n]+)\n([^\n]+)(?:\n([^\n]+))?$/;
 const POLL_TEXT = /^([^\n]+)\n1\. ([^\n]+)\n2\. ([^\n]+)\n3\. ([^\n]+)$/;
@@ -106,7 +113,7 @@ function readNumber(reader: Reader, bytes: number, max: number): number {
 const readFlag = (reader: Reader): boolean => readNumber(reader, 1, 1) === 1;
 const readTime = (reader: Reader): Time => readNumber(reader, 2, 0) + readNumber(reader, 6, LATEST);
 const readPeriod = (reader: Reader) => ({ start: readTime(reader), minutes: readNumber(reader, 4, MAX_MINUTES) });
-const encodePeriod = ({ start, minutes }: Schedule): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
+const encodePeriod = ({ start, minutes }: Period): Uint8Array => concat(uint(start, 8), uint(minutes, 4));
 
 /** Returns the lines that a pattern captures; none if it does not match, or a line is too long. */
 function linesOf(text: string, pattern: RegExp): string[] {
@@ -167,13 +174,26 @@ export function encodeRsvp(
   return { kind: Kind.rsvp, subKey: hex(uint(index, 1)), payload: hex(concat(mask, uint(start, 8))) };
 }
 
+function payloadOf(change: EventChange): Uint8Array {
+  switch (change.type) {
+    case 'move':
+      return encodePeriod(change);
+    case 'cancel':
+      return uint(Number(change.isCancelled), 1);
+    case 'relocate':
+      return utf8(change.place);
+    case 'remind':
+      return NOTHING;
+  }
+}
+
 export const encodeChange = (change: EventChange): Answer => ({
   kind: Kind[change.type],
   subKey: hex(Uint8Array.of(change.index, Number(change.andFollowing))),
-  payload: hex(
-    change.type === 'move' ? concat(encodePeriod(change), utf8(change.place)) : uint(Number(change.isCancelled), 1),
-  ),
+  payload: hex(payloadOf(change)),
 });
+
+const readPlace = (reader: Reader): string => fromUtf8(reader.take(Math.min(reader.left, MAX_PLACE_BYTES)));
 
 /** Returns undefined if the response is malformed, or names an occurrence that the event does not have. */
 export function decodeResponse(
@@ -189,20 +209,21 @@ export function decodeResponse(
       case Kind.rsvp:
         return { type: 'rsvp', index: readIndex(key), choice: readChoice(value), start: readTime(value) };
       case Kind.move:
-        return {
-          type: 'move',
-          ...readScope(key),
-          ...readPeriod(value),
-          place: fromUtf8(value.take(Math.min(value.left, MAX_PLACE_BYTES))),
-        };
+        return { type: 'move', ...readScope(key), ...readPeriod(value) };
       case Kind.cancel:
         return { type: 'cancel', ...readScope(key), isCancelled: readFlag(value) };
+      case Kind.relocate:
+        return { type: 'relocate', ...readScope(key), place: readPlace(value) };
+      case Kind.remind:
+        return { type: 'remind', ...readScope(key) };
       default:
         return undefined;
     }
   };
   return parse(unhex(subKey), key => parse(unhex(payload), value => read(key, value)));
 }
+
+const CHANGE = { name: 'eventChange', isAmendment: true } as const;
 
 export const eventFormat: TextFormat<CalendarEvent> = {
   decode({ text, extensions, files }) {
@@ -216,27 +237,23 @@ export const eventFormat: TextFormat<CalendarEvent> = {
   responses: {
     kinds: {
       [Kind.rsvp]: { name: 'rsvp' },
-      [Kind.move]: { name: 'eventChange', isAmendment: true },
-      [Kind.cancel]: { name: 'eventChange', isAmendment: true },
+      [Kind.move]: CHANGE,
+      [Kind.cancel]: CHANGE,
+      [Kind.relocate]: CHANGE,
+      [Kind.remind]: CHANGE,
     },
     hash: hashOfEvent,
     allows: (event, answer) => decodeResponse(event, answer) !== undefined,
   },
 };
 
-export const reminderFormat: TextFormat<Reminder> = {
-  decode({ text, extensions, files }) {
-    const value =
-      extensions && !files?.length ? findItem(unbase64(extensions), Item.reminder, REMINDER_BYTES) : undefined;
-    return (
-      value &&
-      parse(value, reader => ({ text, chat: hex(reader.take(32)), event: hex(reader.take(32)), index: reader.uint(1) }))
-    );
-  },
-  encode: ({ text, chat, event, index }) => ({
-    text,
-    extensions: base64(encodeItem(Item.reminder, concat(unhex(chat), unhex(event), uint(index, 1)))),
-  }),
-  preview: ({ text }) => text,
-  isEditable: false,
-};
+export const encodeLink = ({ chat, event, index }: EventLink): Extensions =>
+  base64(encodeItem(Item.link, concat(unhex(chat), unhex(event), uint(index, 1))));
+
+export function decodeLink({ extensions = '' }: ExtendedText): EventLink | undefined {
+  const value = findItem(unbase64(extensions), Item.link, LINK_BYTES);
+  return (
+    value &&
+    parse(value, reader => ({ chat: hex(reader.take(32)), event: hex(reader.take(32)), index: reader.uint(1) }))
+  );
+}

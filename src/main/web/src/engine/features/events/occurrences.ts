@@ -1,11 +1,11 @@
 /**
- * Expands an event into its occurrences. Each has two last-write-wins registers, its schedule and its cancellation, so
- * that moving a series does not revive a cancelled date. Everything here is pure.
+ * Expands an event into its occurrences. Each has a last-write-wins register for each type of change, so that moving a
+ * series neither revives a cancelled date nor resets its place. Everything here is pure.
  */
 import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
 import type { Address, CountedResponse, Time } from '../../../model';
 import { DAY, HOUR, MINUTE } from '../../base/time';
-import { type CalendarEvent, type Choice, decodeResponse, type Rsvp, type Schedule } from './format';
+import { type CalendarEvent, type Choice, decodeResponse, type EventChange, type Rsvp, type Schedule } from './format';
 
 /** An answer no longer counts if its occurrence is moved this far. */
 export const ANSWER_TOLERANCE_MS = 12 * HOUR;
@@ -15,10 +15,11 @@ const OPEN_END_MS = 3 * HOUR;
 export interface Occurrence extends Schedule {
   readonly index: number;
   readonly isCancelled: boolean;
-  /** Whether the schedule differs from the one that was first posted. */
+  /** Whether the time or the place was changed at this occurrence, rather than at an earlier one of its series. */
   readonly isMoved: boolean;
-  /** The latest move or cancellation that applies. */
-  readonly lastChange: Pick<CountedResponse, 'author' | 'time'> | undefined;
+  /** The changes that determine the time, the place and the status, oldest first. */
+  readonly changes: readonly CountedResponse[];
+  readonly remindedAt: Time | undefined;
   /** Who has given each answer. */
   readonly answers: Readonly<Record<Choice, readonly Address[]>>;
   readonly ownChoice: Choice | undefined;
@@ -37,26 +38,21 @@ export function addWeeks(start: Time, weeks: number, zone: string): Time {
 
 /** The winning responses for one occurrence. */
 interface Registers {
-  move?: Schedule & { readonly index: number };
-  isCancelled: boolean;
-  lastChange?: CountedResponse;
+  readonly latest: { [Change in EventChange as Change['type']]?: Change & { readonly response: CountedResponse } };
   readonly rsvps: Map<Address, Rsvp>;
 }
 
 /** @param responses the responses that count, oldest first */
 export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
-  const all = Array.from({ length: event.count }, (): Registers => ({ isCancelled: false, rsvps: new Map() }));
+  const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
   for (const response of responses) {
     const value = decodeResponse(event, response)!;
     if (value.type === 'rsvp') {
       all[value.index]!.rsvps.set(response.author, value);
       continue;
     }
-    for (const registers of all.slice(value.index, value.andFollowing ? undefined : value.index + 1)) {
-      if (value.type === 'move') registers.move = value;
-      else registers.isCancelled = value.isCancelled;
-      registers.lastChange = response;
-    }
+    for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
+      Object.assign(latest, { [value.type]: { ...value, response } });
   }
   const self = responses.find(({ own }) => own)?.author;
   return all.map((registers, index) => occurrenceOf(event, index, registers, self));
@@ -68,19 +64,27 @@ function occurrenceOf(
   registers: Registers,
   self: Address | undefined,
 ): Occurrence {
-  const { move, isCancelled, lastChange, rsvps } = registers;
-  const { minutes, place } = move ?? event;
-  const original = addWeeks(event.start, index, event.zone);
-  const start = move ? addWeeks(move.start, index - move.index, event.zone) : original;
-  const isMoved = start !== original || minutes !== event.minutes || place !== event.place;
+  const { move, cancel, relocate, remind } = registers.latest;
+  const start = addWeeks((move ?? event).start, index - (move?.index ?? 0), event.zone);
   const answers: Record<Choice, Address[]> = { yes: [], maybe: [], no: [] };
   let ownChoice: Choice | undefined;
-  for (const [author, rsvp] of rsvps) {
+  for (const [author, rsvp] of registers.rsvps) {
     if (!rsvp.choice || Math.abs(rsvp.start - start) >= ANSWER_TOLERANCE_MS) continue;
     answers[rsvp.choice].push(author);
     if (author === self) ownChoice = rsvp.choice;
   }
-  return { index, start, minutes, place, isCancelled, isMoved, lastChange, answers, ownChoice };
+  return {
+    index,
+    start,
+    minutes: (move ?? event).minutes,
+    place: (relocate ?? event).place,
+    isCancelled: cancel?.isCancelled ?? false,
+    isMoved: move?.index === index || relocate?.index === index,
+    changes: [move, cancel, relocate].flatMap(one => one?.response ?? []).sort((a, b) => a.time - b.time),
+    remindedAt: remind?.response.time,
+    answers,
+    ownChoice,
+  };
 }
 
 export const isOver = ({ start, minutes }: Schedule, now: Time): boolean =>

@@ -15,7 +15,14 @@ function isEvent(message: Message): boolean {
   return content?.type === TEXT && eventFormat.decode(content) !== undefined;
 }
 
-/** A cache of the stored messages that are events. The search index finds them, and writes keep them current. */
+/** Finds the events of a stored chat with the search index, in pages. */
+export async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {
+  const number = tables.chat.numberOf(chat)!;
+  for await (const orders of candidatesIn(db, number, [[[EXTENSIONS_FRAGMENT]]]))
+    for (const page of chunks(orders, PAGE)) yield (await messagesAt(db, number, page)).filter(isEvent);
+}
+
+/** A cache of the stored messages that are events, which every write keeps current. */
 export class StoredEvents {
   readonly byId = signal<ReadonlyMap<MessageId, { readonly chat: ChatId; readonly message: Message }>>(new Map());
   private readonly loaded = new Set<ChatId>();
@@ -25,11 +32,8 @@ export class StoredEvents {
   }
 
   async load(chat: ChatId): Promise<void> {
-    const { db, tables } = this.store;
-    const number = tables.chat.numberOf(chat);
-    if (number === undefined || this.loaded.has(chat)) return;
-    for await (const orders of candidatesIn(db, number, [[[EXTENSIONS_FRAGMENT]]]))
-      for (const page of chunks(orders, PAGE)) this.update(chat, await messagesAt(db, number, page));
+    if (this.loaded.has(chat)) return;
+    for await (const page of eventsIn(this.store, chat)) this.update(chat, page);
     this.loaded.add(chat);
   }
 

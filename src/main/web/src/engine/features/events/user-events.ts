@@ -1,13 +1,5 @@
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import {
-  type Address,
-  type Answer,
-  type ChatId,
-  type MessageId,
-  type Person,
-  Refusal,
-  type Time,
-} from '../../../model';
+import { computed, type ReadonlySignal } from '@preact/signals';
+import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { computedFor } from '../../base/signals';
 import { HOUR } from '../../base/time';
 import { RESPONSE, type Text, TEXT } from '../../protocol/content';
@@ -18,18 +10,16 @@ import { membersOf } from '../../protocol/group';
 import { ALL } from '../../protocol/items';
 import { isVisible } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
-import { newOutgoing } from '../../store/messages/outgoing';
+import { newOutgoing, referencesOf } from '../../store/messages/outgoing';
 import { acceptDialog } from '../actions/accept';
 import type { UserContext } from '../feature';
 import type { Attendance, Events, EventView } from './api';
 import { calendarOf } from './calendar';
-import { type Choice, encodeChange, encodeRsvp, type EventChange, eventFormat, reminderFormat } from './format';
+import { type Choice, encodeChange, encodeLink, encodeRsvp, type EventChange, eventFormat } from './format';
 import { type Occurrence, occurrencesOf } from './occurrences';
 import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
-
-const reminderKey = ({ id }: EventView, { start }: Occurrence, user: Address): string => `${id} ${start} ${user}`;
 
 /** Appends `@all`, with which a text also notifies those who have muted the chat. */
 function mentioningAll(words: string): Pick<Text, 'text' | 'mentions'> {
@@ -40,7 +30,9 @@ function mentioningAll(words: string): Pick<Text, 'text' | 'mentions'> {
 /** The events in a user's chats. Every action goes through the outbox, so it works offline. */
 export class UserEvents implements Events {
   private readonly stored: StoredEvents;
-  private readonly remindedAt = signal<ReadonlyMap<string, Time>>(new Map());
+  private readonly isReferencedInOutbox = computedFor(id =>
+    this.tables.outgoing.ids.value.some(one => referencesOf(this.tables.outgoing.get(one)!).includes(id)),
+  );
   private readonly rowOf = computedFor(id => this.stored.byId.value.get(id));
   private readonly storedView = computedFor(id => {
     const row = this.rowOf(id).value;
@@ -100,6 +92,7 @@ export class UserEvents implements Events {
       event,
       occurrences: occurrencesOf(event, responses),
       isSent,
+      hasUnsent: !isSent || this.isReferencedInOutbox(message.id).value,
       mayAnswer: isActive && mayRespond(facts, facts.self, NOW),
       isOrganizer: isActive && (!isSent || mayAmend(facts, { author: facts.self, hlc: NOW }, message)),
     };
@@ -129,19 +122,19 @@ export class UserEvents implements Events {
   }
 
   attendance(view: EventView, occurrence: Occurrence): Attendance {
-    const { answers, lastChange } = occurrence;
+    const { answers, changes, remindedAt = 0 } = occurrence;
+    const lastChange = changes.at(-1);
     const { people, session } = this.context;
     const person = (address: Address): Person => people.at(address).value;
     const answered = new Set(Object.values(answers).flat());
     const unanswered = this.inviteesOf(view).filter(({ address }) => !answered.has(address));
-    const isDue = (user: Address): boolean =>
-      session.env.now() - (this.remindedAt.value.get(reminderKey(view, occurrence, user)) ?? 0) >= REMINDER_INTERVAL_MS;
+    const mayRemind = session.env.now() - remindedAt >= REMINDER_INTERVAL_MS;
     return {
       yes: answers.yes.map(person),
       maybe: answers.maybe.map(person),
       no: answers.no.map(person),
       unanswered,
-      remindable: unanswered.filter(({ address }) => address !== session.self && isDue(address)),
+      remindable: unanswered.filter(({ address }) => mayRemind && address !== session.self),
       changedBy: lastChange && person(lastChange.author),
     };
   }
@@ -151,31 +144,50 @@ export class UserEvents implements Events {
     await this.enqueue([this.responseTo(view, encodeRsvp(view.event, occurrence, choice))]);
   }
 
-  async change(view: EventView, change: EventChange, notice: string): Promise<void> {
+  async change(view: EventView, changes: readonly EventChange[], notice: string): Promise<void> {
     if (!view.isOrganizer) throw new Refusal({ code: 'not_admin' });
     const { id: chat, role } = view.chat;
-    const words = role === 'admin' ? mentioningAll(notice) : { text: notice };
-    const reply: Text = { type: TEXT, ...words, replyTo: view.id, timer: this.timerFor(view, chat) };
-    await this.enqueue([
-      this.responseTo(view, encodeChange(change)),
-      newOutgoing(this.context.session.env, chat, reply),
-    ]);
+    const reply = newOutgoing(this.context.session.env, chat, {
+      type: TEXT,
+      ...(role === 'admin' ? mentioningAll(notice) : { text: notice }),
+      replyTo: view.id,
+      timer: this.timerFor(view, chat),
+      extensions: view.isSent ? this.linkTo(view, changes[0]!.index) : undefined,
+    });
+    const responses = changes.map(change => this.responseTo(view, encodeChange(change)));
+    await this.enqueue([...responses, reply].map(one => ({ ...one, batch: reply.id })));
   }
 
   async remind(view: EventView, occurrence: Occurrence, text: string): Promise<void> {
     if (!view.isOrganizer) throw new Refusal({ code: 'not_admin' });
-    const { env } = this.context.session;
-    const event = this.stableId(this.sentMessage(view));
-    const reminder = reminderFormat.encode({ text, chat: view.chat.id, event, index: occurrence.index });
-    const recipients = this.attendance(view, occurrence).remindable.map(({ address }) => address);
-    const entries: Outgoing[] = [];
-    for (const recipient of recipients) {
-      const dialog = await acceptDialog(this.context, recipient);
-      entries.push(newOutgoing(env, dialog, { type: TEXT, ...reminder, timer: this.timerFor(view, dialog) }));
+    const { index } = occurrence;
+    const extensions = this.linkTo(view, index);
+    const entries = [this.responseTo(view, encodeChange({ type: 'remind', index, andFollowing: false }))];
+    for (const { address } of this.attendance(view, occurrence).remindable) {
+      const dialog = await this.dialogForReminder(address);
+      entries.push(
+        newOutgoing(this.context.session.env, dialog, {
+          type: TEXT,
+          text,
+          extensions,
+          timer: this.timerFor(view, dialog),
+        }),
+      );
     }
     await this.enqueue(entries);
-    const reminded = recipients.map(user => [reminderKey(view, occurrence, user), env.now()] as const);
-    this.remindedAt.value = new Map([...this.remindedAt.peek(), ...reminded]);
+  }
+
+  /** A new dialog starts in the archive, so that a club's worth of them does not bury the groups. A reply brings it out. */
+  private async dialogForReminder(peer: Address): Promise<ChatId> {
+    const id = await acceptDialog(this.context, peer);
+    await this.tables.chat.change(id, old =>
+      old && !old.last && !old.draft && !old.pinned ? { ...old, archived: true, archivedUpTo: '0' } : old,
+    );
+    return id;
+  }
+
+  private linkTo(view: EventView, index: number): string {
+    return encodeLink({ chat: view.chat.id, event: this.stableId(this.sentMessage(view)), index });
   }
 
   calendarFile(view: EventView): Blob {

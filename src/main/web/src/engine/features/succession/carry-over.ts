@@ -78,10 +78,10 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
     const peer = tables.chat.at(id).peek()?.peer;
     return peer ? dialogId(self, peer === from ? self : peer) : id;
   };
-  // Only texts stay in the outbox, since changes need the original author. Earlier uploads are invalid, since files are
-  // encrypted for their author and chat.
+  // Only texts and their batches stay in the outbox, since other changes need the original author. Earlier uploads are
+  // invalid, since files are encrypted for their author and chat.
   await editAll('outgoing', one =>
-    one.content.type === TEXT
+    one.content.type === TEXT || one.batch
       ? {
           ...one,
           chat: continued(one.chat),

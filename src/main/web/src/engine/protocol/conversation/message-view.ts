@@ -105,6 +105,8 @@ function shown(
   if (edit) {
     const { text, markdown, mentions } = edit.content as Edit;
     content = { ...content, text, markdown, mentions };
+    // Otherwise an edit could turn a text into a poll or an event, and go on changing it.
+    if (!isEditable(content)) content = { ...content, extensions: undefined };
   }
   if (content.mentions)
     content = { ...content, mentions: content.mentions.filter(one => isAllowedMention(one, edit ?? message, facts)) };

@@ -1,7 +1,7 @@
 /** The responses to one text: a last-write-wins register for each person, kind and sub-key. */
-import type { Address, CountedResponse } from '../../../model';
+import type { Address, CountedResponse, MessageId } from '../../../model';
 import { append } from '../../base/lists';
-import { type Response, RESPONSE } from '../content';
+import { type Content, type Response, RESPONSE } from '../content';
 import { type Question, responseKind } from '../extensions';
 import { roleOf } from '../group';
 import { laterHlc } from '../records';
@@ -21,8 +21,15 @@ import { bySignedTime, mayChange, type Posted } from './posted';
 /** The maximum number of responses per author and target. Weekly responses reach it after more than nine years. */
 export const MAX_RESPONSES = 512;
 
-/** An author's responses to one target replace each other if they have the same slot. */
-export const slotOf = ({ kind, subKey }: Response): string => `${kind} ${subKey}`;
+export const isAmendment = (content: Content | undefined): boolean =>
+  content?.type === RESPONSE && responseKind(content.kind)?.isAmendment === true;
+
+/**
+ * An author's responses to one target replace each other if they have the same slot. Each amendment has its own, since
+ * an unauthorized one must not replace one that the group relies on.
+ */
+export const slotOf = (id: MessageId, response: Response): string =>
+  isAmendment(response) ? id : `${response.kind} ${response.subKey}`;
 
 /**
  * Drops each author's oldest responses beyond the limit. The result is independent of arrival order, since whatever a
@@ -52,18 +59,16 @@ export function responsesTo(
   for (const change of changes) {
     const { author, content } = change;
     if (content?.type !== RESPONSE || content.target !== text.id || !mayChange(change, text)) continue;
-    const key = `${personOf(facts, author)} ${slotOf(content)}`;
+    const key = `${personOf(facts, author)} ${slotOf(change.id, content)}`;
     if (supersedes(facts, change, latest.get(key))) latest.set(key, change);
   }
   return [...latest.values()].sort(bySignedTime).flatMap(change => {
     const { kind, subKey, payload, hash } = change.content as Response;
     const author = personOf(facts, change.author);
     const response = { kind, subKey, payload, author, own: author === facts.self, time: change.ts };
-    const isAuthorized = responseKind(kind)?.isAmendment ? mayAmend(facts, change, text) : isCounted(facts, change);
+    const isAuthorized = isAmendment(change.content) ? mayAmend(facts, change, text) : isCounted(facts, change);
     // Check the content hash too: with a false repeat, an author can make the target's id refer to another text.
-    return hash === question.hash && question.allows(response) && isAuthorized && !isPurged(facts, change)
-      ? response
-      : [];
+    return hash === question.hash && question.allows(response) && isAuthorized ? response : [];
   });
 }
 
@@ -71,7 +76,7 @@ export function responsesTo(
 function isCounted(facts: ChatFacts, response: Posted): boolean {
   const { author, hlc } = response;
   const person = personOf(facts, author);
-  if (isHidden(facts, person)) return false;
+  if (isHidden(facts, person) || isPurged(facts, response)) return false;
   const mayVote = (key: Address): boolean => isMember(facts, key) && mayRespond(facts, key, NOW);
   return mayVote(author) || (mayVote(person) && isMember(facts, author, hlc));
 }
@@ -80,7 +85,7 @@ type Authored = Pick<Posted, 'author' | 'hlc'>;
 
 /**
  * Whether an amendment is by the text's author, or by somebody who was an admin then. It stays in force after its author
- * has left or was blocked, since the group has relied on it. Backdating it to before the text gains nothing.
+ * has left, or was blocked or purged, since the group has relied on it. Backdating it to before the text gains nothing.
  */
 export function mayAmend(facts: ChatFacts, { author, hlc }: Authored, text: Authored): boolean {
   const at = laterHlc(hlc, text.hlc);

@@ -38,7 +38,7 @@ export const isEncrypted = (outgoing: Outgoing): boolean => filesToSend(outgoing
 /** Whether a message must wait for its files to reach the node. */
 export const needsUpload = (outgoing: Outgoing): boolean => filesToSend(outgoing) !== undefined && !outgoing.uploaded;
 
-export const contentToSend = ({ content }: Outgoing): Content | undefined =>
+export const contentToSend = ({ content }: Pick<Outgoing, 'content'>): Content | undefined =>
   content.type === MOVED ? undefined : content;
 
 /** The ids of the messages that an outbox entry changes. */

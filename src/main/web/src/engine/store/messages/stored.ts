@@ -80,14 +80,14 @@ export const changeOf = (
 /**
  * Changes with the same key supersede each other. The key keeps a possibly invalid change from superseding a valid one.
  */
-const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change): string =>
+const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Change): string =>
   [
     author,
     type,
     encrypted,
     isErasure,
     content.type === EDIT && content.text === '',
-    content.type === RESPONSE && slotOf(content),
+    content.type === RESPONSE && slotOf(id, content),
   ].join();
 
 /** Deletes are ordered by HLC timestamp: if an admin's earlier delete is authorized, so is the latest. */
