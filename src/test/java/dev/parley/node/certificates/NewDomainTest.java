@@ -100,6 +100,8 @@ class NewDomainTest {
     X509Certificate old = startAs(OLD);
     X509Certificate next = startAs(NEW);
     pebble.removeName(OLD);
+    // Pebble reuses 1% of authorizations even if told not to. A new account has none.
+    Files.delete(data.resolve("https/account.pem"));
 
     node.clock.advance(Duration.ofDays(73));
 
