@@ -2,7 +2,6 @@
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
-import { userFeatures } from '../registry/engine';
 import type { Environment } from './base/environment';
 import { activeUser } from './base/errors';
 import { originOf } from './protocol/urls';
@@ -40,7 +39,6 @@ export async function openParley(
   const user = () => device.user.value;
   const account = new AccountActions(device);
   const search = new Search(user);
-  const features = computed(() => userFeatures(activeUser(user())));
   // The group actions are loaded on first use, so that the first screen does not wait for them.
   const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
@@ -139,7 +137,7 @@ export async function openParley(
     },
     ...networkParts(device, link),
     get features() {
-      return features.value;
+      return activeUser(user()).features;
     },
     operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),
     open: async id => user()?.openChat.open(id),

@@ -1,7 +1,7 @@
 /** The engine of one user in a tab: adds the views and the background jobs to the replica. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { Arrival, ChatId, Conversation, Me, Unsent } from '../model';
-import { BACKGROUND_JOBS } from '../registry/engine';
+import type { Arrival, ChatId, Conversation, Me, Unsent, UserFeatures } from '../model';
+import { BACKGROUND_JOBS, userFeatures } from '../registry/engine';
 import { childController } from './base/abort';
 import { isAbort, isStorageFull, reportIfUnexpected } from './base/errors';
 import { Lifecycle, onFreeze } from './browser/lifecycle';
@@ -52,6 +52,7 @@ export class User extends Replica {
   /** The device list; undefined until its module is loaded, soon after startup. */
   readonly devices: Signal<DeviceList | undefined> = signal(undefined);
   readonly openChat: OpenChat;
+  readonly features: UserFeatures;
   readonly me: ReadonlySignal<Me>;
   /** Whether the node has said that the user is not in its private network. */
   readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
@@ -102,6 +103,7 @@ export class User extends Replica {
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
     this.progress = new Progress(session, this.conversations, this.backfill);
     this.openChat = new OpenChat(this);
+    this.features = userFeatures(this);
     this.me = meOf(session, people);
     this.arrivals = new Arrivals(
       session,

@@ -51,6 +51,7 @@ import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audie
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
 import type { Ingest } from './ingest';
+import { sendMentionHints } from './mention-hints';
 import { ApiError, hasCode, Unreachable } from './node/api';
 import { isRemoval, isRetryable, problemOf } from './node/problems';
 import { contentOfRecord, fieldsOf, postMessage, signMessage } from './post';
@@ -392,10 +393,8 @@ export class Outbox {
   private async finish(outgoing: Outgoing, sent = outgoing.attempts![0]!): Promise<void> {
     const { id: local, chat } = outgoing;
     const { db, tables } = this.session.store;
-    if (outgoing.content.type === TEXT && outgoing.content.mentions?.length) {
-      const hints = await import('./mention-hints').catch(tolerate(this.session.env));
-      await hints?.sendMentionHints(this.session, this.messages, chat, sent);
-    }
+    if (outgoing.content.type === TEXT && outgoing.content.mentions?.length)
+      await sendMentionHints(this.session, this.messages, chat, sent);
     this.listener.sent(outgoing);
     this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {
