@@ -47,14 +47,22 @@ test('a club plans its weekly training in two time zones', async () => {
   await press(ada, 'Next date');
   await press(ada, 'Cancel this date');
   await ada.getByLabel('Reason').fill('Storm');
+  await ada.context().setOffline(true);
   await press(ada, 'Cancel it and tell everybody');
+  await sheet(ada).getByText('Can’t reach the server').waitFor();
+  await ada.context().setOffline(false);
   await dates.nth(1).getByText('Cancelled').waitFor();
   await ken.keyboard.press('Escape');
-  await chatRow(ken, 'Cancelled: Training').waitFor();
+  await chatRow(ken, 'Cancelled: Training').click();
+  await button(ken, 'View this date').nth(1).click();
+  await sheet(ken).getByText(/29 Mar.*19:00/).waitFor();
+  await ken.keyboard.press('Escape');
 
   await press(ada, 'Next date');
   await button(ada, 'Remind those').click();
   await chatRow(ken, 'Are you coming? Training').click();
+  await ken.locator('.chat-header').getByText('Ada').waitFor();
+  await sheet(ada).getByText('Last reminder').waitFor();
   await press(ken, 'View this date');
   await button(sheet(ken), 'No 0').click();
   await sheet(ada).locator('section', { hasText: 'Not coming · 1' }).getByText('Ken').waitFor();
