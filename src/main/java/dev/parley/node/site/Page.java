@@ -46,7 +46,8 @@ public final class Page {
   private final String caching;
   private final Buffer plain;
   private final @Nullable Buffer gzipped;
-  private final String tag;
+  private final String contentTag;
+  private final @Nullable RotatingTag workerTag;
 
   private Page(String contentType, String policy, String caching, byte[] content) {
     this.contentType = contentType;
@@ -54,7 +55,8 @@ public final class Page {
     this.caching = caching;
     this.plain = Buffer.buffer(content);
     this.gzipped = content.length < MIN_GZIP_BYTES ? null : Gzip.compress(content);
-    this.tag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
+    this.workerTag = policy.equals(WORKER_POLICY) ? new RotatingTag() : null;
+    this.contentTag = Bytes.of(Arrays.copyOf(Blake3.hash(content), 12)).toHex();
   }
 
   static Page html(String policy, String html) {
@@ -86,6 +88,7 @@ public final class Page {
   public @Nullable Buffer respondTo(RoutingContext routing) {
     HttpServerResponse response = routing.response();
     boolean gzip = gzipped != null && Gzip.isAccepted(routing.request());
+    String tag = workerTag == null ? contentTag : workerTag.at(System.nanoTime());
     routing.etag(gzip ? tag + "-gzip" : tag);
     response.putHeader(HttpHeaders.VARY, "accept-encoding");
     response.putHeader(HttpHeaders.CACHE_CONTROL, caching);
@@ -101,10 +104,7 @@ public final class Page {
       // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
     }
-    // Do not trust the ETag of the client's entry points: a compromised node could have served
-    // modified code under it.
-    boolean startsClient = policy.equals(WORKER_POLICY) || policy.equals(ClientFiles.POLICY);
-    if (!startsClient && routing.isFresh()) {
+    if (isFresh(routing)) {
       return null;
     }
     response.putHeader(HttpHeaders.CONTENT_TYPE, contentType);
@@ -112,6 +112,21 @@ public final class Page {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
     return gzip ? gzipped : plain;
+  }
+
+  /**
+   * Whether the cached copy is current. For the client's entry points, a compromised node could
+   * have served modified code with any validator that it can predict, including a wildcard.
+   */
+  private boolean isFresh(RoutingContext routing) {
+    if (workerTag != null) {
+      return routing
+          .response()
+          .headers()
+          .get(HttpHeaders.ETAG)
+          .equals(routing.request().getHeader(HttpHeaders.IF_NONE_MATCH));
+    }
+    return !policy.equals(ClientFiles.POLICY) && routing.isFresh();
   }
 
   private String policyFor(@Nullable HostAndPort authority) {

@@ -89,12 +89,26 @@ class PagePolicyTest {
   }
 
   @Test
-  void a_cached_copy_of_the_page_or_its_worker_is_never_confirmed() {
-    for (String path : List.of("/", "/worker.js")) {
-      String tag = get(path, Map.of()).header("etag");
+  void a_cached_copy_of_the_page_is_never_confirmed() {
+    String tag = get("/", Map.of()).header("etag");
 
-      assertThat(get(path, Map.of("If-None-Match", tag)).status()).isEqualTo(200);
+    assertThat(get("/", Map.of("If-None-Match", tag)).status()).isEqualTo(200);
+  }
+
+  @Test
+  void a_cached_worker_is_confirmed_only_by_its_current_tag() {
+    String tag = get("/worker.js", Map.of()).header("etag");
+    Reply again = get("/worker.js", Map.of("If-None-Match", tag));
+
+    // The tag may have rotated between the two requests.
+    assertThat(again.status()).isEqualTo(again.header("etag").equals(tag) ? 304 : 200);
+    for (String planted : List.of("*", "\"other\"")) {
+      assertThat(get("/worker.js", Map.of("If-None-Match", planted)).status()).isEqualTo(200);
     }
+    assertThat(
+            get("/worker.js", Map.of("If-Modified-Since", "Fri, 01 Jan 2100 00:00:00 GMT"))
+                .status())
+        .isEqualTo(200);
   }
 
   @Test
