@@ -55,7 +55,9 @@ test('a club plans its weekly training in two time zones', async () => {
   await ken.keyboard.press('Escape');
   await chatRow(ken, 'Cancelled: Training').click();
   await button(ken, 'View this date').nth(1).click();
-  await sheet(ken).getByText(/29 Mar.*19:00/).waitFor();
+  await sheet(ken)
+    .getByText(/29 Mar.*19:00/)
+    .waitFor();
   await ken.keyboard.press('Escape');
 
   await press(ada, 'Next date');
