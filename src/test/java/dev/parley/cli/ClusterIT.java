@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.ExpectedErrors;
 import dev.parley.FreePort;
 import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
@@ -60,7 +61,9 @@ class ClusterIT {
     }
   }
 
+  /** The sockets of a killed member are reset if they have unread data, and Vert.x logs that. */
   @Test
+  @ExpectedErrors("Connection reset")
   void members_find_each_other_by_a_name_and_outlive_each_other() throws Exception {
     HexSecretFile.create(directory.resolve("secret"), new byte[32]);
     Files.writeString(
