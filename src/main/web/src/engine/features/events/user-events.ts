@@ -2,7 +2,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
 import { computedFor } from '../../base/signals';
 import { HOUR } from '../../base/time';
-import { RESPONSE, type Text, TEXT } from '../../protocol/content';
+import { contentIn, RESPONSE, type Text, TEXT } from '../../protocol/content';
 import { isMember, mayRespond, NOW, personOf } from '../../protocol/conversation/chat-facts';
 import { firstAttemptOf } from '../../protocol/conversation/repeats';
 import { mayAmend } from '../../protocol/conversation/responses';
@@ -210,7 +210,7 @@ export class UserEvents implements Events {
   /** A text that quotes an event gets the shorter of the event's timer and its own chat's. */
   private timerFor({ chat, id }: EventView, destination: ChatId): number {
     const message = this.stored.find(chat.id, id);
-    const content = message && this.context.contents.view(chat.id, message).content;
+    const content = message && contentIn(message);
     const timers = [content?.type === TEXT && content.timer, this.context.conversationOf(destination).timer];
     return timers.flatMap(seconds => seconds || []).sort((a, b) => a - b)[0] ?? 0;
   }
