@@ -20,8 +20,9 @@ import { Sheet } from '../components/sheet';
 import { SwitchRow } from '../components/switch';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
+import { dateValue } from '../shared/time';
 import { describeNew, joinLines, localTime, timeWithZone } from './describe';
-import { fieldValue, useScheduleFields } from './schedule-fields';
+import { useScheduleFields } from './schedule-fields';
 
 /** Keeps a title within the byte limit in any script. */
 const MAX_TITLE_LENGTH = 200;
@@ -37,11 +38,9 @@ export interface Selection {
 
 type ChangeProps = Selection & { onClose: () => void };
 
-const dayOf = (time: number): string => fieldValue(time).slice(0, 10);
-
 /** The number of weekly occurrences from a start up to a calendar day. */
 const countUntil = (start: number, lastDay: string): number =>
-  Math.floor((Date.parse(lastDay) - Date.parse(dayOf(start))) / (7 * DAY)) + 1;
+  Math.floor((Date.parse(lastDay) - Date.parse(dateValue(start))) / (7 * DAY)) + 1;
 
 export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   const timer = useParley().opened.value?.conversation.value.timer;
@@ -50,7 +49,7 @@ export function NewEventForm({ onSend, onClose }: FormProps): JSX.Element {
   const [isWeekly, setWeekly] = useState(false);
   const [typedLastDay, setLastDay] = useState<string>();
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC';
-  const lastDay = typedLastDay ?? (schedule ? dayOf(addWeeks(schedule.start, DEFAULT_WEEKS, zone)) : '');
+  const lastDay = typedLastDay ?? (schedule ? dateValue(addWeeks(schedule.start, DEFAULT_WEEKS, zone)) : '');
   const count = isWeekly && schedule ? countUntil(schedule.start, lastDay) : 1;
   const hasWrongCount = !(count >= 1 && count <= MAX_OCCURRENCES);
   const send = (): Promise<void> => {

@@ -6,10 +6,9 @@ import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 import { messageText } from '../text/message-text';
 
-const load = () => import('./components');
-const EventCard = lazy(async () => (await load()).EventCard);
-const LinkButton = lazy(async () => (await load()).LinkButton);
-const Upcoming = lazy(async () => (await load()).Upcoming);
+const EventCard = lazy(async () => (await import('./card')).EventCard);
+const LinkButton = lazy(async () => (await import('./card')).LinkButton);
+const Upcoming = lazy(async () => (await import('./upcoming')).Upcoming);
 
 export const events: UiFeature = {
   messageBody({ searched, ...props }) {
@@ -29,7 +28,7 @@ export const events: UiFeature = {
       </>
     );
   },
-  attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await load()).NewEventForm) }],
+  attachEntries: [{ icon: 'calendar', label: 'event', Form: lazy(async () => (await import('./forms')).NewEventForm) }],
   ListButton: () => (
     <IconButton
       icon="calendar"

@@ -7,24 +7,21 @@ import { clean } from '../../engine/protocol/names';
 import { LATEST } from '../../engine/protocol/records';
 import { Field } from '../components/field';
 import { t } from '../shared/texts';
+import { dateTimeValue } from '../shared/time';
 
 /** A UTF-16 code unit takes at most three bytes. */
 const MAX_PLACE_LENGTH = MAX_PLACE_BYTES / 3;
 
-/** A time as the value of a `datetime-local` field. */
-export const fieldValue = (time: number): string =>
-  new Date(time - new Date(time).getTimezoneOffset() * MINUTE).toISOString().slice(0, 16);
-
 /** Reads a field in the user's time zone; NaN if it is empty or out of range. */
-export function timeIn(value: string): number {
+function timeIn(value: string): number {
   const time = new Date(value).getTime();
   return time >= 0 && time <= LATEST ? time : NaN;
 }
 
 /** Returns the fields for a time and a place, and their schedule if it is valid. */
 export function useScheduleFields(initial?: Schedule): [JSX.Element, Schedule | undefined] {
-  const [from, setFrom] = useState(initial ? fieldValue(initial.start) : '');
-  const [to, setTo] = useState(initial?.minutes ? fieldValue(initial.start + initial.minutes * MINUTE) : '');
+  const [from, setFrom] = useState(initial ? dateTimeValue(initial.start) : '');
+  const [to, setTo] = useState(initial?.minutes ? dateTimeValue(initial.start + initial.minutes * MINUTE) : '');
   const [place, setPlace] = useState(initial?.place ?? '');
   const start = timeIn(from);
   const minutes = to ? Math.round((timeIn(to) - start) / MINUTE) : 0;
@@ -34,7 +31,7 @@ export function useScheduleFields(initial?: Schedule): [JSX.Element, Schedule | 
   // A new start keeps the duration.
   const moveStart = (value: string): void => {
     setFrom(value);
-    if (minutes > 0 && timeIn(value) >= 0) setTo(fieldValue(timeIn(value) + minutes * MINUTE));
+    if (minutes > 0 && timeIn(value) >= 0) setTo(dateTimeValue(timeIn(value) + minutes * MINUTE));
   };
   const fields = (
     <>

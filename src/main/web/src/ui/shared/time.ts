@@ -68,6 +68,11 @@ export const isSameDay = (a: number, b: number): boolean => midnight(a) === midn
 
 export const exact = (time: number): string => format(time, 'exact');
 
-/** Today, as the value of a date field. */
-export const todayValue = (): string =>
-  new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+/** A time as the value of a `datetime-local` field. */
+export const dateTimeValue = (time: number): string =>
+  new Date(time - new Date(time).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+
+/** A time's day as the value of a date field. */
+export const dateValue = (time: number): string => dateTimeValue(time).slice(0, 10);
+
+export const todayValue = (): string => dateValue(Date.now());
