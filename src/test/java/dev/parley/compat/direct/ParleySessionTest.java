@@ -173,5 +173,8 @@ class ParleySessionTest {
     here.session().resume();
     here.next(ParleyFound.class);
     here.hears(line);
+    // A worker verifies the proof, and must finish before Vert.x closes.
+    there.next(ParleyFound.class);
+    there.next(Proven.class);
   }
 }
