@@ -44,7 +44,7 @@ class LayersTest {
   private static final String HTTP_ENDPOINTS =
       "protocol crypto node.bus node.pool node.http.request node.http.server node.http.authentication";
   private static final String HTTP =
-      HTTP_ENDPOINTS + " node.http node.push node.monitoring node.site";
+      HTTP_ENDPOINTS + " node.http node.push node.turn node.monitoring node.site";
 
   /**
    * Each layer, with those that it may use beside the three of {@code base}. A layer is a package
@@ -77,10 +77,12 @@ class LayersTest {
               "node.http.authentication",
               "protocol crypto node.bus node.http.request node.http.server"),
           Map.entry("node.push", HTTP_ENDPOINTS),
+          Map.entry("node.turn", HTTP_ENDPOINTS),
           Map.entry("node.monitoring", HTTP_ENDPOINTS),
           Map.entry("node.site", HTTP_ENDPOINTS),
           Map.entry(
-              "node.http", HTTP_ENDPOINTS + " node.export node.push node.monitoring node.site"),
+              "node.http",
+              HTTP_ENDPOINTS + " node.export node.push node.turn node.monitoring node.site"),
           Map.entry(
               "node",
               HTTP

@@ -1,16 +1,20 @@
 package dev.parley.base.netty;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.WebSocketBase;
 import io.vertx.core.internal.PromiseInternal;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
@@ -31,6 +35,15 @@ public final class Channels {
 
   public static Channel of(WebSocketBase socket) {
     return ((WebSocketInternal) socket).channelHandlerContext().channel();
+  }
+
+  /** Returns a bootstrap for TCP connections with the transport and the name resolver of Vert.x. */
+  public static Bootstrap bootstrap(Vertx vertx, EventLoop loop) {
+    VertxInternal owner = (VertxInternal) vertx;
+    return new Bootstrap()
+        .group(loop)
+        .channelFactory(owner.transport().channelFactory(false))
+        .resolver(owner.nameResolver().nettyAddressResolverGroup());
   }
 
   /** Adds a handler that gets decoded messages just before Vert.x does. */

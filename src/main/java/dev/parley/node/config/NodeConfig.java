@@ -345,7 +345,8 @@ public record NodeConfig(
         push(settings, defaults.push()),
         operations(settings, new HostPort(host, port)),
         https,
-        pool(settings));
+        pool(settings),
+        TurnSettings.read(settings));
   }
 
   /** Reads the pool settings. Errors omit the secret's value. */

@@ -203,10 +203,11 @@ public final class Settings {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /** Returns the error for a setting. It quotes the value, unless that is a secret. */
   public InvalidSetting wrong(String name, @Nullable String what) {
     Entry entry = entries.get(name);
     return new InvalidSetting(
-        entry == null
+        entry == null || name.endsWith("secret")
             ? name + " " + what
             : "%s = %s (%s) %s".formatted(name, entry.value(), entry.source(), what));
   }

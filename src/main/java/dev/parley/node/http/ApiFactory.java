@@ -92,12 +92,16 @@ import dev.parley.node.push.SharedSubscriptions;
 import dev.parley.node.push.WebPush;
 import dev.parley.node.site.Pages;
 import dev.parley.node.site.PagesApi;
+import dev.parley.node.turn.IceApi;
+import dev.parley.node.turn.TurnForwarder;
+import dev.parley.node.turn.TurnOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -150,6 +154,8 @@ final class ApiFactory {
   private final WriteLimit writeLimit;
 
   private final @Nullable TlsPort tls;
+  private final TurnOptions turn;
+  private volatile @Nullable InetSocketAddress tlsListener;
 
   /** The block list, which only a node that is not private has. */
   private final @Nullable BlockedUsers blocked;
@@ -205,9 +211,14 @@ final class ApiFactory {
     guests = new GuestMailboxes(vertx, addresses.guests(), accessControlOptions.pool(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
     writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
+    turn = options.turn().at(options.access());
+    TurnForwarder forwarder =
+        turn.backend() == null
+            ? null
+            : new TurnForwarder(vertx, turn.backend(), options.limits(), metrics);
     tls =
         options.https().isOn()
-            ? new TlsPort(certificates, options.limits(), options.perIp(), metrics)
+            ? new TlsPort(certificates, options.limits(), options.perIp(), metrics, forwarder)
             : null;
     blocked = isPrivate ? null : BlockedUsers.load(operatorOptions.blockedFile());
   }
@@ -222,6 +233,11 @@ final class ApiFactory {
 
   TlsPort tls() {
     return requireNonNull(tls);
+  }
+
+  /** Records the HTTPS port once it is bound. */
+  void setHttpsPort(int port) {
+    tlsListener = InetSocketAddress.createUnresolved(options.https().host(), port);
   }
 
   Certificates certificates() {
@@ -306,6 +322,8 @@ final class ApiFactory {
     new SignalsApi(authenticator, new SignalClient(vertx, addresses)).addTo(actions);
     new EventsApi(authenticator, clientIp, streams).addTo(actions);
     new PushApi(push, sharedSubscriptions, clock, authenticator, clientIp).addTo(actions);
+    new IceApi(turn, node.url(), () -> tlsListener, clock)
+        .addTo(actions, authenticator, access::admitsMachine);
     new NodeApi(
             node,
             options.access(),

@@ -8,6 +8,7 @@ import dev.parley.node.http.server.RateLimit;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.pool.PoolOptions;
 import dev.parley.node.push.PushOptions;
+import dev.parley.node.turn.TurnOptions;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations a separate port for metrics and health; null to serve no metrics
  * @param https a second port, with TLS; off
  * @param pool what a node behind a load balancer needs; nothing
+ * @param turn the TURN server for calls; none
  */
 public record HttpOptions(
     boolean listens,
@@ -56,7 +58,8 @@ public record HttpOptions(
     PushOptions push,
     @Nullable OperationsListener operations,
     HttpsOptions https,
-    PoolOptions pool) {
+    PoolOptions pool,
+    TurnOptions turn) {
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
@@ -99,7 +102,8 @@ public record HttpOptions(
         PushOptions.DEFAULT,
         null,
         HttpsOptions.OFF,
-        PoolOptions.NONE);
+        PoolOptions.NONE,
+        TurnOptions.NONE);
   }
 
   /**
@@ -176,6 +180,10 @@ public record HttpOptions(
     return with(copy -> copy.https = https);
   }
 
+  public HttpOptions withTurn(TurnOptions turn) {
+    return with(copy -> copy.turn = turn);
+  }
+
   private static void checkPort(int port) {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("port must be 0 to 65535");
@@ -208,6 +216,7 @@ public record HttpOptions(
     @Nullable OperationsListener operations = operations();
     HttpsOptions https = https();
     PoolOptions pool = pool();
+    TurnOptions turn = turn();
 
     HttpOptions toOptions() {
       return new HttpOptions(
@@ -228,7 +237,8 @@ public record HttpOptions(
           push,
           operations,
           https,
-          pool);
+          pool,
+          turn);
     }
   }
 }

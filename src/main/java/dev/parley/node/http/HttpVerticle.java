@@ -123,6 +123,7 @@ final class HttpVerticle extends VerticleBase {
     secureServer = create(secure, pipeline, options.https().isStrict() ? strict : router);
     return secureServer
         .listen(secureOn, options.https().host())
+        .andThen(bound -> factory.setHttpsPort(httpsPort()))
         .recover(failure -> Future.failedFuture(new HttpsPortUnavailable(failure)));
   }
 

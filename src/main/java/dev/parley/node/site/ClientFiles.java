@@ -34,10 +34,9 @@ public final class ClientFiles {
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";
 
-  /**
-   * The web client may ask for the microphone, to record voice messages, and for no other sensor.
-   */
-  static final String PERMISSIONS = "microphone=(self), camera=(), geolocation=()";
+  /** The web client may ask for what voice messages and calls need, but not for the location. */
+  static final String PERMISSIONS =
+      "microphone=(self), camera=(self), display-capture=(self), screen-wake-lock=(self), geolocation=()";
 
   private static final Map<String, String> TYPES =
       Map.of(

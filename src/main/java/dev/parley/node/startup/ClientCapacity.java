@@ -5,6 +5,7 @@ import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.store.db.OpenFiles;
+import dev.parley.node.turn.TurnForwarder;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -72,7 +73,12 @@ final class ClientCapacity {
   private static long wanted(NodeOptions options) {
     long http = options.roles().contains(NodeRole.HTTP) ? options.http().limits().connections() : 0;
     if (http > 0 && options.http().https().isOn()) {
-      http += options.http().limits().handshakes();
+      HttpLimits limits = options.http().limits();
+      http += limits.handshakes();
+      if (options.http().turn().backend() != null) {
+        // A forwarded connection has a second socket, also while it counts as a handshake.
+        http += limits.handshakes() + 2L * TurnForwarder.maxConnections(limits);
+      }
     }
     return http + options.extensions().stream().mapToLong(Extension::connections).sum();
   }

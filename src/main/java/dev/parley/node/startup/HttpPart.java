@@ -13,6 +13,7 @@ import dev.parley.node.config.NodeOptions;
 import dev.parley.node.config.NodeRole;
 import dev.parley.node.config.OperatorKey;
 import dev.parley.node.config.Release;
+import dev.parley.node.config.TurnSettings;
 import dev.parley.node.config.UrlFile;
 import dev.parley.node.http.HttpOptions;
 import dev.parley.node.http.HttpService;
@@ -24,6 +25,7 @@ import dev.parley.node.http.server.FormerUrls;
 import dev.parley.node.http.tls.HttpsOptions;
 import dev.parley.node.membership.MembershipClient;
 import dev.parley.node.monitoring.NodeDescription;
+import dev.parley.node.turn.TurnOptions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -84,8 +86,9 @@ public final class HttpPart implements NodePart {
         .compose(
             read -> {
               formerUrls = read;
-              return open();
+              return vertx.executeBlocking(() -> TurnSettings.loadSecret(options.http().turn()));
             })
+        .compose(this::open)
         .recover(failure -> Future.failedFuture(explain(failure)))
         .compose(
             opened -> {
@@ -163,7 +166,7 @@ public final class HttpPart implements NodePart {
     return read;
   }
 
-  private Future<HttpService> open() {
+  private Future<HttpService> open(TurnOptions turn) {
     OperatorOptions operators =
         new OperatorOptions(
                 options.operators(),
@@ -176,6 +179,7 @@ public final class HttpPart implements NodePart {
         options
             .http()
             .withAccess(store.membership().access())
+            .withTurn(turn)
             .withPush(options.http().push().withDirectory(options.data())),
         new NodeDescription(
             key.node().id(),

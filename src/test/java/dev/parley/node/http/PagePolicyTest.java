@@ -54,12 +54,13 @@ class PagePolicyTest {
   }
 
   @Test
-  void the_client_may_play_its_own_media_and_ask_for_the_microphone() {
+  void the_client_may_play_its_own_media_and_ask_for_what_calls_need() {
     Reply page = get("/", Map.of());
 
     assertThat(page.header("content-security-policy")).contains("media-src 'self' blob:;");
     assertThat(page.header("permissions-policy"))
-        .isEqualTo("microphone=(self), camera=(), geolocation=()");
+        .isEqualTo(
+            "microphone=(self), camera=(self), display-capture=(self), screen-wake-lock=(self), geolocation=()");
   }
 
   @ParameterizedTest

@@ -43,7 +43,7 @@ public final class OperatorAccess {
   /**
    * Like {@link #admits}, but requires the operator key that is derived from the node's key file.
    */
-  boolean admitsMachine(HttpCall call) {
+  public boolean admitsMachine(HttpCall call) {
     if (!admits(call)) {
       return false;
     }

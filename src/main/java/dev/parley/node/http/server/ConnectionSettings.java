@@ -26,6 +26,11 @@ public final class ConnectionSettings {
   /** Configures a newly accepted channel. With TLS, call this before the handshake. */
   public static void accepted(Channel channel) {
     AcceptGate.install(channel);
+    limitReads(channel);
+  }
+
+  /** Limits how much a channel reads at a time. */
+  public static void limitReads(Channel channel) {
     // By default Netty reads up to a megabyte from one connection before the next one has a turn.
     channel
         .config()

@@ -5,6 +5,7 @@ import dev.parley.node.http.server.Http2Limits;
 import dev.parley.node.http.server.HttpLimits;
 import dev.parley.node.http.server.HttpMetrics;
 import dev.parley.node.http.server.RateLimit;
+import dev.parley.node.turn.TurnForwarder;
 import io.netty.handler.ssl.SslContext;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
@@ -13,6 +14,7 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.spi.tls.SslContextFactory;
 import java.io.UncheckedIOException;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** The state shared by all event loops of the HTTPS port. Thread-safe. */
 public final class TlsPort {
@@ -24,10 +26,14 @@ public final class TlsPort {
 
   /** Blocks while the JDK initializes its TLS provider. */
   public TlsPort(
-      Certificates certificates, HttpLimits limits, RateLimit perIp, HttpMetrics metrics) {
+      Certificates certificates,
+      HttpLimits limits,
+      RateLimit perIp,
+      HttpMetrics metrics,
+      @Nullable TurnForwarder turn) {
     this.limits = limits;
     keys = new ServerKeys(certificates);
-    handshakes = new Handshakes(limits, perIp, metrics);
+    handshakes = new Handshakes(limits, perIp, metrics, turn);
     try {
       context = new ServerContext(keys, handshakes);
     } catch (SSLException e) {
