@@ -1,0 +1,67 @@
+// The real coturn with conf/turnserver.conf, for a test file. It ends with the file.
+//
+//   const relay = await startCoturn();
+//   const node = await httpsNode('a', relay.settings);
+import { spawn } from 'node:child_process';
+import { randomBytes, randomInt } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { program } from './runner/programs.mjs';
+import { until } from './wait.mjs';
+
+const LOOPBACK = '127.0.0.1';
+
+/** Resolves with whether a socket emits this event instead of an error. */
+const emits = (socket, event) =>
+  once(socket, event).then(
+    () => true,
+    () => false,
+  );
+
+/** Returns a port between those of the tests' nodes and the ephemeral ones, so that it stays free until coturn starts. */
+async function freePort() {
+  for (;;) {
+    const port = randomInt(30_000, 32_768);
+    const server = createServer().listen(port, LOOPBACK);
+    if (await emits(server, 'listening')) return once(server.close(), 'close').then(() => port);
+  }
+}
+
+/** Starts coturn. It listens on loopback and on `address`, at which it also relays. */
+export async function startCoturn({ address = LOOPBACK } = {}) {
+  const port = await freePort();
+  const secret = randomBytes(32).toString('hex');
+  const file = join(mkdtempSync(join(tmpdir(), 'coturn-')), 'turnserver.conf');
+  const lines = [
+    readFileSync(new URL('../../../conf/turnserver.conf', import.meta.url), 'utf8'),
+    `static-auth-secret=${secret}`,
+    `listening-port=${port}`,
+    `listening-ip=${LOOPBACK}`,
+    address === LOOPBACK ? 'allow-loopback-peers' : `listening-ip=${address}`,
+    `relay-ip=${address}`,
+    `allowed-peer-ip=${address}`,
+    'relay-threads=1',
+  ];
+  writeFileSync(file, `${lines.join('\n')}\n`);
+
+  const server = spawn(program('turnserver'), ['-c', file], { stdio: 'ignore' });
+  const exited = once(server, 'exit');
+  await until(() => {
+    if (server.exitCode !== null) throw new Error(`coturn has exited with ${server.exitCode}`);
+    const socket = connect(port, LOOPBACK);
+    return emits(socket, 'connect').finally(() => socket.destroy());
+  }, 'coturn to listen');
+
+  return {
+    port,
+    secret,
+    settings: { PARLEY_TURN_BACKEND: `${LOOPBACK}:${port}`, PARLEY_TURN_SECRET: secret },
+    async stop() {
+      server.kill('SIGKILL');
+      await exited;
+    },
+  };
+}
