@@ -21,7 +21,7 @@ const importsOf = file =>
   });
 
 const isRegistry = file => file.startsWith('registry/');
-const isUi = file => file.startsWith('ui/') || file === 'registry/ui.ts';
+const isUi = file => file.startsWith('ui/') || ['registry/ui.ts', 'registry/notifications.ts'].includes(file);
 const isEngine = file => file.startsWith('engine/') || (isRegistry(file) && file.endsWith('.ts') && !isUi(file));
 const folderOf = file => file.match(/^(?:engine\/features|ui)\/([^/]+)\//)?.[1];
 

@@ -18,7 +18,8 @@ const BUNDLES = [
     'chats',
     /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/messages|files|keys\/new-account|push\/subscription))/,
   ],
-  ['screens', /^(?!.*operator)/],
+  ['screens', /^(?!.*(operator|\/calls\/))/],
+  ['calls', /\/calls\/(?!operator)/],
   ['operator', /operator/],
 ];
 

@@ -85,12 +85,12 @@ for (const language of ['en', 'de'] as const) {
 
 /** The keys of events, such as "You added Ada", are put together from several parts. */
 const EVENTS = /^(you|they|me)\./;
-/** A feature's format is its model, and so names the variable parts of its keys. */
-const FEATURE_FORMAT = /features.\w+.format\.ts$/;
+/** A feature's format and API are its model, and so name the variable parts of its keys. */
+const FEATURE_MODEL = /features.\w+.(format|api)\.ts$/;
 
 test('the sources use every text', () => {
   const code = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
-    .filter(path => /\.tsx?$/.test(path) && (!/^engine|operator/.test(path) || FEATURE_FORMAT.test(path)))
+    .filter(path => /\.tsx?$/.test(path) && (!/^engine|operator/.test(path) || FEATURE_MODEL.test(path)))
     .map(read)
     .join('\n');
   const literals = new Set(code.match(/(?<=['"])[\w.]+(?=['"])/g));

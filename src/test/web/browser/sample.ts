@@ -48,6 +48,7 @@ import {
   unnamed,
 } from './people';
 import { filesIn, SampleFiles } from './sample-files';
+import { sampleCalls } from './sample-calls';
 import { sampleDevices } from './sample-devices';
 import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
@@ -146,6 +147,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     notify: false,
     notifyWithText: true,
     tellReads: true,
+    relayCalls: false,
     notificationsOffered: true,
     installDismissed: false,
     remindAfter: 0,
@@ -647,7 +649,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     people,
     groups,
     ...sampleNetwork({ called, begin }),
-    features: { events: async () => sampleEvents(scenes) },
+    features: { calls: sampleCalls(scenes, called, append), events: async () => sampleEvents(scenes) },
     operate: async () => node,
     node,
     get offer() {

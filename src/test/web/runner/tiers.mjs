@@ -4,6 +4,7 @@
 const GATE = [
   'api',
   'browser/smoke',
+  'call-rules',
   'content',
   'encryption',
   'event-rules',
@@ -29,7 +30,13 @@ const GATE = [
   'words',
 ];
 
-const RELEASE = ['browser/bot-programs', 'browser/firefox-webkit', 'browser/large-video'];
+const RELEASE = [
+  'browser/bot-programs',
+  'browser/firefox-calls',
+  'browser/firefox-webkit',
+  'browser/large-calls',
+  'browser/large-video',
+];
 
 export const LISTED = [...GATE, ...RELEASE];
 

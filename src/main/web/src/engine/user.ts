@@ -44,6 +44,7 @@ import { Progress } from './views/progress';
 export class User extends Replica {
   readonly typing: Typing;
   readonly successors: Successors;
+  readonly clock: Clock;
   readonly contents: Contents;
   readonly keySharer: KeySharer;
   readonly conversations: Conversations;
@@ -85,7 +86,7 @@ export class User extends Replica {
     this.successors = new Successors(session);
     this.typing = new Typing(session, people);
     this.keySharer = new KeySharer(this);
-    const clock = new Clock(session.env, end.signal);
+    const clock = (this.clock = new Clock(session.env, end.signal));
     this.contents = new Contents(session, people, messages, clock);
     this.deletions = new Deletions(session, messages);
     this.conversations = new Conversations(
@@ -103,7 +104,7 @@ export class User extends Replica {
     this.backfill = new Backfill(session, this.history, this.isAccepted, () => this.openChat.view.value?.id);
     this.progress = new Progress(session, this.conversations, this.backfill);
     this.openChat = new OpenChat(this);
-    this.features = userFeatures(this);
+    this.features = userFeatures(this, end.signal);
     this.me = meOf(session, people);
     this.arrivals = new Arrivals(
       session,

@@ -27,5 +27,8 @@ export interface ChatFeatures {}
 /** The API of each feature that spans the user's chats, declared by module augmentation. */
 export interface UserFeatures {}
 
+/** The keys of the texts that formats use as labels, declared by module augmentation. */
+export interface FormatLabels {}
+
 /** The kinds of response by name, declared by module augmentation. Each needs the text `notSent.<name>`. */
 export interface ResponseNames {}

@@ -12,6 +12,8 @@ export interface Settings {
   readonly notifyWithText: boolean;
   /** Whether to send read receipts, and to send and show that somebody is typing. */
   readonly tellReads: boolean;
+  /** Whether calls use only the relay, which hides the user's IP address from the other people. */
+  readonly relayCalls: boolean;
   /** Whether the UI has offered to turn on notifications. */
   readonly notificationsOffered: boolean;
   /** Whether the user has dismissed the chat list's offer to install the app. */

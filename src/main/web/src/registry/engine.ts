@@ -1,4 +1,5 @@
 /** Registers the features' engine components, which are loaded once there is an account. */
+import { UserCalls } from '../engine/features/calls/user-calls';
 import { lazyEvents, watchPurgedChanges } from '../engine/features/events';
 import type { BackgroundJob, ChatContext, UserContext } from '../engine/features/feature';
 import { chatPins } from '../engine/features/pins/chat-pins';
@@ -11,6 +12,9 @@ export const chatFeatures = (context: ChatContext): ChatFeatures => ({
   polls: chatPolls(context),
 });
 
-export const userFeatures = (context: UserContext): UserFeatures => ({ events: lazyEvents(context) });
+export const userFeatures = (context: UserContext, end: AbortSignal): UserFeatures => ({
+  calls: new UserCalls(context, end),
+  events: lazyEvents(context),
+});
 
 export const BACKGROUND_JOBS: readonly BackgroundJob[] = [watchPins, watchPurgedChanges];

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { UI_FEATURES } from '../registry/ui';
 import { ChatPane } from './chat/chat';
 import { watchUnsent } from './shared/background-sync';
 import { useParley } from './shared/context';
@@ -47,6 +48,7 @@ export function MainLayout(): JSX.Element {
   useEffect(() => watchUnsent(parley), []);
   return (
     <>
+      {UI_FEATURES.map(({ Overlay }) => Overlay && <Overlay />)}
       {request ? <Waiting request={request} /> : route.value.at === 'operator' ? <Operator /> : <Panes />}
       <OpenedLink />
       {incoming.value && <ShareSheet shared={incoming.value} />}

@@ -30,6 +30,10 @@ const describe = ({ title, body, silent }) =>
 const answered = ({ page }, method) =>
   page.waitForResponse(one => one.request().method() === method && one.url().endsWith('/push') && one.ok());
 
+/** Runs in a page, and returns the texts of all notifications. */
+const bodies = async () =>
+  (await (await navigator.serviceWorker.ready).getNotifications()).map(({ body }) => body).join();
+
 const closePage = ({ page }) => page.goto('about:blank');
 
 /** Turns notifications on with a button. Then `user.rings()` delivers the one push that is due, and lists the tray. */
@@ -157,6 +161,19 @@ test('in a muted group, only a mention rings', async () => {
   assert.deepEqual(shown, ['General | Mara: @Ada the boat leaks']);
 });
 
+test('a call is shown while it rings, and then as missed', async () => {
+  await press(mara.page, 'New chat');
+  await mara.page.getByRole('region', { name: 'New chat' }).getByRole('button', { name: 'Ada' }).click();
+  await mara.page.locator('.chat-header h1', { hasText: 'Ada' }).waitFor();
+
+  await press(mara.page, 'Voice call');
+  const ringing = await ada.rings();
+  await press(mara.page, 'End');
+  const missed = await ada.rings();
+
+  assert.deepEqual([ringing.slice(1), missed.slice(1)], [['Mara | Mara is calling'], ['Mara | Missed call (silent)']]);
+});
+
 test('a hidden page notifies of a request itself, and the push then makes no second sound', async () => {
   await ada.page.goto(a.url);
   await chatRow(ada.page, 'More small talk').waitFor();
@@ -164,9 +181,16 @@ test('a hidden page notifies of a request itself, and the push then makes no sec
 
   await ask('Noah');
 
-  const bodies = async () =>
-    (await (await navigator.serviceWorker.ready).getNotifications()).map(({ body }) => body).join();
   await until(async () => (await ada.page.evaluate(bodies)).includes('Noah'), 'the notification of the page');
   const shown = await ada.rings();
   assert.deepEqual(shown, ['Riverside | Noah asks to join (silent)']);
+});
+
+test('a hidden page shows a call and then a missed call, without a push', async () => {
+  await press(mara.page, 'Voice call');
+  await until(async () => (await ada.page.evaluate(bodies)).includes('is calling'), 'the call');
+  await ada.page.getByRole('dialog', { name: /is calling/ }).waitFor();
+  await press(mara.page, 'End');
+
+  await until(async () => (await ada.page.evaluate(bodies)).includes('Missed call'), 'the missed call');
 });

@@ -42,8 +42,9 @@ await run(path(dirname(java), 'keytool'), [
 writeFileSync(hosts, '127.0.0.1 localhost\n');
 
 const publicKey = new X509Certificate(readFileSync(tls.certificate)).publicKey.export({ type: 'spki', format: 'der' });
-const browserFlags = [
-  `--host-resolver-rules=MAP *.${DOMAIN} 127.0.0.1`,
+export const browserFlags = [
+  // WebRTC looks names up with a trailing dot.
+  `--host-resolver-rules=MAP *.${DOMAIN} 127.0.0.1, MAP *.${DOMAIN}. 127.0.0.1`,
   `--ignore-certificate-errors-spki-list=${createHash('sha256').update(publicKey).digest('base64')}`,
 ];
 javaFlags.push(

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { eventually } from '../../wait.mjs';
 import { expect } from '../expect.mjs';
 import { messageMenu } from '../screens/chat.mjs';
-import { chat, details } from '../screens/steps.mjs';
+import { chat, details, searchChat } from '../screens/steps.mjs';
 import { longPress, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -224,7 +224,7 @@ test('a chat under its details or its search marks nothing as read, and Back clo
     await page.evaluate(() => history.back());
     await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
 
-    await page.getByRole('button', { name: 'Search this chat' }).tap();
+    await searchChat(page);
     await page.locator('#chat-search:focus').fill('TIDE');
     await page.getByRole('search').getByRole('button', { name: 'The tide table is in the group.' }).tap();
     await page.locator('.message:focus', { hasText: 'The tide table is in the group.' }).waitFor();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { expect } from '../expect.mjs';
 import { gap, replyTo } from '../screens/finding.mjs';
-import { chat, press, see, steps } from '../screens/steps.mjs';
+import { chat, press, searchChat, see, steps } from '../screens/steps.mjs';
 import { mentionMara, write } from '../screens/text.mjs';
 import { visit } from './visit.mjs';
 
@@ -27,7 +27,7 @@ test('a typed name becomes a filter, a chat is chosen from a list, and both can 
 
 test('in a chat, an author alone lists their messages', () =>
   visit('', { phone: true }, async page => {
-    await steps(chat('Rowing club'), press('Search this chat'), press('From anyone'))(page);
+    await steps(chat('Rowing club'), searchChat, press('From anyone'))(page);
     await page.getByRole('dialog').getByRole('button', { name: 'You', exact: true }).tap();
     await page.locator('.search-hit').first().waitFor();
     await expect.poll(() => titles(page)).toStrictEqual(['You']);

@@ -1,6 +1,7 @@
 // Every screen of the interface, and how to get there from the sample's first page.
 import admin from './admin.mjs';
 import bots from './bots.mjs';
+import calls from './calls.mjs';
 import changes from './changes.mjs';
 import chat from './chat.mjs';
 import club from './club.mjs';
@@ -45,6 +46,7 @@ const AREAS = {
   events,
   pins,
   bots,
+  calls,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

@@ -1,5 +1,5 @@
 import { longPress, swipe } from '../touch.mjs';
-import { chat, dialog, goTo, press, see, steps } from './steps.mjs';
+import { chat, dialog, goTo, press, searchChat, see, steps } from './steps.mjs';
 
 export const row = (page, name) => page.locator('.chat-item > .chat-row', { hasText: name }).first();
 
@@ -77,12 +77,7 @@ export default [
   [
     'search in a chat',
     '',
-    steps(
-      chat('Rowing club'),
-      press(/^(Search|Find)/),
-      page => page.locator('#chat-search').fill('the'),
-      see('results'),
-    ),
+    steps(chat('Rowing club'), searchChat, page => page.locator('#chat-search').fill('the'), see('results')),
   ],
   ['new chat', '', steps(goTo({ at: 'begin' }), fill('Paste an invite link', 'hello'))],
   ['invite link', '', steps(goTo({ at: 'begin' }), press('Your invite link'), dialog)],

@@ -29,6 +29,12 @@ export const goTo = route => async page => {
 
 export const press = name => page => page.getByRole('button', { name }).last().click();
 
+/** Opens the search of the open chat, which on a phone is in its menu. */
+export const searchChat = async page => {
+  if (await page.locator('.chat-header.crowded').count()) await press('Chat options')(page);
+  await press('Search this chat')(page);
+};
+
 export const see = text => page => page.getByText(text).last().waitFor();
 
 export const dialog = page => page.locator('dialog[open]').last().waitFor();

@@ -1,6 +1,6 @@
 /** The engine's API for the feature modules in the registry. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { ChatId, Conversation, MessageId, Quote } from '../../model';
+import type { ChatId, Conversation, Message as ShownMessage, MessageId, Quote, Time } from '../../model';
 import type { MessageView } from '../protocol/conversation/message-view';
 import type { Message, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -43,11 +43,16 @@ export interface UserContext {
   readonly session: Session;
   readonly people: People;
   readonly chats: Chats;
+  readonly audiences: Audiences;
+  readonly isOutside: ReadonlySignal<boolean>;
+  /** `watch` recomputes the calling signal at a time. */
+  readonly clock: { watch(time: Time): void };
   readonly messages: Messages;
   /** Applies a message's changes, including those in the outbox. */
   readonly contents: {
     view(chat: ChatId, message: Message): MessageView;
     viewOfOutgoing(outgoing: Outgoing): MessageView;
+    message(chat: ChatId, message: Message): ShownMessage;
   };
   readonly conversationOf: (chat: ChatId) => Conversation;
   readonly isAccepted: (chat: ChatId) => boolean;

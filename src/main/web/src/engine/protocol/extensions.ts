@@ -1,5 +1,5 @@
 /** Applies the registered formats to a text, so that no caller needs to know a feature. */
-import type { Answer, Extensions } from '../../model';
+import type { Answer, Extensions, FormatLabels } from '../../model';
 import { FORMATS } from '../../registry/formats';
 import type { ExtendedText, ResponseKind, TextFormat } from './format';
 
@@ -21,6 +21,11 @@ export const isEditable = (text: ExtendedText): boolean => decode(text)?.format.
 export function formatPreview(text: ExtendedText): string | undefined {
   const decoded = decode(text);
   return decoded?.format.preview(decoded.value);
+}
+
+export function formatLabel(text: ExtendedText): keyof FormatLabels | undefined {
+  const decoded = decode(text);
+  return decoded?.format.label?.(decoded.value);
 }
 
 /** Returns the extensions that affect what the user sees, without unknown and malformed items. */

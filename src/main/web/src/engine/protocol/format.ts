@@ -2,12 +2,13 @@
  * The interface by which a feature encodes a structured value in a text. A client without the feature shows only the
  * text.
  */
-import type { Answer, Extensions, ResponseNames } from '../../model';
+import type { Answer, Extensions, FormatLabels, ResponseNames } from '../../model';
 
 export interface ExtendedText {
   readonly text: string;
   readonly extensions?: Extensions | undefined;
   readonly files?: readonly unknown[] | undefined;
+  readonly forwarded?: boolean | undefined;
 }
 
 /** A feature's codec. All functions must be pure, since the store and the service worker call them too. */
@@ -17,6 +18,8 @@ export interface TextFormat<Value> {
   encode(value: Value): { readonly text: string; readonly extensions: Extensions };
   /** One line for the list of chats, quotes and notifications. */
   preview(value: Value): string;
+  /** Names a text in the reader's language, which follows the preview in the list of chats and in notifications. */
+  label?(value: Value): keyof FormatLabels;
   readonly isEditable: boolean;
   readonly responses?: ResponseRules<Value>;
 }

@@ -8,6 +8,7 @@ export const DEFAULT_SETTINGS: Settings = {
   notify: false,
   notifyWithText: true,
   tellReads: true,
+  relayCalls: false,
   notificationsOffered: false,
   installDismissed: false,
   remindAfter: 0,

@@ -484,6 +484,8 @@ export interface Outgoing {
   readonly content: Content | RawContent;
   /** Shared by entries that belong together. If a change is rolled back, the rest of its batch is discarded. */
   readonly batch?: string | undefined;
+  /** Marks a response as a heartbeat, which causes no push, and which nodes delete at this time. */
+  readonly heartbeatUntil?: Time | undefined;
   /** Set before the message's file records are sent. */
   readonly announced?: boolean | undefined;
   /** When the upload of the message's files completed. */

@@ -5,6 +5,7 @@ import type { Environment } from '../base/environment';
 import { computedFor, computedList } from '../base/signals';
 import { PersonMap } from '../protocol/rules/person-map';
 import { PurgeIndex } from '../protocol/rules/purges';
+import type { WireMessage } from '../protocol/wire';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 import type { Status } from './status';
@@ -47,6 +48,7 @@ export type WriteNotice = {
   readonly documents: { readonly type: DocumentType; readonly changed: Changed<DocumentType> };
   readonly messages: Written;
   readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
+  readonly ephemeral: readonly WireMessage[];
   /** A visible tab has announced the new messages. */
   readonly seen: true;
   readonly status: Status;
@@ -170,6 +172,7 @@ export class Store {
     this.tables.person.ids.value.filter(key => this.successionOf(key).value),
   );
   private readonly listeners = new Set<(written: Written) => void>();
+  private readonly ephemeralListeners = new Set<(wire: WireMessage) => void>();
 
   constructor(
     readonly env: Environment,
@@ -200,7 +203,8 @@ export class Store {
       withdrawal: table('withdrawal'),
       transfer: table('transfer'),
     };
-    tabs.subscribe(({ documents, messages }) => {
+    tabs.subscribe(({ documents, messages, ephemeral }) => {
+      if (ephemeral) this.ephemeralListeners.forEach(listener => ephemeral.forEach(listener));
       if (documents) this.tables[documents.type].putAll(documents.changed as never);
       if (messages) this.listeners.forEach(listener => listener(messages));
     });
@@ -224,6 +228,17 @@ export class Store {
   publish(written: Written): void {
     this.listeners.forEach(listener => listener(written));
     this.tabs.broadcast({ messages: written });
+  }
+
+  /** Passes records with `to` and `until` to all tabs. They are neither verified nor stored. */
+  publishEphemeral(wires: readonly WireMessage[]): void {
+    this.ephemeralListeners.forEach(listener => wires.forEach(listener));
+    this.tabs.broadcast({ ephemeral: wires });
+  }
+
+  onEphemeral(listener: (wire: WireMessage) => void): () => void {
+    this.ephemeralListeners.add(listener);
+    return () => this.ephemeralListeners.delete(listener);
   }
 
   async undecryptableMessages(chat: ChatId): Promise<Message[]> {

@@ -76,7 +76,9 @@ export class Ingest {
     { range, renewedPins, pause = pacer(this.session.env), ...along }: IngestOptions = {},
   ): Promise<Message[]> {
     const chat = this.tables.chat.at(id).peek()!;
-    const grants = wires.filter(({ to }) => to);
+    const ephemeral = wires.filter(({ to, until }) => to && until);
+    if (ephemeral.length > 0) this.session.store.publishEphemeral(ephemeral);
+    const grants = wires.filter(({ to, until }) => to && !until);
     if (grants.length > 0) await this.grants.take(chat, grants);
     const listed = wires
       .filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id))

@@ -317,10 +317,11 @@ export class Outbox {
     const { text, control } = encode(outgoing, timer, chat.lastText);
     const bytes = utf8(text).length + control.length + FRAME_BYTES;
     if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
-    const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
+    const until = outgoing.heartbeatUntil ?? (timer ? env.now() + timer * 1000 : this.endOf(chat, targets));
     const { key, conditions } = choice;
     const sealed = seal(key, { chat: chat.id, author: self }, { type, text, control }, env.random);
-    const fields = { msg_type: messageKind(type).isUnread ? type : NOT_FOR_READING, text: '', control: sealed, until };
+    const revealsType = messageKind(type).isUnread || outgoing.heartbeatUntil !== undefined;
+    const fields = { msg_type: revealsType ? type : NOT_FOR_READING, text: '', control: sealed, until };
     await this.sealer.use(chat, choice);
     const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, outgoing, targets[0]));
     return { ...signed, keyId: key.id, timer, conditions };

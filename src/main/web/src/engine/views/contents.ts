@@ -130,13 +130,13 @@ export class Contents {
 
   /** Returns the content of a chat's preview in the chat list. */
   preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
-    const { id, author, hlc, type, text, mentioned, files, seconds, deleted, closed } = last;
+    const { id, author, hlc, type, text, mentioned, files, extensions, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
     // The preview says that the group has moved, but does not link to the new group.
     if (type === MOVED && !closed) return { type: 'moved', to: chat };
     const items = files?.map(({ thumbnail: _, ...one }) => ({ ...one, key: '', id: '' }));
-    const content: Text = { type: TEXT, text, files: items };
+    const content: Text = { type: TEXT, text, files: items, extensions };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));
     // Purges were applied when the preview was stored.

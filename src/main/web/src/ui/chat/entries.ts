@@ -23,11 +23,15 @@ export interface Stretch extends Row, Pick<Closed, 'reason'> {
 
 export type Entry =
   | Stretch
-  /** `comings`: consecutive joins and leaves of other users, collapsed into one row. */
-  | (Row & { readonly type: 'day' | 'unread' | 'event' | 'comings' })
+  /** `comings`: consecutive joins and leaves of other users, collapsed into one row. `line`: see `MessageLine`. */
+  | (Row & { readonly type: 'day' | 'unread' | 'event' | 'line' | 'comings' })
   | (Row & { readonly type: 'bubble'; readonly startsRun: boolean });
 
-export function entriesOf(messages: readonly Message[], firstUnread: MessageId | undefined): Entry[] {
+export function entriesOf(
+  messages: readonly Message[],
+  firstUnread: MessageId | undefined,
+  isLine?: (message: Message) => boolean,
+): Entry[] {
   const entries: Entry[] = [];
   let stretch: Stretch | undefined;
   let lastDay = 0;
@@ -48,6 +52,8 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
     } else if (repeatsDeletion(entries.at(-1), message)) {
       const before = entries.pop()!;
       entries.push({ ...before, ...row, first: before.first });
+    } else if (isLine?.(message)) {
+      entries.push({ ...row, type: 'line' });
     } else if (isBubble(content)) {
       entries.push({ ...row, type: 'bubble', startsRun: !continuesRun(entries.at(-1), message) });
     } else if (isComing(message) && endsWithComing(entries)) {

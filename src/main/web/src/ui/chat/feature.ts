@@ -29,14 +29,33 @@ export interface AttachEntry extends Pick<MenuItem, 'icon'> {
   readonly Form: ComponentType<FormProps>;
 }
 
+/** Shows a feature's messages as lines instead of bubbles. A line has no menu, reactions or replies. */
+export interface MessageLine {
+  matches(message: Message): boolean;
+  readonly Content: ComponentType<{ chat: Chat; message: Message }>;
+}
+
 export interface UiFeature {
   /** Replaces the text in a bubble, or returns undefined for other features' messages. It must not use hooks. */
   messageBody?(props: BodyProps): JSX.Element | undefined;
+  readonly messageLine?: MessageLine;
   /** An entry in the menu of a message. */
   messageAction?(context: FeatureContext, message: Message): MenuItem | undefined;
   readonly attachEntries?: readonly AttachEntry[];
+  /** Buttons in the header of a chat. Reactive. */
+  headerActions?(context: FeatureContext): readonly MenuItem[];
   /** Shown above the messages. */
   readonly ChatBar?: ComponentType<{ chat: Chat }>;
   /** A button in the header of the chat list. */
   readonly ListButton?: ComponentType;
+  /** Mounted on every route while the user is signed in. */
+  readonly Overlay?: ComponentType;
+  /** A row in the settings, below the read receipts. */
+  readonly SettingsRow?: ComponentType;
+  /** A row among the operator's tools. */
+  readonly OperatorRow?: ComponentType;
+  /** Whether the open chat must not mark messages as read now. Reactive. */
+  defersReading?(parley: Parley): boolean;
+  /** Whether a reload would interrupt the user, so that no update may be offered. Reactive. */
+  defersUpdate?(parley: Parley): boolean;
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat, Conversation } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { openMenu } from '../components/menu';
@@ -32,6 +33,10 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
     if (document.activeElement === document.body) heading.current!.focus();
   }, [hasDetails, isSearching]);
 
+  const actions = UI_FEATURES.flatMap(one => one.headerActions?.({ parley, chat }) ?? []);
+  // On a phone, the search moves to the menu to leave room for the title.
+  const isCrowded = columns.value === 1 && actions.length > 0 && !isSearching;
+  const toggleSearch = (): void => void (searchedChat.value = isSearching ? null : chat.id);
   const showDetails = (): void => go({ at: 'details', chat: chat.id });
   const showMenu = (anchor: Element): void => {
     const isListed = !isRequest(parley, chat.id);
@@ -40,6 +45,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
       anchor,
       items: [
         { icon: 'info', label: t('details.title'), select: showDetails },
+        isCrowded && { icon: 'search', label: t('search.inChat'), select: toggleSearch },
         isListed && muteAction(parley, conversation, anchor),
         isListed && pinAction(parley, conversation),
         isListed && archiveAction(parley, conversation),
@@ -49,7 +55,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
     });
   };
   return (
-    <header class="bar chat-header">
+    <header class={isCrowded ? 'bar chat-header crowded' : 'bar chat-header'}>
       {columns.value === 1 && <IconButton icon="back" label={t('back')} onClick={back} />}
       <div class="chat-identity">
         <ChatFlag chat={conversation} size={38} />
@@ -63,13 +69,17 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
           <SecondLine conversation={conversation} members={chat.members.value.length} />
         </div>
       </div>
-      <IconButton
-        icon="search"
-        label={t('search.inChat')}
-        look={isSearching ? 'soft' : undefined}
-        aria-expanded={isSearching}
-        onClick={() => (searchedChat.value = isSearching ? null : chat.id)}
-      />
+      {(columns.value > 1 || isCrowded) &&
+        actions.map(({ icon, label, select }) => <IconButton icon={icon} label={label} onClick={select} />)}
+      {!isCrowded && (
+        <IconButton
+          icon="search"
+          label={t('search.inChat')}
+          look={isSearching ? 'soft' : undefined}
+          aria-expanded={isSearching}
+          onClick={toggleSearch}
+        />
+      )}
       {columns.value === 3 && (
         <IconButton
           icon="pane"

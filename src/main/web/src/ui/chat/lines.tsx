@@ -1,6 +1,7 @@
 /** The rows of the message log that are not message bubbles. */
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import type { Chat, Message, Period } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -13,6 +14,7 @@ import { go } from '../shared/route';
 import { ELEMENT, richText, splitAtValues, t } from '../shared/texts';
 import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
+import type { MessageLine } from './feature';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
 
@@ -86,6 +88,22 @@ export function EventLine({ context, message }: { context: MessageContext; messa
           {t('log.openGroup')}
         </Button>
       )}
+      {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
+    </li>
+  );
+}
+
+const lineOf = (message: Message): MessageLine | undefined =>
+  UI_FEATURES.find(one => one.messageLine?.matches(message))?.messageLine;
+
+export const isFeatureLine = (message: Message): boolean => lineOf(message) !== undefined;
+
+export function FeatureLine({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
+  const { Content } = lineOf(message)!;
+  const { id, delivery } = message;
+  return (
+    <li id={id} class="event-line" tabIndex={-1}>
+      <Content chat={chat} message={message} />
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
   );

@@ -15,7 +15,17 @@ import { MentionJump } from '../text/mention-jump';
 import { EmptyGroup } from './empty-group';
 import { type Entry, entriesOf, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
-import { Beginning, ComingsLine, EventLine, ExpiredLine, MissingLine, ShowMore, StretchLine } from './lines';
+import {
+  Beginning,
+  ComingsLine,
+  EventLine,
+  ExpiredLine,
+  FeatureLine,
+  isFeatureLine,
+  MissingLine,
+  ShowMore,
+  StretchLine,
+} from './lines';
 import { MessageRow } from './message';
 import { mark } from './message-actions';
 import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from './quote-jump';
@@ -49,7 +59,10 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const { kind, unread: allUnread, unreadCapped } = useMemo(() => chat.conversation.peek(), [chat.firstUnread]);
   // The unread divider does not count late messages, which are above it and have their own banner.
   const unread = useMemo(() => allUnread - chat.unseen.peek().length, [chat.firstUnread]);
-  const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
+  const entries = useMemo(
+    () => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined, isFeatureLine),
+    [messages],
+  );
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 
   useScrollAnchor(scroller, messages, !hasLater);
@@ -76,7 +89,9 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   );
 
   useWatchReaders(chat, kind !== 'dialog' && !isCovered);
-  const latestSent = hasLater ? undefined : messages.findLast(({ own, content }) => own && content.type === 'text');
+  const latestSent = hasLater
+    ? undefined
+    : messages.findLast(one => one.own && one.content.type === 'text' && !isFeatureLine(one));
 
   const rowOf = (entry: Entry): JSX.Element => {
     const { key, message } = entry;
@@ -97,6 +112,8 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         if (message.content.type === 'missing') return <MissingLine key={key} message={message} />;
         if (message.content.type === 'expired') return <ExpiredLine key={key} id={key} period={message.content} />;
         return <EventLine key={key} context={context} message={message} />;
+      case 'line':
+        return <FeatureLine key={key} chat={chat} message={message} />;
       case 'comings':
         return <ComingsLine key={key} id={key} messages={messages.slice(entry.first, entry.last + 1)} />;
       case 'stretch': {

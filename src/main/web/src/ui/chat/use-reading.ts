@@ -1,6 +1,9 @@
+import { useComputed } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
+import { useParley } from '../shared/context';
 import type { Entry } from './entries';
 import { visibleRange } from './visible-rows';
 
@@ -27,6 +30,8 @@ export function useReading(
 ): void {
   const state = useRef({ shown, readId: '', readTime: 0, isLoading: false }).current;
   state.shown = shown;
+  const parley = useParley();
+  const isDeferred = useComputed(() => UI_FEATURES.some(one => one.defersReading?.(parley)));
 
   const load = (more: Promise<void>): void => {
     state.isLoading = true;
@@ -42,14 +47,14 @@ export function useReading(
     const first = Math.min(...visible.map(entry => entry.first));
     const last = visible.at(-1)?.last ?? -1;
 
+    const isReading = document.visibilityState === 'visible' && !isDeferred.peek();
     const read = messages.findLast((message, index) => index <= last && !isOutgoing(message));
-    if (read && read.id !== state.readId && read.time >= state.readTime && document.visibilityState === 'visible') {
+    if (read && read.id !== state.readId && read.time >= state.readTime && isReading) {
       [state.readId, state.readTime] = [read.id, read.time];
       chat.markRead(read.id);
     }
 
-    if (chat.unseen.peek().length > 0 && document.visibilityState === 'visible')
-      chat.markSeen(messages.slice(first, last + 1).map(({ id }) => id));
+    if (chat.unseen.peek().length > 0 && isReading) chat.markSeen(messages.slice(first, last + 1).map(({ id }) => id));
 
     const wantsEarlier = from <= AHEAD_ROWS && chat.earlier.peek() === 'more';
     const wantsLater = to >= entries.length - AHEAD_ROWS && chat.later.peek();
@@ -63,7 +68,7 @@ export function useReading(
     // A late message may have come in before the one that was read last.
     state.readId = '';
     look();
-  }, [shown.entries, shown.isCovered, chat.earlier.value, chat.unseen.value]);
+  }, [shown.entries, shown.isCovered, chat.earlier.value, chat.unseen.value, isDeferred.value]);
   useEffect(() => {
     const listeners = new AbortController();
     const resizes = new ResizeObserver(() => look());

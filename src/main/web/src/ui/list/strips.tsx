@@ -1,6 +1,7 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Parley, Problem } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Strip } from '../components/strip';
@@ -51,7 +52,7 @@ export function ConnectionAnnouncer(): JSX.Element {
 /** Shows client-wide problems, an available update, and the reminder to save the recovery words. */
 export function Notices(): JSX.Element {
   const parley = useParley();
-  const update = parley.update.value;
+  const update = !UI_FEATURES.some(one => one.defersUpdate?.(parley)) && parley.update.value;
   const newDevice = parley.devices.all.value.find(({ isNew }) => isNew);
   const isDue = parley.me.value?.copyDue && !isOutside(parley) && parley.settings.value.remindAfter <= Date.now();
   const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {

@@ -1,6 +1,8 @@
 /** Builds the text of a notification, for both tabs and the service worker. */
 import { clean } from '../../engine/protocol/names';
 import type { JoinNotification, PushNotification } from '../../engine/views/push/push-reader';
+import type { Time } from '../../model';
+import { NOTIFICATION_FORMATS } from '../../registry/notifications';
 import { line } from '../shared/descriptions';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -16,12 +18,24 @@ export interface NotificationText {
   readonly data: string;
   /** Whose limit of alerts applies. All applicants share one. */
   readonly source: string;
+  readonly isSilent?: boolean;
 }
 
-export function notificationText(about: PushNotification | JoinNotification, withText: boolean): NotificationText {
+export function notificationText(
+  about: PushNotification | JoinNotification,
+  withText: boolean,
+  now: Time,
+): NotificationText {
   if ('chat' in about) {
     const { chat, message } = about;
-    return { ...messageText(about, withText), tag: chat.id, data: message.id, source: message.author.address };
+    const ofFeature = NOTIFICATION_FORMATS.map(format => format(about, now)).find(Boolean);
+    return {
+      ...messageText(about, withText),
+      ...ofFeature,
+      tag: chat.id,
+      data: message.id,
+      source: message.author.address,
+    };
   }
   const {
     network: { id, name },

@@ -94,10 +94,16 @@ export class PushHandler {
     const pushed = await reader.read(wire);
     const isDeleted = pushed && 'message' in pushed && pushed.message.content.type === 'deleted';
     if (!pushed || (isDeleted && outcome.shown.size > 0)) return old?.close();
-    const { title, source, ...about } = notificationText(pushed, reader.showsText);
+    const { title, source, isSilent, ...about } = notificationText(pushed, reader.showsText, reader.nodeTime);
     if (old?.body === about.body && outcome.shown.size > 0) return;
     // Do not alert twice: a background tab has already alerted for the notifications that it shows.
-    const rings = isNew && !old && !isDeleted && !outcome.hasRung && (await mayRing(this.base, source, this.env.now()));
+    const rings =
+      isNew &&
+      !old &&
+      !isDeleted &&
+      !isSilent &&
+      !outcome.hasRung &&
+      (await mayRing(this.base, source, this.env.now()));
     await this.show(title, about, rings);
     outcome.shown.add(about.tag);
     outcome.hasRung ||= rings;

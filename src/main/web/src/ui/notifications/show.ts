@@ -15,13 +15,20 @@ export async function show(
   about: PushNotification | JoinNotification,
   shown: Map<ChatId, Notification>,
 ): Promise<void> {
-  const { title, source, ...text } = notificationText(about, parley.settings.peek().notifyWithText);
+  const { title, source, isSilent, ...text } = notificationText(
+    about,
+    parley.settings.peek().notifyWithText,
+    pageEnvironment.now(),
+  );
   const base = pageBase();
   const registration = await navigator.serviceWorker?.getRegistration();
   const worker = registration?.scope === base.href ? registration : undefined;
   const present = (await worker?.getNotifications?.({ tag: text.tag })) ?? [];
   // A push may have been faster than this tab.
-  const rings = !present.some(({ data }) => data === text.data) && (await mayRing(base, source, pageEnvironment.now()));
+  const rings =
+    !isSilent &&
+    !present.some(({ data }) => data === text.data) &&
+    (await mayRing(base, source, pageEnvironment.now()));
   // `renotify` alerts again when it replaces the chat's previous notification.
   const options = { ...text, ...(rings ? { renotify: true } : { silent: true }), ...notificationIcons(base) };
   if (worker) return worker.showNotification(title, options);

@@ -1,5 +1,6 @@
 import type { ComponentType, JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { UI_FEATURES } from '../../registry/ui';
 import { Row } from '../components/row';
 import { BlockedNodes } from './blocked';
 import { BoardCard, type NodeProps, type NodeSheetProps } from './board';
@@ -44,6 +45,7 @@ export function Tools({ controls, state }: NodeProps): JSX.Element {
             {currentLevel(node.log)}
           </Row>
         )}
+        {UI_FEATURES.map(({ OperatorRow }) => OperatorRow && <OperatorRow />)}
         <Row icon="file" label={t('report.title')} arrow onClick={open(Report)} />
       </BoardCard>
       {Opened && <Opened controls={controls} state={state} onClose={() => setOpened(null)} />}

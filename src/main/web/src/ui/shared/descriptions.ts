@@ -1,4 +1,4 @@
-import { formatPreview } from '../../engine/protocol/extensions';
+import { formatLabel, formatPreview } from '../../engine/protocol/extensions';
 import type { Address, Content, Delivery, Person, Problem } from '../../model';
 import { describeFiles } from '../files/describe-files';
 import { plainText } from '../text/plain-text';
@@ -80,6 +80,8 @@ export function line(content: Content, author: string, own: boolean, me?: Addres
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
   if (content.type === 'deleted') return describeDeleted(content.admin, me);
   if (content.type !== 'text') return event(content, author, own, me);
+  const label = formatLabel(content);
+  if (label) return `${formatPreview(content)} ${t(label)}`;
   return formatPreview(content) ?? (plainText(content) || (content.files ? describeFiles(content.files) : ''));
 }
 

@@ -57,6 +57,9 @@ public final class PushVerticle extends VerticleBase {
 
   private static final int TEXT = 0;
 
+  /** The type of a call's heartbeats. A response can neither edit nor delete a text. */
+  private static final int RESPONSE = 19;
+
   /**
    * A notification that is delayed until {@code dueMs}, because it may be read or answered first.
    */
@@ -231,6 +234,9 @@ public final class PushVerticle extends VerticleBase {
       return isMuted
           ? mutedTexts.addText(user, Notification.of(message))
           : Notification.of(message);
+    }
+    if (message.type() == RESPONSE) {
+      return null;
     }
     // Any other message may delete or edit its author's text on display, so that push is repeated.
     // In a muted chat, only a delete is worth it.

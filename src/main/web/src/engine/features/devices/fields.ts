@@ -255,6 +255,7 @@ export const SETTING_FIELDS: readonly Field<Partial<Settings>>[] = [
   setting('read_receipts', 'tellReads', plain(true, false)),
   setting('enter_sends', 'enterSends', plain(true, false)),
   setting('single_keys', 'singleKeys', plain(true, false)),
+  setting('relay_calls', 'relayCalls', plain(true, false)),
   PREVIEWS_FIELD,
   LANGUAGE_FIELD,
   setting('skin_tone', 'skinTone', plain(0, 1, 2, 3, 4, 5)),

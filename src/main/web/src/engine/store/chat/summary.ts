@@ -1,4 +1,4 @@
-import type { Address, Attachment, MessageId, Time } from '../../../model';
+import type { Address, Attachment, Extensions, MessageId, Time } from '../../../model';
 import type { Posted } from '../../protocol/conversation/posted';
 import type { Previous } from '../../protocol/items';
 
@@ -28,6 +28,8 @@ export interface Preview {
   readonly type: number;
   readonly text: string;
   readonly files?: readonly Attachment[] | undefined;
+  /** Kept only if the text's format has a label. */
+  readonly extensions?: Extensions | undefined;
   /** Whom each `MENTION_MARK` in the text stands for. */
   readonly mentioned?: readonly Address[] | undefined;
   /** The duration that a `TIMER` message sets. */

@@ -17,6 +17,7 @@ import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
+import { formatLabel, knownExtensions } from '../../protocol/extensions';
 import { slotOf, withinResponseLimit } from '../../protocol/conversation/responses';
 import { attachmentOf, type FileItem } from '../../protocol/files/item';
 import { clean } from '../../protocol/names';
@@ -167,6 +168,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
     encrypted,
     ...(shared && { shared }),
     ...(files && { files: files.map(attachmentOf) }),
+    ...(content?.type === TEXT && formatLabel(content) && { extensions: knownExtensions(content) }),
     ...(mentioned.length > 0 && { mentioned }),
     ...(seconds !== undefined && { seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),

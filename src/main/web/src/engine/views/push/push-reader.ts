@@ -2,7 +2,7 @@
  * Finds the messages behind a push, in the service worker. The node supplies only their location; they are verified as
  * usual.
  */
-import type { Address, ChatId, Conversation, Message, MessageId, Person } from '../../../model';
+import type { Address, ChatId, Conversation, Message, MessageId, Person, Time } from '../../../model';
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
@@ -57,7 +57,7 @@ export interface WireNotification {
 /** The data for displaying a notification. */
 export interface PushNotification {
   readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
-  readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
+  readonly message: Pick<Message, 'id' | 'author' | 'time' | 'content' | 'responses' | 'disappears'>;
 }
 
 /** The data for displaying open join requests, or, without `request`, the user's approval. */
@@ -123,6 +123,10 @@ export class PushReader {
 
   get showsText(): boolean {
     return this.tables.settings.get('settings')?.notifyWithText !== false;
+  }
+
+  get nodeTime(): Time {
+    return this.session.env.now() + this.session.api.clockErrorMs;
   }
 
   /** Fetches the causes of the node's recent pushes, newest first. */
@@ -223,7 +227,7 @@ export class PushReader {
     if (accepted || byLink || !addedBy) return undefined;
     await this.people.askAll([addedBy]);
     const content = { type: 'member', change: 'added', whom: this.people.show(this.session.self) } as const;
-    return { id, author: this.people.show(addedBy), content };
+    return { id, author: this.people.show(addedBy), time: this.nodeTime, content };
   }
 
   private async messageIn(
@@ -265,6 +269,8 @@ export class PushReader {
     return {
       id: message.id,
       author: people.show(message.author),
+      time: timeOf(message.hlc),
+      ...(view.responses && { responses: view.responses }),
       content: contentOf(message, view, { isSelf: user => isOwn(session, user), person: user => people.show(user) }),
       ...(view.disappearsAt !== undefined && { disappears: view.disappearsAt }),
     };
@@ -279,6 +285,6 @@ export class PushReader {
     require(erasure !== undefined, 'the message');
     if (this.people.isBlocked(erasure.author)) return undefined;
     await this.people.askAll([erasure.author]);
-    return { id, author: this.people.show(erasure.author), content: { type: 'deleted' } };
+    return { id, author: this.people.show(erasure.author), time: timeOf(erasure.hlc), content: { type: 'deleted' } };
   }
 }

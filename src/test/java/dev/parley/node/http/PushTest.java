@@ -186,6 +186,18 @@ class PushTest {
   }
 
   @Test
+  void the_heartbeat_of_a_call_does_not_repeat_its_notification() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    TestUser friend = alice.friend();
+    String id = alice.write().json().getString("msg_id");
+    await().until(() -> alice.news().encode().contains(id));
+    Message heartbeat = friend.message(alice.user().address(), 19, Directive.NONE);
+
+    alice.getsNoneBy(() -> assertThat(friend.send(heartbeat).status()).isEqualTo(202), marker);
+  }
+
+  @Test
   void addressed_messages_and_responses_send_no_notification() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");

@@ -127,7 +127,11 @@ public final class TestUser {
 
   /** A control message for {@link #send(Message)}. */
   public Message message(Address peer, Directive directive) {
-    return Message.dialog(peer, 17, "", Bytes.of(new byte[] {1}), directive, unsigned(++ts));
+    return message(peer, 17, directive);
+  }
+
+  public Message message(Address peer, int type, Directive directive) {
+    return Message.dialog(peer, type, "", Bytes.of(new byte[] {1}), directive, unsigned(++ts));
   }
 
   /** A text for {@link #send(Message)}. */

@@ -1,0 +1,75 @@
+/** What a chat shows of its calls. */
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Call } from '../../engine/features/calls/api';
+import { isActive } from '../../engine/features/calls/call-state';
+import { callFormat, type Invitation } from '../../engine/features/calls/format';
+import type { Chat, Message } from '../../model';
+import { Button } from '../components/button';
+import { Icon } from '../components/icon';
+import { playLength } from '../media/clock';
+import { useParley } from '../shared/context';
+import { someNames } from '../shared/descriptions';
+import { reportUnexpected } from '../shared/errors';
+import { Name } from '../shared/person';
+import { t } from '../shared/texts';
+import { clock } from '../shared/time';
+import { liveSession, showCall } from './state';
+
+export const invitationOf = ({ content }: Message): Invitation | undefined =>
+  content.type === 'text' ? callFormat.decode(content) : undefined;
+
+function describe(call: Call | undefined, isVideo: boolean, isOwn: boolean): string {
+  if (call?.status === 'missed') return t(isOwn ? 'call.unanswered' : 'call.missed');
+  if (call?.status === 'declined') return t('call.declined');
+  const kind = t(isVideo ? 'call.video' : 'call.voice');
+  return call?.status === 'ended' ? `${kind} (${playLength(call.durationMs / 1000)})` : kind;
+}
+
+export function CallLine({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
+  const parley = useParley();
+  const { calls } = parley.features;
+  const call = calls.callOf(chat.id, message);
+  if (call?.status === 'merged') return null;
+  const { own, author, time } = message;
+  const { isVideo } = invitationOf(message)!;
+  const isOpen = call && isActive(call) && calls.mayCall(chat.conversation.value);
+  const isJoined = isOpen && liveSession(parley)?.chat.value.id === chat.id;
+  return (
+    <p class={own ? 'call-line outgoing' : 'call-line'}>
+      <span class={own || chat.conversation.value.peer ? 'visually-hidden' : undefined}>
+        {own ? t('message.you') : <Name person={author} />}
+      </span>
+      <b class={call?.status === 'missed' && !own ? 'alarm' : undefined}>
+        <Icon name={isVideo ? 'video' : 'phone'} inline /> {describe(call, isVideo, own)}
+      </b>
+      <span>{clock(time)}</span>
+      {isOpen && (
+        <Button look="link" onClick={isJoined ? showCall : () => void calls.join(call, false)}>
+          {t(isJoined ? 'call.return' : 'call.join')}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+/** Offers the chat's call to a user who is not in it. Joining leaves the camera off. */
+export function JoinBar({ chat }: { chat: Chat }): JSX.Element | null {
+  const parley = useParley();
+  const { calls } = parley.features;
+  useEffect(() => void calls.load(chat.id).catch(reportUnexpected), []);
+  const call = calls.active.value.find(one => one.chat.id === chat.id);
+  if (!call || liveSession(parley)?.chat.value.id === chat.id) return null;
+  return (
+    <div class="call-join" role="group" aria-label={t('call.ongoing')}>
+      <Icon name={call.invitation.isVideo ? 'video' : 'phone'} />
+      <p>
+        <b>{t('call.ongoing')}</b>
+        <small class="truncated">{someNames(call.people)}</small>
+      </p>
+      <Button look="main" compact onClick={() => void calls.join(call, false)}>
+        {t('call.join')}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import type { JSX } from 'preact';
+import type { FeatureContext, UiFeature } from '../chat/feature';
+import type { MenuItem } from '../components/menu';
+import { SwitchRow } from '../components/switch';
+import { useParley } from '../shared/context';
+import { lazy } from '../shared/lazy';
+import { t } from '../shared/texts';
+import { CallLine, invitationOf, JoinBar } from './in-chat';
+import { liveSession, minimized, showCall } from './state';
+
+const CurrentCall = lazy(async () => (await import('./current-call')).CurrentCall);
+const IncomingCall = lazy(async () => (await import('./incoming-call')).IncomingCall);
+
+function Overlay(): JSX.Element {
+  const { current, incoming } = useParley().features.calls;
+  return (
+    <>
+      {current.value && <CurrentCall key={current.value} session={current.value} />}
+      {incoming.value && <IncomingCall key={incoming.value.invitation.device} call={incoming.value} />}
+    </>
+  );
+}
+
+function RelaySwitch(): JSX.Element {
+  const parley = useParley();
+  return (
+    <SwitchRow
+      icon="phone"
+      label={t('call.relay')}
+      detail={t('call.relay.text')}
+      checked={parley.settings.value.relayCalls}
+      onChange={relayCalls => parley.change({ relayCalls })}
+    />
+  );
+}
+
+function headerActions({ parley, chat }: FeatureContext): MenuItem[] {
+  const { calls } = parley.features;
+  if (!calls.mayCall(chat.conversation.value)) return [];
+  return [true, false].map(isVideo => {
+    const label = t(isVideo ? 'call.video' : 'call.voice');
+    // Starting a call would hang up the current one, which a stray tap must not do.
+    const select = (): void => (liveSession(parley) ? showCall() : void calls.start(chat.id, isVideo, `📞 ${label}`));
+    return { icon: isVideo ? 'video' : 'phone', label, select };
+  });
+}
+
+export const calls: UiFeature = {
+  messageLine: { matches: message => invitationOf(message) !== undefined, Content: CallLine },
+  headerActions,
+  ChatBar: JoinBar,
+  Overlay,
+  SettingsRow: RelaySwitch,
+  OperatorRow: lazy(async () => (await import('./operator-row')).TestCallsRow),
+  defersReading(parley) {
+    const session = liveSession(parley);
+    const isChatCovered = session !== undefined && session !== minimized.value;
+    // Reading an invitation would cancel the push to the user's other devices.
+    return isChatCovered || parley.features.calls.incoming.value !== undefined;
+  },
+  defersUpdate: parley => liveSession(parley) !== undefined,
+};

@@ -1,0 +1,88 @@
+// Who takes part in a group's call. Each test continues from the previous one.
+import { after, before, test } from 'node:test';
+import { Node, privateNetwork } from '../nodes.mjs';
+import { launch } from './browser.mjs';
+import { CALL_FLAGS, committee, hasConnections, hasHungUp, joinCall, receives, skipTime } from './calls.mjs';
+import { expect } from './expect.mjs';
+import { chatRow, press } from './user.mjs';
+
+const nodes = await privateNetwork(new Node('a'), new Node('b'));
+let browser, ada, ben, cem, dora, eva;
+
+const confirmDanger = page => page.locator('dialog[open] .button.danger').click();
+
+/** Joins as the third person, with a client that never closes a connection. */
+async function joinForGood(page) {
+  await page.evaluate(() => void (RTCPeerConnection.prototype.close = () => undefined));
+  await joinCall(page);
+  await receives(page, { audio: 2 });
+}
+
+before(async () => {
+  browser = await launch({ flags: CALL_FLAGS });
+  [ada, cem, ben, dora, eva] = await committee(browser, nodes, ['Cem', 'Ben', 'Dora', 'Eva']);
+});
+after(() => browser?.close());
+
+test('a latecomer joins from a page that was closed when the call began', async () => {
+  await ben.goto('about:blank');
+  await press(ada, 'Voice call');
+  await ada.getByText('Waiting for others…').waitFor();
+  await ben.goto(nodes[1].url);
+  await chatRow(ben, 'Committee').click();
+
+  await joinCall(ben);
+
+  for (const page of [ada, ben]) await receives(page);
+});
+
+test('a member who is removed from the group is cut off', async () => {
+  await joinForGood(dora);
+  await press(ada, 'Minimize call');
+  await ada.locator('.chat-header h1 button').click();
+  await press(ada, /Dora/);
+  await press(ada, /^Remove/);
+  await confirmDanger(ada);
+
+  for (const page of [ada, ben]) await hasConnections(page, 1);
+  await dora.getByText('You’re no longer in this chat').waitFor();
+  await dora.context().close();
+});
+
+test('a member who is removed from the club is cut off', async () => {
+  await joinForGood(eva);
+  await press(ada, 'Settings');
+  await press(ada, 'Manage club');
+  await press(ada, /Options for .Eva/);
+  await ada.locator('dialog[open] button', { hasText: 'Remove from club' }).click();
+  await confirmDanger(ada);
+
+  for (const page of [ada, ben]) await hasConnections(page, 1);
+  await eva.context().close();
+});
+
+test('blocking the caller closes only the connection to her', async () => {
+  await joinCall(cem);
+  await receives(ben, { audio: 2 });
+  await press(ben, 'Minimize call');
+  await chatRow(ben, /^\W*Ada/).click();
+  await ben.locator('.chat-header h1 button', { hasText: 'Ada' }).click();
+  await press(ben, /^Block/);
+  await confirmDanger(ben);
+
+  await hasConnections(ben, 1);
+  await receives(ben);
+});
+
+test('the call goes on without its caller, and ends when somebody has long been alone', async () => {
+  await press(ada, 'End');
+  await hasConnections(cem, 1);
+  await receives(cem);
+  await press(ben, 'End');
+  await cem.getByText('Waiting for others…').waitFor();
+
+  await skipTime(cem, 600_000);
+
+  await hasHungUp(cem);
+  await expect(cem.getByRole('button', { name: 'Join' })).toHaveCount(0);
+});

@@ -1,0 +1,87 @@
+// Calls of the largest size, which keep two cores busy. Each test continues from the previous one.
+import { after, before, test } from 'node:test';
+import { Node, privateNetwork } from '../nodes.mjs';
+import { launch } from './browser.mjs';
+import {
+  CALL_FLAGS,
+  committee,
+  hasConnections,
+  hasHungUp,
+  holdMessages,
+  joinCall,
+  receives,
+  statistics,
+} from './calls.mjs';
+import { expect } from './expect.mjs';
+import { press } from './user.mjs';
+
+const nodes = await privateNetwork(new Node('a'), new Node('b'));
+let browser, ada, ben, cem, dora, eva, finn, gil;
+
+before(async () => {
+  browser = await launch({ flags: [...CALL_FLAGS, '--use-fake-device-for-media-stream=fps=5'] });
+  [ada, ben, cem, dora, eva, finn, gil] = await committee(browser, nodes, ['Ben', 'Cem', 'Dora', 'Eva', 'Finn', 'Gil']);
+});
+after(() => browser?.close());
+
+async function isToldFull(page) {
+  await page.getByText('This call is full').waitFor();
+  await hasHungUp(page);
+  await press(page, 'OK');
+}
+
+test('four people see each other, in a smaller size', async () => {
+  await press(ada, 'Video call');
+  for (const page of [ben, cem, dora]) await joinCall(page);
+  for (const page of [ben, cem, dora]) await press(page, 'Camera');
+
+  for (const page of [ada, ben, cem, dora]) await receives(page, { audio: 3, video: 3 });
+  await expect
+    .poll(async () => Math.max(...(await statistics(ben)).map(({ width }) => width)))
+    .toBeLessThanOrEqual(480);
+});
+
+test('one of them shares her screen, in its full size', async () => {
+  await press(ada, 'Share screen');
+
+  for (const page of [ben, cem, dora]) {
+    const screen = page.locator('[data-video=screen] video');
+    await expect.poll(() => screen.evaluate(({ videoWidth }) => videoWidth)).toBeGreaterThan(480);
+    await receives(page, { audio: 3, video: 3 });
+  }
+  await press(ada, 'Share screen');
+  for (const page of [ben, cem, dora]) await press(page, 'Camera');
+});
+
+test('of two who take the last place at once, the later one leaves', async () => {
+  await joinCall(eva);
+  await receives(eva, { audio: 4 });
+  const [releaseFinn, releaseGil] = await Promise.all([finn, gil].map(holdMessages));
+  for (const page of [finn, gil]) {
+    await joinCall(page);
+    await hasConnections(page, 5);
+  }
+
+  releaseFinn();
+
+  await isToldFull(gil);
+  releaseGil();
+});
+
+test('six people hear each other, and a seventh is told that the call is full', async () => {
+  for (const page of [finn, eva, ada, ben, cem, dora]) await receives(page, { audio: 5 });
+
+  await joinCall(gil);
+
+  await isToldFull(gil);
+});
+
+test('the seventh can join once there is room', async () => {
+  const bar = gil.getByRole('group', { name: 'Ongoing call' });
+  await press(ada, 'End');
+  await expect(bar).not.toContainText('Ada');
+
+  await joinCall(gil);
+
+  await receives(gil, { audio: 5 });
+});
