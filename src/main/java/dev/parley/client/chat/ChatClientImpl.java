@@ -44,7 +44,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
-import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 import dev.parley.protocol.records.OpType;
 import io.vertx.core.Future;
@@ -121,8 +120,8 @@ public final class ChatClientImpl implements ChatClient {
    * does not include them.
    */
   private void keepSigned(Message message) {
-    if ((message.directive().isAddressed() && MentionHint.targetOf(message) == null)
-        || address().equals(message.peer())) {
+    if (!message.directive().isEphemeral()
+        && (message.directive().isAddressed() || address().equals(message.peer()))) {
       ChatReader.tryToFetch(() -> storage.signed().put(message));
     }
   }

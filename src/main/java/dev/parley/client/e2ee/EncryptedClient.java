@@ -544,7 +544,9 @@ public final class EncryptedClient {
       roster.forget();
       keys.publishEventually();
     } else if (event instanceof NewMessageImpl it && it.message().directive().isAddressed()) {
-      return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
+      if (!it.message().directive().isEphemeral()) {
+        return procedures.run(() -> exchange.arrived(it.chat(), it.message()));
+      }
     } else if (event instanceof NewMessageImpl) {
       // Refreshes the roster, since the author may be the successor key of a blocked user.
       return procedures.run(roster::find);

@@ -3,7 +3,6 @@ package dev.parley.client.e2ee;
 import dev.parley.client.content.Content;
 import dev.parley.client.content.Draft;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
 
 /**
@@ -40,14 +39,14 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /**
-   * Whether this is an internal message about shared settings, keys or mentions, which is delivered
+   * Whether this is an ephemeral message or one about shared settings or keys, which is delivered
    * to neither people nor bots.
    */
   public boolean isForDevices() {
     return isSharedSettings()
         || message.type() == KeyRequest.TYPE
         || message.type() == KeyGrant.TYPE
-        || MentionHint.targetOf(message) != null;
+        || message.directive().isEphemeral();
   }
 
   /**

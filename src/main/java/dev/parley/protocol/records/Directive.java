@@ -92,6 +92,14 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
     return !to.isEmpty();
   }
 
+  /**
+   * Whether the message has both {@link #to} and {@link #until}. Clients never store such a
+   * message.
+   */
+  public boolean isEphemeral() {
+    return isAddressed() && until != 0;
+  }
+
   /** Whether the {@link #erases} of another message can delete this one. */
   public boolean isErasable() {
     return to.isEmpty() && erases.isEmpty();

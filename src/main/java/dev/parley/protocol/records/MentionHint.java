@@ -25,8 +25,7 @@ public final class MentionHint {
     boolean isHint =
         message.type() == 0
             && message.kind() != ChatKind.DM
-            && message.directive().isAddressed()
-            && message.directive().until() != 0
+            && message.directive().isEphemeral()
             && ID.matcher(message.text()).matches();
     return isHint ? Hash.parse(message.text()) : null;
   }

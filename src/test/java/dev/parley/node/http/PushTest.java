@@ -279,6 +279,23 @@ class PushTest {
   }
 
   @Test
+  void other_ephemeral_messages_are_never_pushed() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash group = mutedGroup(alice, ChatKind.GROUP);
+    alice.mute("{}");
+    alice.writeAndAwait();
+    TestUser friend = alice.friend();
+    Address user = alice.user().address();
+
+    for (Address to : List.of(user, MentionHint.ALL)) {
+      for (Message message : List.of(friend.ephemeral(user, to), friend.ephemeral(group, to))) {
+        alice.getsNoneBy(() -> assertThat(friend.send(message).status()).isEqualTo(202), marker);
+      }
+    }
+  }
+
+  @Test
   void only_an_admin_mentions_all() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");

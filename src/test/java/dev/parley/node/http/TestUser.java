@@ -139,6 +139,28 @@ public final class TestUser {
     return Message.group(chat, kind, 0, "hi", Bytes.EMPTY, directive, unsigned(++ts));
   }
 
+  /** A large ephemeral message in a dialog, like the signalling of a call. */
+  public Message ephemeral(Address peer, Address... to) {
+    return Message.dialog(
+        peer, 21, "", Bytes.of(new byte[40_000]), ephemeralFor(to), unsigned(++ts));
+  }
+
+  /** A large ephemeral message in a group. */
+  public Message ephemeral(Hash group, Address... to) {
+    return Message.group(
+        group,
+        ChatKind.GROUP,
+        21,
+        "",
+        Bytes.of(new byte[40_000]),
+        ephemeralFor(to),
+        unsigned(++ts));
+  }
+
+  private Directive ephemeralFor(Address... to) {
+    return Directive.to(List.of(to)).withUntil(ts + 180_000);
+  }
+
   public Reply send(Message message) {
     return sendIf(message, null);
   }
