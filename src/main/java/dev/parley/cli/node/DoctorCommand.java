@@ -9,9 +9,11 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.config.UrlFile;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
   public DoctorCommand() {
     super(
         "Report whether a running node is healthy, whether its network could recover from a disaster, and what to do.",
+        "On the node's machine, it also tests the relay for calls.",
         "Exits with 1 if there is a problem, a warning or no answer, and else with 0.");
   }
 
@@ -61,9 +64,27 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     return UrlFile.read(data).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data)));
   }
 
+  private static List<RelayCheck.Result> checkRelay(BlockingClient link) {
+    try {
+      return RelayCheck.of(link.await(link.client().requests().get("/operator/ice", body -> body)));
+    } catch (ApiException e) {
+      return List.of(
+          RelayCheck.Result.note(
+              "The relay was not checked: " + e.getMessage(),
+              "Run this command on the node's machine, without --key."));
+    }
+  }
+
   private JsonObject ask(URI url, SigningKey key) {
     try (BlockingClient link = BlockingClient.blocking(ClientOptions.of(url, key))) {
-      return link.await(link.client().overview());
+      JsonObject seen = link.await(link.client().overview());
+      List<RelayCheck.Result> relay = checkRelay(link);
+      if (relay.stream().anyMatch(RelayCheck.Result::isWarning)
+          && "well".equals(seen.getString("state"))) {
+        seen.put("state", "attention").put("summary", "The relay for calls needs attention.");
+      }
+      return seen.put(
+          "calls", new JsonArray(relay.stream().map(RelayCheck.Result::toJson).toList()));
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     } catch (UnreachableException e) {

@@ -35,7 +35,10 @@ final class HealthFormat {
       format.certificate(seen.getJsonObject("certificate"));
       URI docs = documentation(seen, node);
       objects(seen, "problems").forEach(problem -> format.problem(problem, docs));
-      format.recoveryChecks(objects(seen, "survival"), docs);
+      format.checks("Disaster recovery", objects(seen, "survival"), docs);
+      if (seen.containsKey("calls")) {
+        format.checks("Calls", objects(seen, "calls"), docs);
+      }
       return format.lines;
     } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
       throw new Failure("the node's response is incomplete: does it run another version?", e);
@@ -58,11 +61,11 @@ final class HealthFormat {
     return url == null || lacksCertificate ? asked : URI.create(url);
   }
 
-  private void recoveryChecks(List<JsonObject> facts, URI docs) {
+  private void checks(String heading, List<JsonObject> facts, URI docs) {
     if (facts.isEmpty()) {
       return;
     }
-    lines.addAll(List.of("", "Disaster recovery"));
+    lines.addAll(List.of("", heading));
     for (JsonObject fact : facts) {
       item(fact.getString("risk"), fact.getString("text"));
       if (fact.getString("step") != null) {

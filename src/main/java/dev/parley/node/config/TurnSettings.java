@@ -24,7 +24,6 @@ public final class TurnSettings {
   private static final String SECRET = "turn.secret";
   private static final String SECRET_FILE = "turn.secret_file";
 
-  private static final int MAX_URLS = 8;
   private static final int MAX_FILE_BYTES = 1024;
 
   /** Any member could brute-force a short secret offline, from a credential. */
@@ -34,8 +33,8 @@ public final class TurnSettings {
 
   static TurnOptions read(Settings settings) {
     List<String> urls = settings.list(URLS, List.of());
-    if (urls.size() > MAX_URLS) {
-      throw settings.wrong(URLS, "must have at most " + MAX_URLS + " URLs");
+    if (urls.size() > TurnOptions.MAX_URLS) {
+      throw settings.wrong(URLS, "must have at most " + TurnOptions.MAX_URLS + " URLs");
     }
     List<TurnUrl> parsed = urls.stream().map(url -> url(settings, url)).toList();
     InetSocketAddress backend = backend(settings);

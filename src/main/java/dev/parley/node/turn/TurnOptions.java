@@ -22,6 +22,8 @@ public record TurnOptions(
 
   public static final TurnOptions NONE = new TurnOptions(List.of(), null, null, null);
 
+  public static final int MAX_URLS = 8;
+
   public TurnOptions {
     urls = List.copyOf(urls);
   }
