@@ -92,6 +92,19 @@ class AccessControlTest {
     assertThat(ben.get("/push").json().getJsonArray("subscriptions")).hasSize(1);
   }
 
+  @Test
+  void only_current_members_get_the_relay() {
+    TestUser cem = network.member();
+    assertThat(cem.get("/ice").status()).isEqualTo(200);
+    assertThat(cem.get("/operator/ice").status()).isEqualTo(403);
+
+    network.remove(cem);
+    PrivateNode.awaitRefusal(cem);
+
+    assertThat(List.of(cem, network.stranger(), network.link(Terms.NONE).key(), network.operator))
+        .allSatisfy(user -> assertThat(user.get("/ice").code()).isEqualTo("not_invited"));
+  }
+
   private static void subscribe(TestUser user) {
     String body = "{\"endpoint\":\"https://fcm.googleapis.com/" + user.address() + "\"}";
     assertThat(user.signed("POST", "/push", body).status()).isEqualTo(200);

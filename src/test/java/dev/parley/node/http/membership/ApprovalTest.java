@@ -72,6 +72,7 @@ class ApprovalTest {
     assertThat(mara.now().publish(new byte[] {1}).status()).isEqualTo(202);
     assertThat(refusal(mara)).isEqualTo("waiting");
     assertThat(mara.get("/network/groups").status()).isEqualTo(403);
+    assertThat(mara.get("/ice").status()).isEqualTo(403);
     assertThat(join(mara, poster).status()).isEqualTo(200);
     JsonObject before = ada.now().get("/network").json();
     assertThat(before.getJsonArray("waiting")).containsExactly(mara.address().toString());

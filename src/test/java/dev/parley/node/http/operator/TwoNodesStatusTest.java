@@ -89,7 +89,8 @@ class TwoNodesStatusTest {
     Stream<Endpoint> operatorsOnly =
         Stream.of(Endpoint.values())
             .filter(endpoint -> endpoint.isForOperators() && endpoint.method() == HttpMethod.GET)
-            // Operators may not call this one: it is for the export command, with its cursor.
+            // Operators may not call these: they are for commands that have the node's key.
+            .filter(endpoint -> endpoint != Endpoint.OPERATOR_ICE)
             .filter(endpoint -> endpoint != Endpoint.EXPORT_RECORDS);
     assertThat(Stream.concat(operatorsOnly, Stream.of(Endpoint.NODE, Endpoint.STORAGE)))
         .allSatisfy(endpoint -> assertThatCode(() -> get(endpoint)).doesNotThrowAnyException());

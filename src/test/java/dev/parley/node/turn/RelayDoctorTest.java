@@ -1,0 +1,119 @@
+package dev.parley.node.turn;
+
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.FreePort;
+import dev.parley.cli.Shell;
+import dev.parley.node.Parley;
+import dev.parley.node.certificates.TestCertificate;
+import dev.parley.node.config.NodeOptions;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code parley doctor} says about the real coturn. */
+@Tag("slow")
+@ExtendWith(VertxExtension.class)
+class RelayDoctorTest {
+
+  @TempDir private Path directory;
+  private final int httpsPort = FreePort.next();
+  private final JsonObject settings = new JsonObject();
+
+  @Test
+  void a_relay_without_a_firewall_works_but_leaks(Vertx vertx) throws IOException {
+    enableHttps();
+    try (Coturn coturn = new Coturn(directory)) {
+      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
+          .contains(
+              "+ The relay works at turn:127.0.0.1:" + coturn.port + "?transport=udp",
+              "+ The relay works at turn:127.0.0.1:" + httpsPort + "?transport=tcp",
+              "+ The relay refuses strangers",
+              "+ The relay refuses to forward",
+              "+ The relay refuses to open TCP",
+              "! Members can reach this machine's other UDP ports");
+    }
+  }
+
+  @Test
+  void an_open_relay_is_detected(Vertx vertx) throws IOException {
+    try (Coturn coturn =
+        new Coturn(directory, "use-auth", "static-auth", "denied-peer", "no-tcp-relay")) {
+      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
+          .contains(
+              "! Anybody can use the relay",
+              "! The relay forwards to private",
+              "! The relay opens TCP");
+    }
+  }
+
+  @Test
+  void a_relay_that_denies_its_own_address_is_safe_but_useless(Vertx vertx) throws IOException {
+    try (Coturn coturn = new Coturn(directory, "allowed-peer")) {
+      assertThat(doctor(vertx, turn(coturn.port, Coturn.SECRET), 1))
+          .contains("passes no packets", "+ The relay cannot reach a test port");
+    }
+  }
+
+  @Test
+  void a_wrong_secret_is_told_from_a_crash(Vertx vertx) throws IOException {
+    JsonObject turn;
+    try (Coturn coturn = new Coturn(directory)) {
+      turn = turn(coturn.port, "not-" + Coturn.SECRET);
+      assertThat(doctor(vertx, turn, 1))
+          .contains("rejects this node's credentials")
+          .doesNotContain("+ The relay");
+    }
+    assertThat(doctor(vertx, turn, 1))
+        .contains("Check that coturn runs")
+        .doesNotContain("+ The relay", "rejects");
+  }
+
+  @Test
+  void having_no_relay_is_no_failure(Vertx vertx) throws IOException {
+    assertThat(doctor(vertx, new JsonObject(), 0)).contains("- This node offers no relay");
+  }
+
+  private JsonObject turn(int port, String secret) throws IOException {
+    Path file = Files.writeString(directory.resolve("secret"), secret + "\n");
+    return JsonObject.of("backend", "127.0.0.1:" + port, "secret_file", file.toString());
+  }
+
+  private void enableHttps() throws IOException {
+    TestCertificate own = TestCertificate.of("chat.example.org");
+    JsonObject https =
+        JsonObject.of("host", "127.0.0.1", "port", httpsPort, "redirect_port", 0)
+            .put(
+                "certificate",
+                Files.writeString(directory.resolve("chain.pem"), own.certificate()).toString())
+            .put("key", Files.writeString(directory.resolve("key.pem"), own.key()).toString());
+    settings.put("domain", "chat.example.org").put("https", https);
+  }
+
+  private String doctor(Vertx vertx, JsonObject turn, int exitCode) throws IOException {
+    String data = directory.resolve("data").toString();
+    settings
+        .put("data", data)
+        .put("turn", turn)
+        .put("http", JsonObject.of("port", 0, "instances", 1))
+        .put("p2p", JsonObject.of("listen", List.of()));
+    Parley node = await(Parley.create(vertx, NodeOptions.fromJson(settings)));
+    try {
+      Shell.Result result = new Shell().run("doctor", "--data", data);
+      assertThat(result.code()).as(result.toString()).isEqualTo(exitCode);
+      assertThat(result.out()).doesNotContain(Coturn.SECRET);
+      return result.out().replaceAll("\\s+", " ");
+    } finally {
+      await(node.close());
+    }
+  }
+}
