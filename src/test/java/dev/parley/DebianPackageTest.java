@@ -36,6 +36,7 @@ class DebianPackageTest {
       #!/bin/sh
       echo "${0##*/} $* [$(cat "$DPKG_ROOT/usr/lib/parley/parley" 2>&-)]" >>"$DPKG_ROOT/calls"
       [ "$1" != show ] || echo inactive
+      [ "$2" != is-active ]
       """;
 
   private static final String DPKG =
@@ -125,11 +126,11 @@ class DebianPackageTest {
 
     assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
     assertThat(activeSettings()).contains("domain = \"chat.example.org\"", "join = \"\"");
-    assertThat(calls()).noneMatch(call -> call.startsWith("deb-systemd-invoke"));
+    assertThat(calls()).noneMatch(call -> call.contains("start parley.service"));
 
     run("DEBCONF_RECONFIGURE=1 $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0", "\n\n");
     assertThat(Restore.isUnfinished(root.resolve("var/lib/parley"))).isTrue();
-    assertThat(calls()).noneMatch(call -> call.startsWith("deb-systemd-invoke"));
+    assertThat(calls()).noneMatch(call -> call.contains("start parley.service"));
   }
 
   @Test
@@ -173,7 +174,23 @@ class DebianPackageTest {
         .filteredOn(call -> call.startsWith("deb-systemd-invoke"))
         .endsWith(
             "deb-systemd-invoke stop parley.service [1.0-rc1]",
+            "deb-systemd-invoke restart parley-turn.service [1.0]",
             "deb-systemd-invoke restart parley.service [1.0]");
+  }
+
+  @Test
+  void the_turn_secret_survives_an_upgrade_and_a_purge_leaves_nothing() throws Exception {
+    Path file = root.resolve("etc/parley/turn.secret");
+    Path dropIns = root.resolve("etc/systemd/system/coturn.service.d");
+    assertThat(unattended(DPKG + "-i old.deb")).contains("apt install coturn nftables");
+    String secret = Files.readString(file);
+
+    unattended(DPKG + "-i new.deb");
+    assertThat(file).content().matches("[0-9a-f]{64}").isEqualTo(secret);
+    assertThat(dropIns).isNotEmptyDirectory();
+
+    unattended(DPKG + "--purge parley");
+    assertThat(List.of(file.getParent(), dropIns)).allMatch(Files::notExists);
   }
 
   @Test
