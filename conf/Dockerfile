@@ -16,12 +16,16 @@ RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
 RUN .ci/make-tree target/parley.jar target/tree
 
 FROM debian:trixie-slim
-RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/* \
+# compose.yaml also runs the relay for calls from this image, and `parley doctor` checks it with coturn's client.
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates coturn && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 parley \
     && useradd --uid 10001 --gid parley --no-create-home --shell /usr/sbin/nologin parley \
-    && install -d -o parley -g parley -m 0700 /data /backups /var/cache/parley \
+    && install -d -o parley -g parley -m 0700 /data /backups /turn /var/cache/parley \
+    && mkdir /usr/share/parley \
     && ln -s /usr/lib/parley/parley /usr/bin/parley
 COPY --from=build /build/target/tree /usr/lib/parley
+COPY --chmod=755 conf/start-turn /usr/lib/parley/
+COPY --chmod=644 conf/turnserver.conf /usr/share/parley/
 USER 10001:10001
 VOLUME /data
 # For the class archive, which makes starts faster.

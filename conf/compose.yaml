@@ -1,4 +1,4 @@
-# One node with HTTPS. In this directory:
+# One node with HTTPS, and a TURN relay for calls. In this directory:
 #   echo PARLEY_DOMAIN=chat.example.org > .env
 #   docker compose up --build -d
 #   docker compose logs node       # shows the link for the first admin
@@ -24,7 +24,15 @@ services:
       PARLEY_BACKUP_DIRECTORY: /backups
       # Reachable for Prometheus inside this network; the port is not published.
       PARLEY_HTTP_METRICS_LISTEN: "0.0.0.0:9464"
+      PARLEY_TURN_BACKEND: ${PARLEY_TURN_BACKEND-turn:${TURN_PORT:-3478}}
+      PARLEY_TURN_SECRET_FILE: ${PARLEY_TURN_SECRET_FILE-/turn/secret}
+    # The node does not wait for the relay: chat works without it.
+    depends_on:
+      turn-secret:
+        condition: service_completed_successfully
+    networks: [default, turn]
     volumes:
+      - turn-secret:/turn:ro
       - node-data:/data
       - node-backups:/backups
       - node-cache:/var/cache/parley
@@ -41,6 +49,54 @@ services:
     security_opt: ["no-new-privileges:true"]
     stop_grace_period: 60s
     restart: unless-stopped
+
+  # See docs/run/calls.md. Relayed packets stay on the loopback interface of this container. Never give it the host's
+  # network: members could then reach the host's UDP services.
+  turn:
+    build:
+      context: ..
+      dockerfile: conf/Dockerfile
+    entrypoint: [sh, -c]
+    command:
+      - exec /usr/lib/parley/start-turn /tmp --listening-port=${TURN_PORT:-3478} ${TURN_OPTIONS:-} </turn/secret
+    ports:
+      - "${TURN_PORT:-3478}:${TURN_PORT:-3478}/udp"
+    depends_on:
+      turn-secret:
+        condition: service_completed_successfully
+    networks: [turn]
+    volumes:
+      - turn-secret:/turn:ro
+    tmpfs:
+      - /tmp:mode=1777
+    ulimits:
+      nofile: 16384
+    mem_limit: 512m
+    healthcheck:
+      disable: true
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    # As process 1, coturn ignores SIGTERM. It has no state to save.
+    stop_signal: SIGKILL
+    restart: unless-stopped
+
+  # Generates the secret that the node and the relay share, and exits.
+  turn-secret:
+    build:
+      context: ..
+      dockerfile: conf/Dockerfile
+    entrypoint: [sh, -c]
+    command:
+      - test -s /turn/secret || od -An -N32 -tx1 /dev/urandom | tr -dc 0-9a-f >/turn/secret
+    network_mode: none
+    volumes:
+      - turn-secret:/turn
+    healthcheck:
+      disable: true
+    read_only: true
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
 
   # See docs/build/gateway.md. Other services reach it at http://bot:8081.
   bot:
@@ -111,10 +167,14 @@ configs:
           options:
             path: /var/lib/grafana/dashboards
 
+networks:
+  turn:
+
 volumes:
   node-data:
   node-backups:
   node-cache:
+  turn-secret:
   bot-data:
   prometheus-data:
   grafana-data:

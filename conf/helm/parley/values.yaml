@@ -41,6 +41,13 @@ ingress:
 # render the chart, such as Argo CD, would make a new one each time: name one then.
 poolSecret: ""
 
+# A TURN server for calls, which the chart does not bring: see docs/run/calls.md.
+turn:
+  # Such as ["stun:turn.example.org:3478", "turn:turn.example.org:3478?transport=udp"].
+  urls: []
+  # A Secret with coturn's static-auth-secret under the key "secret".
+  secretName: ""
+
 # How long a node goes on serving after it was told to stop. The ingress must notice within this time.
 drainSeconds: 10
 

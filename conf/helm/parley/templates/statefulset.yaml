@@ -16,6 +16,9 @@
 {{- if .Values.backups.enabled }}
 {{- $_ := set $settings "PARLEY_BACKUP_DIRECTORY" "/backups" }}
 {{- end }}
+{{- with (.Values.turn).urls }}
+{{- $_ := set $settings "PARLEY_TURN_URLS" (join "," .) }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -96,6 +99,11 @@ spec:
             - name: PARLEY_HTTP_POOL_SECRET
               valueFrom:
                 secretKeyRef: { name: {{ .Values.poolSecret | default (printf "%s-pool" $name) }}, key: secret }
+            {{- with (.Values.turn).secretName }}
+            - name: PARLEY_TURN_SECRET
+              valueFrom:
+                secretKeyRef: { name: {{ . }}, key: secret }
+            {{- end }}
             {{- range $key, $value := mergeOverwrite $settings .Values.env }}
             - name: {{ $key }}
               value: {{ $value | quote }}
