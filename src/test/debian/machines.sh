@@ -8,6 +8,7 @@
 world=parley-$$
 work=$(mktemp -d /var/tmp/parley-debian.XXXXXX)
 started=()
+places=(internet server router home)
 declare -A init booted
 
 # at PLACE COMMAND: runs a program of this machine in the network of that place.
@@ -51,12 +52,16 @@ cable() {
   at "$3" sh -c 'echo 1 >/proc/sys/net/ipv4/ip_forward'
 }
 
-make_network() {
+make_places() {
   local place
-  for place in internet server router home; do
+  for place in "${places[@]}"; do
     ip netns add "$world-$place"
     ip -n "$world-$place" link set lo up
   done
+}
+
+make_network() {
+  make_places
   cable server 203.0.113.10 internet 203.0.113.1
   cable router 198.51.100.20 internet 198.51.100.1
   cable home 192.168.1.2 router 192.168.1.1
@@ -132,6 +137,7 @@ cgroup_roots() {
   done
 }
 
+# boot MACHINE [OPTION…]: the options are those of systemd-nspawn.
 boot() {
   (
     # Each machine needs a cgroup of its own. Without a running systemd, nobody else makes one.
@@ -143,7 +149,7 @@ boot() {
       keep_unit=--keep-unit
     fi
     exec unshare --mount systemd-nspawn --quiet --boot --directory "$work/$1" --machine "$world-$1" --register=no \
-      ${keep_unit:+"$keep_unit"} --resolv-conf=off --console=passive --network-namespace-path="/run/netns/$world-$1"
+      ${keep_unit:+"$keep_unit"} --resolv-conf=off --console=passive --network-namespace-path="/run/netns/$world-$1" "${@:2}"
   ) &>"$work/$1.log" &
   started+=($!)
   booted[$1]=$!
@@ -152,23 +158,27 @@ boot() {
   eventually on "$1" 'systemctl is-active multi-user.target'
 }
 
-# Cuts the power, and throws the disk away.
-destroy() {
+cut_power() {
   local root
   kill -KILL "${init[$1]}"
   unset "init[$1]"
   wait "${booted[$1]}" || true
-  umount --lazy "$work/$1"
   for root in $(cgroup_roots); do
     [[ ! -d $root/$world-$1 ]] || eventually find "$root/$world-$1" -depth -type d -delete
   done
+}
+
+# Cuts the power, and throws the disk away.
+destroy() {
+  cut_power "$1"
+  umount --lazy "$work/$1"
 }
 
 stop_world() {
   local place root
   kill "${started[@]}" 2>/dev/null || true
   wait
-  for place in internet server router home; do
+  for place in "${places[@]}"; do
     ip netns delete "$world-$place" 2>/dev/null || true
     for root in $(cgroup_roots); do
       [[ ! -d $root/$world-$place ]] || find "$root/$world-$place" -depth -type d -delete

@@ -73,6 +73,6 @@ show_logs() {
   (($1 != 0)) || return 0
   for machine in "${!init[@]}"; do
     echo "The log of $machine:"
-    on "$machine" 'journalctl --no-pager -n 40 -u parley' || true
+    on "$machine" 'journalctl --no-pager -n 40 -u parley -u "parley-turn*"' || true
   done
 }
