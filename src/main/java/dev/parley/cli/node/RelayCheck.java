@@ -24,9 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelayCheck {
 
-  /** An address of the loopback network, and one of each private network. */
+  /**
+   * An address of the loopback network, and one of each private network. The Debian package blocks
+   * 127.0.0.1 in its firewall, where this check would see no refusal.
+   */
   private static final List<String> PRIVATE_PEERS =
-      List.of("127.0.0.1", "10.0.0.1", "172.16.0.1", "192.168.0.1");
+      List.of("127.0.0.53", "10.0.0.1", "172.16.0.1", "192.168.0.1");
 
   private static final int LAST_PACKET_MS = 500;
 
