@@ -71,6 +71,18 @@ test('a call still rings after a restart, and a decline stops all devices', asyn
   await until(() => !callsOf(phone).incoming.value && handle.call.value?.status === 'declined', 'the decline');
 });
 
+test('a decline silences all invitations of that caller so far', async () => {
+  const ida = await colleague('Ida');
+  const { id } = await dialog(admin, ida);
+  await invite(admin, id);
+  const { invitation } = await invite(admin, id);
+  await until(() => callsOf(ida).incoming.value?.invitation.device === invitation.device, 'the second call');
+
+  await callsOf(ida).decline(await rings(ida));
+
+  assert.equal(callsOf(ida).incoming.value, undefined);
+});
+
 test('a device whose clock is an hour ahead rings', async () => {
   const cem = await colleague('Cem');
   environmentOf(cem).aheadMs = 60 * MINUTE;
@@ -132,6 +144,7 @@ test('a description is dropped if it is malformed, has a swapped ciphertext, or 
     signallingOf(hana, id).send({ user: addressOf(admin), device: DEVICE }, description);
   const { store } = callsOf(admin)['context'].session;
   await send({ ...offer(9), candidates: Array(65).fill('') });
+  await send({ ...offer(8), sdp: '\nm=audio'.repeat(4) });
   await send(offer(1));
   await send(offer(2));
   await until(() => accepted.includes(2), 'the descriptions');

@@ -110,6 +110,23 @@ test('a call can be declined or missed', async () => {
 
   await expect(ringing(ben)).toBeHidden();
   await expect(lines(ben).last()).toContainText('Missed call');
+  await expect(chatRow(ben, 'Ada')).toContainText('Missed call');
+});
+
+test('a missed call can be returned, and ends when a device has slept', async () => {
+  await press(ben, 'Call back');
+  await press(ada, 'Answer');
+  await receives(ada);
+
+  await ben.evaluate(() => {
+    const { now } = Date;
+    Date.now = () => now() + (window.connections.at(-1).signalingState === 'closed' ? 0 : 3_600_000);
+  });
+
+  await Promise.all([ada, ben].map(hasHungUp));
+  await ben.getByText('The call was cut off').waitFor();
+  await ben.reload();
+  await expect(chatRow(ben, 'Ada')).toContainText('📞 Voice call');
 });
 
 test('two devices ring, one answers, and the other can take over', async () => {
@@ -207,12 +224,23 @@ test('a changed offer yields no media, and an ICE restart makes up for it once t
   await hangUp(ada, ben);
 });
 
-test('without a route, both are told what to do', async () => {
+test('without a route, no track is sent, and both are told what to do', async () => {
   for (const page of [ada, ben])
     await page.evaluate(() => void (RTCPeerConnection.prototype.addIceCandidate = async () => undefined));
   await press(ada, 'Voice call');
   await press(ben, 'Answer');
   for (const page of [ada, ben]) await page.getByText('Can’t connect').waitFor();
+
+  await expect
+    .poll(() =>
+      ada.evaluate(() =>
+        window.connections
+          .at(-1)
+          .getSenders()
+          .some(({ track }) => track),
+      ),
+    )
+    .toBe(false);
 
   await skipTime(ada, 45_000);
 

@@ -2,7 +2,7 @@
 import { after, before, test } from 'node:test';
 import { Node, privateNetwork } from '../nodes.mjs';
 import { launch } from './browser.mjs';
-import { CALL_FLAGS, committee, hasConnections, hasHungUp, joinCall, receives, skipTime } from './calls.mjs';
+import { CALL_FLAGS, committee, hasConnections, hasHungUp, joinCall, joinClub, receives, skipTime } from './calls.mjs';
 import { expect } from './expect.mjs';
 import { chatRow, press } from './user.mjs';
 
@@ -29,11 +29,23 @@ test('a latecomer joins from a page that was closed when the call began', async 
   await press(ada, 'Voice call');
   await ada.getByText('Waiting for others…').waitFor();
   await ben.goto(nodes[1].url);
-  await chatRow(ben, 'Committee').click();
+  await chatRow(ben, 'Ongoing call').click();
 
   await joinCall(ben);
 
   for (const page of [ada, ben]) await receives(page);
+});
+
+test('a reload leaves the call', async () => {
+  const bar = cem.getByRole('group', { name: 'Ongoing call' });
+  await expect(bar).toContainText('Ben');
+
+  await ben.reload();
+
+  await expect(bar).not.toContainText('Ben');
+  await chatRow(ben, 'Committee').click();
+  await joinCall(ben);
+  await receives(ben);
 });
 
 test('a member who is removed from the group is cut off', async () => {
@@ -49,6 +61,28 @@ test('a member who is removed from the group is cut off', async () => {
   await dora.context().close();
 });
 
+test('somebody who is added during the call gets in by calling, and the others keep their connection', async () => {
+  const finn = await joinClub(
+    browser,
+    nodes[0].url + new URL(await ada.evaluate(() => navigator.clipboard.readText())).hash,
+    'Finn',
+  );
+  await press(ada, 'Add');
+  await ada.getByRole('checkbox', { name: 'Finn' }).check();
+  await ada.locator('dialog[open] .button.main').click();
+  await chatRow(finn, 'Committee').click();
+  await finn.locator('.chat-header', { hasText: 'Committee' }).waitFor();
+
+  await press(finn, 'Voice call');
+
+  for (const page of [finn, ben]) await receives(page, { audio: 2 });
+  await expect.poll(() => ben.evaluate(() => window.connections[0].connectionState)).toBe('connected');
+  await press(finn, 'End');
+  await expect(eva.locator('.call-line')).toHaveText([/\(\d+:\d\d\)/, /Join/]);
+  await expect(eva.getByRole('group', { name: 'Ongoing call' })).not.toContainText('Finn');
+  await finn.context().close();
+});
+
 test('a member who is removed from the club is cut off', async () => {
   await joinForGood(eva);
   await press(ada, 'Settings');
@@ -61,7 +95,7 @@ test('a member who is removed from the club is cut off', async () => {
   await eva.context().close();
 });
 
-test('blocking the caller closes only the connection to her', async () => {
+test('blocking somebody closes only the connection to her', async () => {
   await joinCall(cem);
   await receives(ben, { audio: 2 });
   await press(ben, 'Minimize call');

@@ -112,7 +112,7 @@ export function sampleCalls(
     mayCall: ({ kind, peer }) => kind !== 'channel' && !peer?.isMe && !peer?.bot,
     callOf: (_, { id }) => all.value.find(call => call.message.id === id),
     load: async () => undefined,
-    refresh: () => undefined,
+    recentIn: id => all.value.filter(({ chat }) => chat.id === id),
     async start(chat, withVideo, text) {
       called('startCall', withVideo, text);
       current.value = sampleSession(scenes.get(chat)!.conversation, withVideo);

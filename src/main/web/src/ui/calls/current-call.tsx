@@ -11,7 +11,7 @@ import { CallEnding } from './ending';
 import { SoundButton, StreamAudio } from './playback';
 import { minimized, showCall } from './state';
 import { CallStatus, isCalling } from './status';
-import { play, RINGBACK, suppressRinging } from './tones';
+import { JOIN_OR_LEAVE, play, RINGBACK, suppressRinging } from './tones';
 
 export function CurrentCall({ session }: { session: CallSession }): JSX.Element {
   const ending = session.ending.value;
@@ -44,6 +44,9 @@ function LiveCall({ session }: { session: CallSession }): JSX.Element {
   useEffect(suppressRinging, []);
   useEffect(pausePlaying, []);
   useEffect(() => (hasRingback ? play(RINGBACK) : undefined), [hasRingback]);
+  // The tiles may be out of sight, so a tone announces each change of the listeners.
+  const listeners = session.chat.value.peer ? '' : session.participants.value.map(({ id }) => id).join();
+  useEffect(() => (listeners ? play(JOIN_OR_LEAVE) : undefined), [listeners]);
   // The bar has no room to explain a failure.
   useEffect(() => failure && showCall(), [failure]);
   return (
@@ -74,8 +77,8 @@ function CallBar({ session }: { session: CallSession }): JSX.Element {
         <span class="visually-hidden">{t('call.return')}</span>
         {video === 'off' && <Icon name="phone" />}
         {video === 'camera' && <Icon name="video" label={t('call.camera')} />}
-        {video === 'screen' && <Icon name="laptop" label={t('call.sharing')} />}
-        <bdi class="name truncated">{titleOf(session.chat.value)}</bdi>
+        {video === 'screen' && <Icon name="laptop" />}
+        <bdi class="name truncated">{video === 'screen' ? t('call.sharing') : titleOf(session.chat.value)}</bdi>
         <small class="truncated">
           <CallStatus session={session} />
         </small>

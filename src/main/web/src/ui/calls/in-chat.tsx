@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { Call } from '../../engine/features/calls/api';
 import { isActive } from '../../engine/features/calls/call-state';
 import { callFormat, type Invitation } from '../../engine/features/calls/format';
-import type { Chat, Message } from '../../model';
+import type { Chat, Conversation, Message, Parley } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { playLength } from '../media/clock';
@@ -14,7 +14,7 @@ import { reportUnexpected } from '../shared/errors';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { clock } from '../shared/time';
-import { liveSession, showCall } from './state';
+import { kindOf, liveSession, showCall, startCall } from './state';
 
 export const invitationOf = ({ content }: Message): Invitation | undefined =>
   content.type === 'text' ? callFormat.decode(content) : undefined;
@@ -22,7 +22,7 @@ export const invitationOf = ({ content }: Message): Invitation | undefined =>
 function describe(call: Call | undefined, isVideo: boolean, isOwn: boolean): string {
   if (call?.status === 'missed') return t(isOwn ? 'call.unanswered' : 'call.missed');
   if (call?.status === 'declined') return t('call.declined');
-  const kind = t(isVideo ? 'call.video' : 'call.voice');
+  const kind = kindOf(isVideo);
   return call?.status === 'ended' ? `${kind} (${playLength(call.durationMs / 1000)})` : kind;
 }
 
@@ -33,17 +33,24 @@ export function CallLine({ chat, message }: { chat: Chat; message: Message }): J
   if (call?.status === 'merged') return null;
   const { own, author, time } = message;
   const { isVideo } = invitationOf(message)!;
-  const isOpen = call && isActive(call) && calls.mayCall(chat.conversation.value);
+  const mayCall = calls.mayCall(chat.conversation.value);
+  const isOpen = call && isActive(call) && mayCall;
+  const isMissed = call?.status === 'missed' && !own;
   const isJoined = isOpen && liveSession(parley)?.chat.value.id === chat.id;
   return (
     <p class={own ? 'call-line outgoing' : 'call-line'}>
       <span class={own || chat.conversation.value.peer ? 'visually-hidden' : undefined}>
         {own ? t('message.you') : <Name person={author} />}
       </span>
-      <b class={call?.status === 'missed' && !own ? 'alarm' : undefined}>
+      <b class={isMissed ? 'alarm' : undefined}>
         <Icon name={isVideo ? 'video' : 'phone'} inline /> {describe(call, isVideo, own)}
       </b>
       <span>{clock(time)}</span>
+      {isMissed && mayCall && call.chat.peer && (
+        <Button look="link" onClick={() => startCall(parley, chat.id, isVideo)}>
+          {t('call.callBack')}
+        </Button>
+      )}
       {isOpen && (
         <Button look="link" onClick={isJoined ? showCall : () => void calls.join(call, false)}>
           {t(isJoined ? 'call.return' : 'call.join')}
@@ -72,4 +79,15 @@ export function JoinBar({ chat }: { chat: Chat }): JSX.Element | null {
       </Button>
     </div>
   );
+}
+
+/** Shows in the chat list that a call is going on, or that the last message is a missed one. */
+export function listPreview(parley: Parley, { id, last, draft }: Conversation): JSX.Element | undefined {
+  const calls = parley.features.calls.recentIn(id);
+  if (calls.some(({ status }) => status === 'ongoing'))
+    return <span class="preview-text calm">📞 {t('call.ongoing')}</span>;
+  const isMissed = calls.some(
+    ({ status, message }) => status === 'missed' && !message.own && message.time === last?.time,
+  );
+  return isMissed && !draft ? <span class="preview-text alarm">📞 {t('call.missed')}</span> : undefined;
 }

@@ -42,7 +42,7 @@ function useIsStillTyping(): boolean {
 
 /** Replaces "is calling" in a hidden tab's notification, once the ringing has stopped. */
 function updateNotification(parley: Parley, calls: Calls, rung: Call): void {
-  const call = calls.refresh(rung);
+  const call = calls.recentIn(rung.chat.id).find(({ message }) => message.id === rung.message.id);
   if (call?.status === 'missed') notify(parley, call);
   else if (call?.status !== 'ringing') closeNotification(rung.chat.id, [rung.message.id]).catch(reportUnexpected);
 }

@@ -5,8 +5,8 @@ import { SwitchRow } from '../components/switch';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
-import { CallLine, invitationOf, JoinBar } from './in-chat';
-import { liveSession, minimized, showCall } from './state';
+import { CallLine, invitationOf, JoinBar, listPreview } from './in-chat';
+import { kindOf, liveSession, minimized, startCall } from './state';
 
 const CurrentCall = lazy(async () => (await import('./current-call')).CurrentCall);
 const IncomingCall = lazy(async () => (await import('./incoming-call')).IncomingCall);
@@ -16,7 +16,7 @@ function Overlay(): JSX.Element {
   return (
     <>
       {current.value && <CurrentCall key={current.value} session={current.value} />}
-      {incoming.value && <IncomingCall key={incoming.value.invitation.device} call={incoming.value} />}
+      {incoming.value && <IncomingCall key={incoming.value.message.id} call={incoming.value} />}
     </>
   );
 }
@@ -37,17 +37,17 @@ function RelaySwitch(): JSX.Element {
 function headerActions({ parley, chat }: FeatureContext): MenuItem[] {
   const { calls } = parley.features;
   if (!calls.mayCall(chat.conversation.value)) return [];
-  return [true, false].map(isVideo => {
-    const label = t(isVideo ? 'call.video' : 'call.voice');
-    // Starting a call would hang up the current one, which a stray tap must not do.
-    const select = (): void => (liveSession(parley) ? showCall() : void calls.start(chat.id, isVideo, `📞 ${label}`));
-    return { icon: isVideo ? 'video' : 'phone', label, select };
-  });
+  return [true, false].map(isVideo => ({
+    icon: isVideo ? 'video' : 'phone',
+    label: kindOf(isVideo),
+    select: () => startCall(parley, chat.id, isVideo),
+  }));
 }
 
 export const calls: UiFeature = {
   messageLine: { matches: message => invitationOf(message) !== undefined, Content: CallLine },
   headerActions,
+  listPreview,
   ChatBar: JoinBar,
   Overlay,
   SettingsRow: RelaySwitch,

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { CallSession } from '../../engine/features/calls/api';
-import type { Parley } from '../../model';
+import type { ChatId, Parley } from '../../model';
+import { t } from '../shared/texts';
 
 /** The session that the user has minimized. Any other one fills the screen. */
 export const minimized = signal<CallSession | undefined>(undefined);
@@ -11,4 +12,12 @@ export const showCall = (): void => void (minimized.value = undefined);
 export function liveSession(parley: Parley): CallSession | undefined {
   const session = parley.features.calls.current.value;
   return session?.phase.value === 'ended' ? undefined : session;
+}
+
+export const kindOf = (isVideo: boolean): string => t(isVideo ? 'call.video' : 'call.voice');
+
+/** Starts a call, or shows the current one, which a stray tap must not hang up. */
+export function startCall(parley: Parley, chat: ChatId, isVideo: boolean): void {
+  if (liveSession(parley)) showCall();
+  else void parley.features.calls.start(chat, isVideo, `📞 ${kindOf(isVideo)}`);
 }

@@ -3,6 +3,7 @@ import { pageBase } from '../../base-url';
 
 interface Tone {
   readonly periodSeconds: number;
+  readonly playsOnce?: true;
   readonly volume: number;
   readonly notes: readonly (readonly [hertz: number, start: number, seconds: number])[];
 }
@@ -14,6 +15,7 @@ const RING: Tone = {
 };
 /** The ringback tone has the frequency and cadence that most of Europe uses. */
 export const RINGBACK: Tone = { periodSeconds: 5, volume: 0.12, notes: [[425, 0, 1]] };
+export const JOIN_OR_LEAVE: Tone = { periodSeconds: 1, playsOnce: true, volume: 0.1, notes: [[659, 0, 0.2]] };
 export const CALL_WAITING: Tone = {
   periodSeconds: 5,
   volume: 0.05,
@@ -28,7 +30,7 @@ const FADE_SECONDS = 0.02;
 const VIBRATION_MS = [400, 200, 400];
 
 /** Loops a buffer instead of scheduling notes, since browsers throttle the timers of a hidden tab. */
-function loop(context: AudioContext, { periodSeconds, volume, notes }: Tone): void {
+function loop(context: AudioContext, { periodSeconds, playsOnce, volume, notes }: Tone): void {
   const rate = context.sampleRate;
   const buffer = context.createBuffer(1, periodSeconds * rate, rate);
   for (const [hertz, start, seconds] of notes) {
@@ -39,7 +41,7 @@ function loop(context: AudioContext, { periodSeconds, volume, notes }: Tone): vo
     });
     buffer.copyToChannel(samples, 0, Math.round(start * rate));
   }
-  const source = new AudioBufferSourceNode(context, { buffer, loop: true });
+  const source = new AudioBufferSourceNode(context, { buffer, loop: !playsOnce });
   source.connect(context.destination);
   source.start();
 }

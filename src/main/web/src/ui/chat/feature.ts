@@ -1,6 +1,6 @@
 /** The places where a feature can add to the UI. */
 import type { ComponentType, JSX } from 'preact';
-import type { Chat, Draft, Message, Parley } from '../../model';
+import type { Chat, Conversation, Draft, Message, Parley } from '../../model';
 import type { MenuItem } from '../components/menu';
 import type { Key } from '../shared/texts';
 
@@ -46,6 +46,8 @@ export interface UiFeature {
   headerActions?(context: FeatureContext): readonly MenuItem[];
   /** Shown above the messages. */
   readonly ChatBar?: ComponentType<{ chat: Chat }>;
+  /** Replaces a chat's preview in the list. Reactive. */
+  listPreview?(parley: Parley, chat: Conversation): JSX.Element | undefined;
   /** A button in the header of the chat list. */
   readonly ListButton?: ComponentType;
   /** Mounted on every route while the user is signed in. */

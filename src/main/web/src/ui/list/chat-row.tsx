@@ -1,5 +1,6 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import type { Address, Conversation } from '../../model';
+import { UI_FEATURES } from '../../registry/ui';
 import { Badge } from '../components/badge';
 import { Icon } from '../components/icon';
 import { iconOf } from '../files/describe-files';
@@ -24,7 +25,8 @@ interface Props {
 
 /** A chat in the list. `ChatList` handles its buttons. */
 export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
-  const me = useParley().me.peek()?.address;
+  const parley = useParley();
+  const me = parley.me.peek()?.address;
   const delivery = chat.draft || chat.last?.content.type === 'deleted' ? undefined : chat.last?.delivery;
   return (
     <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
@@ -39,7 +41,7 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
           </span>
         </span>
         <span class="chat-row-preview">
-          {preview(chat, me)}
+          {UI_FEATURES.map(one => one.listPreview?.(parley, chat)).find(Boolean) ?? preview(chat, me)}
           {chat.mentioned && (
             <Badge look="mentioned" label={t('mention.unread')}>
               <Icon name="at" />

@@ -11,7 +11,7 @@ declare module '../../../model/features' {
 }
 
 export interface Calls {
-  /** The calls that the user can join, or is in. */
+  /** The calls that the user can join or is in, newest first. */
   readonly active: ReadonlySignal<readonly Call[]>;
   /** The call that should ring now, even if the user is in another one. */
   readonly incoming: ReadonlySignal<Call | undefined>;
@@ -21,8 +21,8 @@ export interface Calls {
   mayCall(chat: Conversation): boolean;
   /** Returns the call to which a message invites. Reactive. */
   callOf(chat: ChatId, message: Message): Call | undefined;
-  /** Returns the current state of a call that was recently active. */
-  refresh(call: Call): Call | undefined;
+  /** Returns a chat's calls that were recently active, or are its last message. Reactive. */
+  recentIn(chat: ChatId): readonly Call[];
   /** Adds a chat's stored calls to `active`. Those that arrive later are added without this. */
   load(chat: ChatId): Promise<void>;
   /**

@@ -47,15 +47,19 @@ export interface CallRecords {
 
 export const isActive = ({ status }: CallState): boolean => status === 'ringing' || status === 'ongoing';
 
+/** Orders concurrent calls. The newest takes precedence, since even members who were just added can read it. */
+export const byPrecedence = (a: Invitation, b: Invitation): number =>
+  b.time - a.time || Number(a.device > b.device) - Number(a.device < b.device);
+
 export const encodePresence = ({ device, state, joinedAt, updatedAt }: Omit<Presence, 'user'>): Answer => ({
   kind: PRESENCE,
   subKey: device,
   payload: hex(concat(uint(STATES.indexOf(state), 1), uint(joinedAt, TIME_BYTES), uint(updatedAt, TIME_BYTES))),
 });
 
-function decodePresence({ author, subKey, payload, time }: CountedResponse, start: Time): Presence {
+function decodePresence({ author, subKey, payload, time }: CountedResponse): Presence {
   const reader = new Reader(unhex(payload));
-  const readTime = (): Time => Math.max(start, Math.min(reader.uint(TIME_BYTES), time + MAX_SKEW_MS));
+  const readTime = (): Time => Math.min(reader.uint(TIME_BYTES), time + MAX_SKEW_MS);
   const state = STATES[reader.uint(1)] ?? 'left';
   return { user: author, device: subKey, state, joinedAt: readTime(), updatedAt: readTime() };
 }
@@ -64,19 +68,19 @@ const byJoin = (a: Presence, b: Presence): number => a.joinedAt - b.joinedAt || 
 
 /** Returns all joins, earliest first. */
 function joinsOf({ invitation: { device }, caller, responses = [] }: CallRecords, start: Time): Presence[] {
-  const joins = responses.filter(({ kind }) => kind === PRESENCE).map(one => decodePresence(one, start));
+  const joins = responses.filter(({ kind }) => kind === PRESENCE).map(decodePresence);
   if (!joins.some(one => one.user === caller && one.device === device))
     joins.push({ user: caller, device, state: 'joined', joinedAt: start, updatedAt: start });
   return joins.sort(byJoin);
 }
 
-function durationOf(joins: readonly Presence[], latest: readonly Presence[]): number {
+function durationOf(joins: readonly Presence[], latest: readonly Presence[], start: Time): number {
   const answer = joins.find(({ user }) => user !== joins[0]!.user);
   if (!answer) return 0;
   const lastRecord = Math.max(...latest.map(({ updatedAt }) => updatedAt));
   // A device that has crashed sends no leave, so it counts until its presence has expired.
   const ends = latest.map(one => Math.min(lastRecord, one.updatedAt + (one.state === 'joined' ? PRESENCE_MS : 0)));
-  return Math.max(0, ends.sort((a, b) => b - a)[1]! - answer.joinedAt);
+  return Math.max(0, ends.sort((a, b) => b - a)[1]! - Math.max(start, answer.joinedAt));
 }
 
 /** @param mayTakePart whether somebody is still in the chat, and not blocked */
@@ -101,5 +105,5 @@ export function callStateOf(
     return presences[0]!.state === 'moved' ? 'merged' : 'missed';
   };
   const expiresAt = Math.min(...present.map(expiryOf));
-  return { status: status(), presences, present, durationMs: durationOf(joins, presences), expiresAt };
+  return { status: status(), presences, present, durationMs: durationOf(joins, presences, start), expiresAt };
 }

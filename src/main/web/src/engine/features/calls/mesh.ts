@@ -6,13 +6,12 @@ import type { Call } from './api';
 import { MAX_PEOPLE } from './call-state';
 import type { LocalMedia } from './local-media';
 import { Peer } from './peer';
-import { type Description, type Endpoint, Signalling, supersedes } from './signalling';
+import { type Description, Signalling, supersedes } from './signalling';
 
 /** A description can arrive before its author's presence. The latest of this many authors are kept. */
 const MAX_EARLY_DESCRIPTIONS = 32;
-const MAX_REMEMBERED_DEVICES = 256;
-
-const keyOf = ({ user, device }: Endpoint): string => `${user} ${device}`;
+/** How often one person can join. Browsers limit the connections of a page, even closed ones. */
+const MAX_JOINS = 32;
 
 /** Keeps one connection to each other device in a call, until `end`. */
 export class Mesh {
@@ -21,8 +20,8 @@ export class Mesh {
   private readonly peerCount = computed(() => this.peers.value.length);
   private readonly signalling: Signalling;
   private readonly descriptions = new Cache<Address, Description>(MAX_EARLY_DESCRIPTIONS);
-  /** A closed connection is final, since the other side cannot tell a new one from it. */
-  private readonly opened = new Cache<string, true>(MAX_REMEMBERED_DEVICES);
+  /** The device ids of all connections so far. None is reopened, since the other side could not tell the two apart. */
+  private readonly opened = new Map<Address, readonly string[]>();
 
   constructor(
     private readonly context: UserContext,
@@ -48,13 +47,17 @@ export class Mesh {
     return this.all.peek().at(-1);
   }
 
-  /** Closes the connections to those who are gone. An expired presence closes no working one: the node may be down. */
-  prune({ presences, present }: Call, mayTakePart: (user: Address) => boolean): void {
+  /**
+   * Closes the connections to those who are gone. A working one outlasts an expired or missing presence: the node may be
+   * down, the invitation deleted, or its people on their way to a newer call.
+   */
+  prune(call: Call | undefined, mayTakePart: (user: Address) => boolean): void {
     for (const peer of this.peers.peek()) {
-      const presence = presences.find(one => keyOf(one) === keyOf(peer.remote));
-      const isThere =
-        presence?.state === 'joined' && (present.includes(presence) || peer.state.peek() !== 'unreachable');
-      if (!isThere || !mayTakePart(peer.remote.user)) peer.close();
+      const { user, device } = peer.remote;
+      const presence = call?.presences.find(one => one.user === user);
+      const hasLeft = presence && (presence.state === 'left' || presence.device !== device);
+      const isLost = peer.failure && !call?.present.some(one => one.user === user);
+      if (hasLeft || isLost || !mayTakePart(user)) peer.close();
     }
   }
 
@@ -63,9 +66,10 @@ export class Mesh {
     const { env, self } = this.context.session;
     const { device, signalling, media, peerCount } = this;
     for (const remote of present) {
-      if (remote.user === self || this.opened.has(keyOf(remote)) || peerCount.peek() >= MAX_PEOPLE - 1) continue;
-      if (this.peers.peek().some(peer => peer.remote.user === remote.user)) continue;
-      this.opened.set(keyOf(remote), true);
+      if (remote.user === self || peerCount.peek() >= MAX_PEOPLE - 1) continue;
+      const devices = this.opened.get(remote.user) ?? [];
+      if (devices.includes(remote.device) || devices.length >= MAX_JOINS) continue;
+      this.opened.set(remote.user, [...devices, remote.device]);
       const peer = new Peer({ env, device, configuration, signalling, media, peerCount }, remote);
       this.all.value = [...this.peers.peek(), peer];
       this.deliverTo(peer);

@@ -13,7 +13,9 @@ const ATTEMPT_MS = 15_000;
 const RECOVERY_MS = 2_000;
 /** Candidates that are gathered within this time share a record. */
 const BATCH_MS = 20;
-const RETRY_MS = 1_000;
+/** After a burst, posts are throttled, so that neither failures nor a flood of offers use up the user's allowance. */
+const BURST_POSTS = 8;
+const THROTTLE_MS = 2_000;
 const SPEAKING_LEVEL = 0.02;
 /** The upload for video, in bits per second, which all connections share. */
 const VIDEO_BITRATE = 1_500_000;
@@ -47,6 +49,7 @@ export class Peer {
   private received: Description | undefined;
   private applied: Description | undefined;
   private isSending = false;
+  private posts = 0;
   private cancelTimeout: Cancel | undefined;
 
   constructor(
@@ -71,7 +74,7 @@ export class Peer {
     this.channel.onclose = () => this.close();
 
     const stop = effect(() => {
-      void [context.media.state.value, context.peerCount.value];
+      void [context.media.state.value, context.peerCount.value, this.state.value];
       this.sendMediaState();
       this.enqueue(() => this.updateSenders());
     });
@@ -144,7 +147,6 @@ export class Peer {
       await this.describe(await this.connection.createAnswer(), generation);
     }
     await Promise.allSettled(added.map(candidate => this.connection.addIceCandidate({ candidate, sdpMLineIndex: 0 })));
-    if (isNew) await this.updateSenders();
   }
 
   private async describe(description: RTCSessionDescriptionInit, generation: number): Promise<void> {
@@ -164,13 +166,12 @@ export class Peer {
     if (this.isSending) return;
     this.isSending = true;
     const { env, signalling } = this.context;
-    for (let pauseMs = BATCH_MS; this.sent !== this.local;) {
-      await sleep(env, pauseMs, this.end.signal);
+    while (this.sent !== this.local) {
+      await sleep(env, this.posts++ < BURST_POSTS ? BATCH_MS : THROTTLE_MS, this.end.signal);
       if (this.end.signal.aborted) return;
       const description = this.local!;
       const isSent = await signalling.send(this.remote, description).then(() => true, tolerate(env, false));
       if (isSent) this.sent = description;
-      pauseMs = isSent ? BATCH_MS : Math.min(4 * pauseMs, RETRY_MS);
     }
     this.isSending = false;
   }
@@ -192,10 +193,13 @@ export class Peer {
 
   private async updateSenders(): Promise<void> {
     const { media, peerCount } = this.context;
-    await this.transceiver('audio')?.sender.replaceTrack(media.audio.peek() ?? null);
+    // The other side can make a working connection look broken, and must then get nothing.
+    const [audio = null, video = null] =
+      this.state.peek() === 'connected' ? [media.audio.peek(), media.video.peek()] : [];
+    await this.transceiver('audio')?.sender.replaceTrack(audio);
     const sender = this.transceiver('video')?.sender;
     if (!sender) return;
-    await sender.replaceTrack(media.video.peek() ?? null);
+    await sender.replaceTrack(video);
     const parameters = sender.getParameters();
     const count = Math.max(1, peerCount.peek());
     for (const encoding of parameters.encodings) {

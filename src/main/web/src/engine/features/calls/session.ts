@@ -4,15 +4,17 @@ import { type ChatId, Refusal, type Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import { within } from '../../base/environment';
 import { MINUTE } from '../../base/time';
+import type { Outgoing } from '../../store/documents';
 import { announcedSecret } from '../../sync/e2ee/own-key';
 import { problemOf } from '../../sync/node/problems';
 import type { UserContext } from '../feature';
 import type { Call, CallSession, Ending, Participant } from './api';
-import { encodePresence, isActive, MAX_PEOPLE, type Presence, PRESENCE_MS, RING_MS } from './call-state';
+import { byPrecedence, encodePresence, isActive, MAX_PEOPLE, type Presence, PRESENCE_MS, RING_MS } from './call-state';
 import { DEVICE_BYTES } from './format';
 import { iceServerOf, isTurn } from './ice-servers';
 import { LocalMedia } from './local-media';
 import { Mesh } from './mesh';
+import { noteInterruptedCall } from './reload';
 import type { CallHandle, StoredCalls } from './stored-calls';
 
 const TICK_MS = 250;
@@ -40,11 +42,13 @@ interface Joined {
 export class MeshSession implements CallSession {
   private readonly end = new AbortController();
   private readonly joined = signal<Joined | undefined>(undefined);
-  private readonly configuration = signal<RTCConfiguration | undefined>(undefined);
+  private readonly iceServers = signal<RTCIceServer[] | undefined>(undefined);
   private readonly mesh: Mesh;
   /** Both times are on the monotonic clock. */
   private phaseSince = 0;
   private lastHeartbeat: number;
+  /** On the wall clock, since the monotonic one may stop while the device sleeps. */
+  private lastTick: Time;
 
   readonly media = new LocalMedia(this.end.signal);
   readonly chat = computed(() => this.context.conversationOf(this.request.chat));
@@ -65,9 +69,9 @@ export class MeshSession implements CallSession {
 
   readonly phase = computed(() => {
     if (this.ending.value) return 'ended';
-    if (!this.joined.value || !this.configuration.value) return 'preparing';
     const peers = this.mesh.peers.value;
     if (peers.some(({ state }) => state.value === 'connected')) return 'connected';
+    if (!this.joined.value || !this.iceServers.value) return 'preparing';
     if (peers.length === 0) return this.chat.value.peer && this.mesh.lastPeer ? 'reconnecting' : 'waiting';
     return peers.some(({ hasConnected }) => hasConnected) ? 'reconnecting' : 'connecting';
   });
@@ -80,19 +84,24 @@ export class MeshSession implements CallSession {
     const { env } = context.session;
     this.mesh = new Mesh(context, request.chat, hex(env.random(DEVICE_BYTES)), this.media, this.end.signal);
     this.lastHeartbeat = env.monotonic();
+    this.lastTick = env.now();
     const stops = [
       this.phase.subscribe(phase => {
         this.phaseSince = env.monotonic();
         if (phase === 'connected') this.connectedAt.value ??= env.now();
       }),
       effect(() => {
-        void [this.joined.value?.handle.call.value, this.configuration.value];
+        void [this.joined.value?.handle.call.value, this.iceServers.value];
         queueMicrotask(() => this.reconcile());
       }),
       env.every(TICK_MS, () => this.tick()),
     ];
     this.end.signal.addEventListener('abort', () => stops.forEach(stop => stop()));
-    addEventListener('pagehide', () => this.hangUp(), { signal: this.end.signal });
+    const unload = (): void => {
+      this.hangUp();
+      noteInterruptedCall(this.mesh.device);
+    };
+    addEventListener('pagehide', unload, { signal: this.end.signal });
     this.open().catch(e => this.fail(e));
   }
 
@@ -112,7 +121,7 @@ export class MeshSession implements CallSession {
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
     if ('call' in request) return this.join(request.call, captured);
 
-    const [configuration] = await Promise.all([this.configure(node), captured]);
+    const [iceServers] = await Promise.all([this.fetchIceServers(node), captured]);
     if (this.end.signal.aborted) return;
     const [existing] = this.othersCalls();
     if (existing) return this.join(existing);
@@ -125,7 +134,7 @@ export class MeshSession implements CallSession {
     };
     const handle = await this.stored.invite(request.chat, invitation, this.end.signal);
     this.joined.value = { handle, joinedAt: invitation.time };
-    this.configuration.value = configuration;
+    this.iceServers.value = iceServers;
     if (this.end.signal.aborted) this.announce('left');
   }
 
@@ -136,23 +145,26 @@ export class MeshSession implements CallSession {
     if (!call || !isActive(call)) return this.finish({ reason: 'over' });
     if (!this.stored.mayCall(call.chat)) return this.finish({ reason: 'removed' });
     if (this.othersIn(call).length >= MAX_PEOPLE) return this.finish({ reason: 'full' });
-    // The join is dated after all known ones, even if this clock is behind.
-    const joinedAt = Math.max(this.stored.now(), ...call.presences.map(one => one.joinedAt + 1));
-    this.joined.value = { handle, joinedAt };
-    this.announce('joined');
-    [this.configuration.value] = await Promise.all([this.configure(call.invitation.node), captured]);
+    await this.enter(handle, captured);
   }
 
-  private async configure(node: string): Promise<RTCConfiguration> {
-    const { session } = this.context;
-    const server = await iceServerOf(session, node);
-    const isRelayOnly = session.store.tables.settings.get('settings')?.relayCalls;
-    if (isRelayOnly && !server?.urls.some(isTurn)) this.finish({ reason: 'no_relay' });
-    return {
-      iceServers: server ? [server] : [],
-      iceTransportPolicy: isRelayOnly ? 'relay' : 'all',
-      bundlePolicy: 'max-bundle',
-    };
+  private async enter(handle: CallHandle, captured?: Promise<void>): Promise<void> {
+    if (this.end.signal.aborted) return;
+    const earlier = handle.call.peek()?.presences.find(({ user }) => user === this.context.session.self);
+    // The join must supersede that of the user's other device, even if this clock is behind.
+    this.joined.value = { handle, joinedAt: Math.max(this.stored.now(), (earlier?.joinedAt ?? 0) + 1) };
+    this.announce('joined');
+    [this.iceServers.value] = await Promise.all([this.fetchIceServers(handle.invitation.node), captured]);
+  }
+
+  private get isRelayOnly(): boolean {
+    return this.context.session.store.tables.settings.get('settings')?.relayCalls === true;
+  }
+
+  private async fetchIceServers(node: string): Promise<RTCIceServer[]> {
+    const server = await iceServerOf(this.context.session, node);
+    if (this.isRelayOnly && !server?.urls.some(isTurn)) this.finish({ reason: 'no_relay' });
+    return server ? [server] : [];
   }
 
   private othersIn({ present }: Call): Presence[] {
@@ -164,8 +176,7 @@ export class MeshSession implements CallSession {
     return this.stored.active
       .peek()
       .filter(call => call.chat.id === this.request.chat && this.othersIn(call).length > 0)
-      .filter(({ chat, status }) => !chat.peer || status === 'ringing')
-      .sort(byPrecedence);
+      .filter(({ chat, status }) => !chat.peer || status === 'ringing');
   }
 
   private announce(state: Presence['state'], heartbeatUntil?: Time): void {
@@ -179,6 +190,9 @@ export class MeshSession implements CallSession {
 
   private tick(): void {
     const { env } = this.context.session;
+    // The microphone of a device that wakes up must not be live.
+    if (env.now() - this.lastTick > PRESENCE_MS) return this.finish({ reason: 'lost' });
+    this.lastTick = env.now();
     if (env.monotonic() - this.lastHeartbeat >= HEARTBEAT_MS) {
       this.lastHeartbeat = env.monotonic();
       this.announce('joined', env.now() + PRESENCE_MS);
@@ -195,36 +209,49 @@ export class MeshSession implements CallSession {
     if (!this.stored.mayCall(chat))
       return this.finish({ reason: chat.peer && !this.context.isOutside.peek() ? 'over' : 'removed' });
     const call = joined.handle.call.peek();
-    if (!call) return this.checkUnsent(joined);
+    const unsent = joined.handle.unsent.peek();
+    if (!call && unsent) return this.checkUnsent(unsent);
 
     this.mesh.prune(call, user => this.stored.mayTakePart(chat.id, user));
-    const reason = this.displacement(call, joined) ?? (chat.peer ? this.endOfDialog(call) : this.endInGroup(call));
+    const reason = this.reasonToEnd(call, joined);
     if (reason) return this.finish({ reason });
-    const configuration = this.configuration.peek();
-    if (!configuration) return;
+    const iceServers = this.iceServers.peek();
+    if (!iceServers) return;
+    const newer = this.newerCall(joined.handle);
+    if (newer) return void this.moveTo(newer).catch(e => this.fail(e));
     try {
-      this.mesh.connect(call, configuration);
+      const iceTransportPolicy = this.isRelayOnly ? 'relay' : 'all';
+      if (call) this.mesh.connect(call, { iceServers, iceTransportPolicy, bundlePolicy: 'max-bundle' });
     } catch (e) {
-      return this.fail(e);
+      this.fail(e);
     }
-    if (!this.mesh.lastPeer) this.resolveGlare(call);
   }
 
-  /** Ends the session if its invitation was deleted, or cannot be sent. */
-  private checkUnsent({ handle }: Joined): void {
-    const unsent = handle.unsent.peek();
-    if (!unsent) this.finish({ reason: 'over' });
-    else if (unsent.problem || this.phaseMs > RING_MS)
-      this.finish({ reason: 'failed', problem: unsent.problem ?? { code: 'offline' } });
+  private checkUnsent({ problem }: Outgoing): void {
+    if (problem || this.phaseMs > RING_MS) this.finish({ reason: 'failed', problem: problem ?? { code: 'offline' } });
   }
 
-  /** Moves from a call that nobody has answered to a concurrent one that takes precedence. */
-  private resolveGlare(own: Call): void {
-    const other = this.othersCalls().find(call => byPrecedence(call, own) < 0);
-    if (!other) return;
+  /** Returns a concurrent call that takes precedence, and has room for everybody in this one. */
+  private newerCall({ invitation }: CallHandle): Call | undefined {
+    // In a dialog, a call that follows an answered one rings instead.
+    if (this.chat.peek().peer && this.mesh.lastPeer) return undefined;
+    const peers = this.mesh.peers.peek().map(({ remote }) => remote);
+    const hasRoom = (call: Call): boolean =>
+      new Set([...peers, ...this.othersIn(call)].map(({ user }) => user)).size < MAX_PEOPLE;
+    return this.othersCalls().find(call => byPrecedence(call.invitation, invitation) < 0 && hasRoom(call));
+  }
+
+  /** Changes to another call. The device id stays, and so do the connections. */
+  private async moveTo(call: Call): Promise<void> {
     this.announce('moved');
-    this.joined.value = this.configuration.value = undefined;
-    this.join(other).catch(e => this.fail(e));
+    this.joined.peek()!.handle.release();
+    this.joined.value = this.iceServers.value = undefined;
+    await this.enter(await this.stored.follow(call, this.end.signal));
+  }
+
+  private reasonToEnd(call: Call | undefined, joined: Joined): Reason | undefined {
+    if (!call) return this.mesh.peers.peek().length === 0 ? 'over' : undefined;
+    return this.displacement(call, joined) ?? (call.chat.peer ? this.endOfDialog(call) : this.endInGroup(call));
   }
 
   private get phaseMs(): number {
@@ -279,10 +306,4 @@ export class MeshSession implements CallSession {
     this.end.abort();
     this.announce('left');
   }
-}
-
-/** Orders concurrent calls: one in which people talk comes first, and then the lower device id of the caller. */
-function byPrecedence(a: Call, b: Call): number {
-  const [first, second] = [a.invitation.device, b.invitation.device];
-  return Number(b.present.length > 1) - Number(a.present.length > 1) || Number(first > second) - Number(first < second);
 }

@@ -13,6 +13,7 @@ import type { UserContext } from '../feature';
 import { PRESENCE_MS } from './call-state';
 
 const DESCRIPTION = 21;
+const MEDIA_SECTIONS = 3;
 export const MAX_CANDIDATES = 64;
 /** The limit for records that wait to be verified. An ICE restart makes up for one that is dropped. */
 const MAX_QUEUED_CHARS = 2 << 20;
@@ -42,6 +43,8 @@ const infoOf = (chat: ChatId, author: Address, { user, device }: Endpoint): Uint
 function parse(bytes: Uint8Array): Description {
   const { from, generation, sdp, candidates } = fromJson(fromUtf8(bytes)) ?? {};
   require(typeof from === 'string' && Number.isSafeInteger(generation) && typeof sdp === 'string', 'a description');
+  // Each further section would cost the receiver a transceiver, and enlarge its answer.
+  require(sdp.split('\nm=').length <= 1 + MEDIA_SECTIONS, 'audio, video and data');
   require(Array.isArray(candidates) && candidates.length <= MAX_CANDIDATES, 'a list of candidates');
   require(candidates.every(one => typeof one === 'string'), 'candidates');
   return { from, generation, sdp, candidates };

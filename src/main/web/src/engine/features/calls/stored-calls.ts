@@ -1,22 +1,22 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, Answer, ChatId, Conversation, Message, MessageId, Time } from '../../../model';
 import { aborted } from '../../base/abort';
+import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
 import { isMember } from '../../protocol/conversation/chat-facts';
+import { bySignedTime } from '../../protocol/conversation/posted';
 import { LAST } from '../../protocol/cursors';
 import { timeOf } from '../../protocol/records';
-import { backInList, isVisible } from '../../store/chat-state';
+import { backInList } from '../../store/chat-state';
 import type { Message as Stored, Outgoing } from '../../store/documents';
 import { changedBy, newOutgoing } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
 import type { UserContext } from '../feature';
 import type { Call } from './api';
-import { callStateOf, isActive, PRESENCE_MS } from './call-state';
+import { byPrecedence, callStateOf, isActive, PRESENCE_MS } from './call-state';
 import { callFormat, type Invitation } from './format';
 
-/** The limit is per chat, so that a flood of invitations hides no call in another chat. */
-const MAX_PER_CHAT = 8;
 /** How many of a chat's newest messages are searched. An older invitation turns up with its next heartbeat. */
 const SEARCHED_MESSAGES = 30;
 
@@ -28,6 +28,8 @@ export interface CallHandle {
   /** Undefined while the invitation is unsent, and after it was deleted. */
   readonly call: ReadonlySignal<Call | undefined>;
   respond(answer: Answer, heartbeatUntil?: Time): Promise<void>;
+  /** Stops following the call. */
+  release(): void;
 }
 
 const lastActivityOf = ({ ts, changes = [] }: Stored): Time =>
@@ -35,21 +37,22 @@ const lastActivityOf = ({ ts, changes = [] }: Stored): Time =>
 
 /** Reads calls from the stored messages, and writes their invitations and responses to the outbox. */
 export class StoredCalls {
-  /** The invitations with recent activity, by chat. */
+  /** Each author's newest invitation, by chat, if it was recently active or the chat's last message. */
   private readonly recent = signal<ReadonlyMap<ChatId, readonly Stored[]>>(new Map());
 
-  readonly all = computed(() => {
-    const { session, messages, conversationOf } = this.context;
-    return [...this.recent.value]
-      .filter(([chat]) => this.mayCall(conversationOf(chat)))
-      .flatMap(([chat, invitations]) =>
-        invitations
-          .filter(one => isVisible(session.store.tables.chat.get(chat)!, messages.facts(chat), one))
-          .flatMap(one => this.storedCall(chat, one) ?? []),
-      );
+  private readonly invitationsIn = computedFor(chat => this.recent.value.get(chat));
+
+  readonly callsIn = computedFor(chat => {
+    const invitations = this.invitationsIn(chat).value;
+    if (!invitations || !this.mayCall(this.context.conversationOf(chat))) return [];
+    return invitations.flatMap(one => this.storedCall(chat, one) ?? []);
   });
 
-  readonly active = computed(() => this.all.value.filter(isActive));
+  readonly active = computed(() =>
+    [...this.recent.value.keys()]
+      .flatMap(chat => this.callsIn(chat).value.filter(isActive))
+      .sort((a, b) => byPrecedence(a.invitation, b.invitation)),
+  );
 
   constructor(private readonly context: UserContext) {
     const { store, background } = context.session;
@@ -92,26 +95,29 @@ export class StoredCalls {
     return this.callOf(chat, this.context.contents.message(chat, message));
   }
 
-  /** Searches a chat for invitations, unless its last message is older than `maxAgeMs`. */
+  /** Searches a chat for invitations: only its last message, if that is older than `maxAgeMs`. */
   async load(chat: ChatId, maxAgeMs = DAY): Promise<void> {
     const { db, tables } = this.context.session.store;
-    const last = tables.chat.at(chat).peek()?.last;
+    const [last, number] = [tables.chat.at(chat).peek()?.last, tables.chat.numberOf(chat)!];
     if (last && this.now() - timeOf(last.hlc) < maxAgeMs)
-      this.track(chat, await db.messagesBefore(tables.chat.numberOf(chat)!, LAST, SEARCHED_MESSAGES));
+      return this.track(chat, await db.messagesBefore(number, LAST, SEARCHED_MESSAGES));
+    const message = last?.extensions && (await db.message(number, last.id));
+    if (message) this.track(chat, [message]);
   }
 
   private track(chat: ChatId, written: readonly Stored[]): void {
     const known = this.recent.peek().get(chat) ?? [];
     const unchanged = known.filter(({ id }) => !written.some(one => one.id === id));
-    const invitations = written.filter(one => this.isRecentInvitation(one));
+    const invitations = written.filter(one => this.isRecentInvitation(chat, one));
     if (invitations.length === 0 && unchanged.length === known.length) return;
-    const all = [...unchanged, ...invitations].sort((a, b) => lastActivityOf(a) - lastActivityOf(b));
+    const byAuthor = new Map([...unchanged, ...invitations].sort(bySignedTime).map(one => [one.author, one]));
     this.context.session.background(this.context.messages.loadFacts(chat));
-    this.recent.value = new Map(this.recent.peek()).set(chat, all.slice(-MAX_PER_CHAT));
+    this.recent.value = new Map(this.recent.peek()).set(chat, [...byAuthor.values()]);
   }
 
-  private isRecentInvitation(message: Stored): boolean {
-    if (message.closed || this.now() - lastActivityOf(message) > 2 * PRESENCE_MS) return false;
+  private isRecentInvitation(chat: ChatId, message: Stored): boolean {
+    const isLast = this.context.session.store.tables.chat.at(chat).peek()?.last?.id === message.id;
+    if (message.closed || (!isLast && this.now() - lastActivityOf(message) > 2 * PRESENCE_MS)) return false;
     const content = contentIn(message);
     return content?.type === TEXT && callFormat.decode(content) !== undefined;
   }
@@ -123,7 +129,7 @@ export class StoredCalls {
     const outgoing = newOutgoing(env, chat, {
       type: TEXT,
       ...callFormat.encode(invitation),
-      // The call ends with its invitation, which must therefore outlast a short timer.
+      // Presences are stored with their invitation, which must therefore outlast a short timer.
       timer: timer && Math.max(timer, DAY / 1000),
     });
     const handle = this.handleOf(chat, outgoing.id, invitation, undefined, end);
@@ -159,13 +165,19 @@ export class StoredCalls {
     void aborted(end).then(stop);
     return {
       invitation,
+      release: stop,
       unsent: store.tables.outgoing.at(id),
       call: computed(() => stored.value && this.storedCall(chat, stored.value)),
       respond: (answer, until) => this.respond(chat, stored.peek()?.id ?? id, invitation, answer, until),
     };
   }
 
-  async respond(
+  async respondTo(call: Call, answer: Answer): Promise<void> {
+    const stored = await this.find(call);
+    if (stored) await this.respond(call.chat.id, stored.id, call.invitation, answer);
+  }
+
+  private async respond(
     chat: ChatId,
     target: MessageId,
     invitation: Invitation,

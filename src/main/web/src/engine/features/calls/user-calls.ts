@@ -1,8 +1,9 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { ChatId, Conversation, Message } from '../../../model';
+import type { ChatId, Conversation, Message, MessageId } from '../../../model';
 import type { UserContext } from '../feature';
 import type { Call, Calls, CallSession, RelayPath } from './api';
 import { DECLINE } from './format';
+import { leaveInterruptedCall } from './reload';
 import type { CallRequest } from './session';
 import { StoredCalls } from './stored-calls';
 
@@ -17,10 +18,14 @@ export class UserCalls implements Calls {
     const calling = ringing.filter(({ message }) => message.own).map(({ chat }) => chat.id);
     const session = this.current.value;
     if (session?.phase.value === 'preparing') calling.push(session.chat.value.id);
-    return ringing.findLast(({ chat }) => !chat.muted && !calling.includes(chat.id));
+    return ringing.find(
+      ({ chat, message }) => !chat.muted && message.id !== this.answered.value && !calling.includes(chat.id),
+    );
   });
 
   private readonly stored: StoredCalls;
+  /** The invitation that the user has answered last. It stops ringing even if the answer fails. */
+  private readonly answered = signal<MessageId | undefined>(undefined);
 
   constructor(
     private readonly context: UserContext,
@@ -29,6 +34,7 @@ export class UserCalls implements Calls {
     this.stored = new StoredCalls(context);
     this.active = this.stored.active;
     end.addEventListener('abort', () => this.dismiss());
+    leaveInterruptedCall(context.session, this.stored);
   }
 
   mayCall(chat: Conversation): boolean {
@@ -39,8 +45,8 @@ export class UserCalls implements Calls {
     return this.stored.callOf(chat, message);
   }
 
-  refresh({ message }: Call): Call | undefined {
-    return this.stored.all.peek().find(one => one.message.id === message.id);
+  recentIn(chat: ChatId): readonly Call[] {
+    return this.stored.callsIn(chat).value;
   }
 
   load(chat: ChatId): Promise<void> {
@@ -53,6 +59,7 @@ export class UserCalls implements Calls {
 
   async join(call: Call, withVideo: boolean): Promise<void> {
     await this.open({ chat: call.chat.id, withVideo, call });
+    this.answered.value = call.message.id;
     this.context.session.background(this.stored.markRead(call));
   }
 
@@ -64,11 +71,7 @@ export class UserCalls implements Calls {
   }
 
   async decline(call: Call): Promise<void> {
-    await this.stored.respond(call.chat.id, call.message.id, call.invitation, {
-      kind: DECLINE,
-      subKey: '',
-      payload: '',
-    });
+    await this.stored.respondTo(call, { kind: DECLINE, subKey: '', payload: '' });
     await this.stored.markRead(call);
   }
 

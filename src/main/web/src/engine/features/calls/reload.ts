@@ -1,0 +1,22 @@
+/** A page that unloads cannot finish a database write, so the next page in its tab sends its leave. */
+import type { Session } from '../../sync/session';
+import { encodePresence } from './call-state';
+import type { StoredCalls } from './stored-calls';
+
+const KEY = 'parley-interrupted-call';
+
+export const noteInterruptedCall = (device: string): void => sessionStorage.setItem(KEY, device);
+
+export function leaveInterruptedCall({ self, background }: Session, stored: StoredCalls): void {
+  let device = globalThis.sessionStorage?.getItem(KEY);
+  if (!device) return;
+  sessionStorage.removeItem(KEY);
+  stored.active.subscribe(calls => {
+    for (const call of calls) {
+      const own = call.present.find(one => one.user === self && one.device === device);
+      if (!own) continue;
+      device = null;
+      background(stored.respondTo(call, encodePresence({ ...own, state: 'left', updatedAt: stored.now() })));
+    }
+  });
+}
