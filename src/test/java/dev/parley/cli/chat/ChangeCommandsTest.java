@@ -145,7 +145,8 @@ class ChangeCommandsTest {
         .contains("choose one of the 2 options");
     assertThat(as("bob", "vote", alice, id, "3").err()).contains("choose one of the 2 options");
     assertThat(as("alice", "edit", bob, id, "Other").err()).contains("you cannot edit");
-    assertThat(as("bob", "vote", alice, send("alice", bob, "hi"), "1").err()).contains("no poll");
+    assertThat(as("bob", "vote", alice, send("alice", bob, "hi"), "1").err())
+        .contains("not a poll");
     ok("bob", "vote", alice, id, "0");
     assertThat(ok("alice", "read", bob).out()).contains("[ ] 2. (0 votes)");
   }
