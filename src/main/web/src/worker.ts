@@ -100,12 +100,19 @@ async function cached(url: string): Promise<Response | undefined> {
   return kept && verified(url, kept);
 }
 
+/** Whether a write has failed because the site's data was cleared meanwhile. */
+const isCacheCleared = (e: unknown): boolean => e instanceof DOMException && e.name === 'NotFoundError';
+
 /** Caches a response if its content is right and there is room. Returns whether the content is right. */
 async function store(url: string, response: Response): Promise<boolean> {
   const copy = await verified(url, response);
   // Do not recreate the cache after a logout has deleted it.
   if (copy && (await caches.has(CACHE)))
-    await (await caches.open(CACHE)).put(keyOf(url), copy).catch(e => isStorageFull(e) || Promise.reject(e));
+    await (
+      await caches.open(CACHE)
+    )
+      .put(keyOf(url), copy)
+      .catch(e => isStorageFull(e) || isCacheCleared(e) || Promise.reject(e));
   return copy !== undefined;
 }
 
