@@ -1,5 +1,5 @@
 import { callStateOf } from '../../engine/features/calls/call-state';
-import { callFormat } from '../../engine/features/calls/format';
+import { callFormat, labelOf } from '../../engine/features/calls/format';
 import type { NotificationFormat } from '../notifications/feature';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -11,5 +11,5 @@ export const callNotification: NotificationFormat = ({ chat, message: { content,
   const { status } = callStateOf({ invitation, caller: author.address, time, responses, isDialog: true }, now);
   if (status === 'ringing') return { body: t('call.isCalling', { name: nameOf(author) }) };
   if (status === 'missed') return { body: t('call.missed') };
-  return { body: t(invitation.isVideo ? 'call.video' : 'call.voice'), isSilent: true };
+  return { body: t(labelOf(invitation.isVideo)), isSilent: true };
 };

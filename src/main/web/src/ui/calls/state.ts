@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { CallSession } from '../../engine/features/calls/api';
+import { labelOf } from '../../engine/features/calls/format';
 import type { ChatId, Parley } from '../../model';
 import { t } from '../shared/texts';
 
@@ -14,7 +15,7 @@ export function liveSession(parley: Parley): CallSession | undefined {
   return session?.phase.value === 'ended' ? undefined : session;
 }
 
-export const kindOf = (isVideo: boolean): string => t(isVideo ? 'call.video' : 'call.voice');
+export const kindOf = (isVideo: boolean): string => t(labelOf(isVideo));
 
 /** Starts a call, or shows the current one, which a stray tap must not hang up. */
 export function startCall(parley: Parley, chat: ChatId, isVideo: boolean): void {

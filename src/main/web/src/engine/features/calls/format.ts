@@ -1,5 +1,5 @@
 /** The wire format of a call's invitation. */
-import type { Time } from '../../../model';
+import type { FormatLabels, Time } from '../../../model';
 import { base64, concat, hex, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
 import type { ExtendedText, TextFormat } from '../../protocol/format';
 import { encodeItem, findItems } from '../../protocol/items';
@@ -48,11 +48,13 @@ function decode({ text, extensions, files, forwarded }: ExtendedText): Invitatio
   return video <= 1 && /^[a-z\d]+$/i.test(node) ? { text, isVideo: video === 1, device, time, node } : undefined;
 }
 
+export const labelOf = (isVideo: boolean): keyof FormatLabels => (isVideo ? 'call.video' : 'call.voice');
+
 export const callFormat: TextFormat<Invitation> = {
   decode,
   encode: invitation => ({ text: invitation.text, extensions: base64(encodeInvitation(invitation)) }),
   preview: () => '📞',
-  label: ({ isVideo }) => (isVideo ? 'call.video' : 'call.voice'),
+  label: ({ isVideo }) => labelOf(isVideo),
   isEditable: false,
   responses: {
     kinds: { [PRESENCE]: { name: 'call' }, [DECLINE]: { name: 'call' } },
