@@ -68,6 +68,10 @@ public final class HealthMonitor {
     }
     NetworkChecks.strangers(now.network(), found);
     NetworkChecks.peers(now, peers(), found);
+    // A stranger's node can claim any version.
+    if (!now.network().discovery().openToStrangers()) {
+      VersionCheck.compare(node.version(), peers()).ifPresent(found::add);
+    }
     NetworkChecks.forgedRecords(counts.forgedRecords(), found);
     return found;
   }

@@ -146,6 +146,11 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "The clock has jumped",
         "Set it if it is wrong. If it is right, wait: the clocks of the peers confirm it.",
         "run/troubleshooting#clock-skew"),
+    VERSIONS_DIFFER(
+        Level.WARNING,
+        "The nodes run different versions",
+        "Upgrade the outdated node. Until then, it may reject records that use new features.",
+        "run/upgrade#rolling-upgrade-of-several-servers"),
     SYNC_FAILING(
         Level.WARNING,
         "Some records cannot be synced",

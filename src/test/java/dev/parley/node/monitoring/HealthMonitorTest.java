@@ -36,6 +36,7 @@ class HealthMonitorTest {
   private boolean catchingUp;
   private List<Peer> peers = List.of();
   private long silentMs;
+  private String agent = "parley/1.0.0";
 
   @Test
   void a_node_without_problems_is_healthy() {
@@ -241,6 +242,45 @@ class HealthMonitorTest {
     assertThat(monitor.summary()).startsWith("Healthy. Any node may join.");
   }
 
+  @Test
+  void version_skew_names_the_outdated_node() {
+    assertThat(reasonsWith("parley/1.0.0-rc.10"))
+        .containsExactly("A peer is outdated: it runs 1.0.0-rc.10, and this node 1.0.0.");
+    assertThat(reasonsWith("parley/1.0.1-rc.1"))
+        .containsExactly("This node is outdated: it runs 1.0.0, and a peer 1.0.1-rc.1.");
+  }
+
+  @Test
+  void version_skew_outlasts_the_connection_and_ends_with_the_upgrade() {
+    reasonsWith("parley/0.9.0");
+    peers = List.of();
+    observe();
+    assertThat(codes()).containsExactly(Code.VERSIONS_DIFFER);
+    assertThat(reasonsWith("parley/1.0.0")).isEmpty();
+  }
+
+  @Test
+  void the_versions_of_other_programs_and_of_strangers_are_ignored() {
+    for (String other : List.of("", "kubo/9.0.0", "parley/9.0.0-", "parley/9.0.0 see evil.org")) {
+      assertThat(reasonsWith(other)).isEmpty();
+    }
+    peers =
+        List.of(
+            new Peer("b", "", now, false, "parley/9.0.0", 5, null, 0, List.of(), 0, List.of(), ""));
+    observe();
+    assertThat(codes()).doesNotContain(Code.VERSIONS_DIFFER);
+    openToStrangers = true;
+    reasonsWith("parley/9.0.0");
+    assertThat(codes()).containsExactly(Code.OPEN_TO_STRANGERS);
+  }
+
+  private List<String> reasonsWith(String peerAgent) {
+    agent = peerAgent;
+    peers = List.of(peer("a", now));
+    observe();
+    return monitor.problems().stream().map(Problem::reason).toList();
+  }
+
   private List<Code> codes() {
     return monitor.problems().stream().map(Problem::code).toList();
   }
@@ -293,6 +333,6 @@ class HealthMonitorTest {
                         domain == Domain.MESSAGES ? there : 0))
             .toList();
     return new Peer(
-        id, "", now - HOUR, true, "", 5, null, 0, List.of(), silentMs, domains, session);
+        id, "", now - HOUR, true, agent, 5, null, 0, List.of(), silentMs, domains, session);
   }
 }
