@@ -1,4 +1,4 @@
-import { openParley, OutdatedDatabase } from './engine';
+import { openParley, OutdatedClient, OutdatedDatabase } from './engine';
 import { show, showFailure } from './ui/app';
 import { pageEnvironment, reportUnexpected, watchErrors } from './ui/shared/errors';
 
@@ -9,5 +9,6 @@ try {
   show(await openParley(pageEnvironment), root);
 } catch (error) {
   reportUnexpected(error);
-  showFailure(root, error instanceof OutdatedDatabase);
+  if (error instanceof OutdatedClient) showFailure(root, 'failed.downgraded');
+  else showFailure(root, error instanceof OutdatedDatabase ? 'failed.outdated' : 'failed.text');
 }

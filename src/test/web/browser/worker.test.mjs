@@ -207,6 +207,44 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   await expect.poll(isWaiting).toBeFalsy();
 });
 
+for (const [where, prepare] of [
+  ['in the tab that has installed the worker', async () => undefined],
+  ['without a service worker', page => page.addInitScript(() => delete Navigator.prototype.serviceWorker)],
+])
+  test(`a new version is offered ${where}`, async t => {
+    let isReplaced = false;
+    const server = await upgradable(
+      ({ url }, answer) => isReplaced && url.includes('/main-') && answer.writeHead(404).end(),
+    );
+    t.after(server.close);
+    const page = await openPage(browser, `${server.address}docs`);
+    await prepare(page);
+    await page.goto(server.address);
+    await start(page, 'Ada');
+    await connected(page);
+    await expect(page.getByText('A new version is ready.')).toHaveCount(0);
+
+    isReplaced = true;
+    server.disconnect();
+    await page.getByText('A new version is ready.').waitFor();
+    isReplaced = false;
+    await Promise.all([page.waitForEvent('load'), press(page, 'Reload')]);
+    await connected(page);
+  });
+
+test('a page that is older than its database says so', async () => {
+  const page = await openPage(browser, node);
+  await start(page, 'Ada');
+
+  const newerTab = await page.context().newPage();
+  await newerTab.goto(`${node}docs`);
+  await newerTab.evaluate(async () => {
+    for (const { name, version } of await indexedDB.databases()) indexedDB.open(name, version + 1);
+  });
+
+  await page.getByText('This version of Parley is older').waitFor();
+});
+
 test('a new version is offered although the storage has no room for its files', async t => {
   const server = await upgradable();
   t.after(server.close);

@@ -19,7 +19,7 @@ import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
 import { CONNECTING } from './store/status';
 
-export { OutdatedDatabase } from './base/errors';
+export { OutdatedClient, OutdatedDatabase } from './base/errors';
 
 /**
  * Opens the engine with the data in this browser.

@@ -17,7 +17,7 @@ import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
 import { followTextSize } from './text-size';
 import { followTheme } from './theme';
-import { Failed } from './welcome/failed';
+import { Failed, type FailureText } from './welcome/failed';
 import { WelcomeFrame } from './welcome/frame';
 import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
@@ -97,12 +97,12 @@ function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Eleme
 }
 
 /** Renders the error screen for a failed startup. */
-export function showFailure(root: HTMLElement, isOutdated: boolean): void {
+export function showFailure(root: HTMLElement, text: FailureText): void {
   void setLanguage(preferred(navigator.languages));
   followTextSize();
   render(
     <>
-      <Failed isOutdated={isOutdated} />
+      <Failed text={text} />
       <Toaster />
       <FlagShapes />
     </>,

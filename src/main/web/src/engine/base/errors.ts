@@ -12,6 +12,9 @@ export class NotLoaded extends ExpectedError {}
 /** The schema version of this browser's database is too old to be migrated. */
 export class OutdatedDatabase extends ExpectedError {}
 
+/** A newer web client has migrated this browser's database, for example before its node was rolled back. */
+export class OutdatedClient extends ExpectedError {}
+
 /**
  * Converts a network failure of `import()`, a `TypeError` without stack frames, to `NotLoaded`. An error with frames
  * comes from the script itself.

@@ -15,6 +15,12 @@ export async function ownRegistration(base: string): Promise<ServiceWorkerRegist
   return registration?.scope === base ? registration : undefined;
 }
 
+/** Whether the node no longer has the running script, whose name contains the hash of the whole web client. */
+async function isScriptReplaced(): Promise<boolean> {
+  const script = globalThis.document?.querySelector<HTMLScriptElement>('script[integrity]');
+  return !!script && (await fetch(script.src, { method: 'HEAD', cache: 'no-store' })).status === 404;
+}
+
 /** Registers the service worker. Once an update is available, the returned signal holds a function that loads it. */
 export function installWorker(
   env: Environment,
@@ -31,20 +37,27 @@ export function installWorker(
       env.after(10_000, () => location.reload());
     };
   };
+  // After each reconnect, the node may have been upgraded.
+  const checkOnConnect = (check: () => Promise<unknown>): void =>
+    void effect(() => {
+      if (isConnected.value) check().catch(() => undefined);
+    });
+  const checkWithoutWorker = async (): Promise<void> => {
+    if (await isScriptReplaced()) update.value = () => location.reload();
+  };
+  if (!container) checkOnConnect(checkWithoutWorker);
   container?.register(scriptUrl('service')).then(
     registration => {
       offer(registration.waiting, registration);
-      // Checks for an update after each reconnect: the node may have been upgraded.
-      effect(() => {
-        if (isConnected.value) registration.update().catch(() => undefined);
-      });
+      // A tab that has installed the worker, or was loaded by a hard reload, is not controlled by it.
+      checkOnConnect(() => Promise.all([registration.update(), container.controller ?? checkWithoutWorker()]));
       registration.addEventListener('updatefound', () => {
         const worker = registration.installing;
         worker?.addEventListener('statechange', () => offer(worker, registration));
       });
     },
     // The web client works without the worker, but not offline.
-    () => undefined,
+    () => checkOnConnect(checkWithoutWorker),
   );
   return update;
 }

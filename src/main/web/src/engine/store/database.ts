@@ -3,7 +3,7 @@ import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
-import { ExpectedError, OutdatedDatabase } from '../base/errors';
+import { OutdatedClient, OutdatedDatabase } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
@@ -51,25 +51,10 @@ export class Database {
 
   /** @param closed is called when another tab deletes the database */
   static async open(env: Environment, name: string, closed: () => void): Promise<Database> {
-    let refusal: OutdatedDatabase | undefined;
-    const db = await openDB<Schema>(name, VERSION, {
-      upgrade(opened, from, to, tx) {
-        if (!isTooOld(from)) return upgrade(opened, from, to, tx);
-        refusal = new OutdatedDatabase(`the database has version ${from}`);
-        tx.done.catch(() => undefined);
-        tx.abort();
-      },
-      blocking(_, newVersion) {
-        database.close();
-        // A null version means deletion. Otherwise a newer client in another tab is upgrading the database.
-        if (newVersion === null) closed();
-        else globalThis.location?.reload();
-      },
-    }).catch((e: unknown) => {
-      throw refusal ?? e;
-    });
-    const database = new Database(env, db);
-    return database;
+    return Database.connect(env, name, isTooOld, newVersion =>
+      // A null version means deletion. Otherwise a newer client in another tab is upgrading the database.
+      newVersion === null ? closed() : globalThis.location?.reload(),
+    );
   }
 
   /**
@@ -78,23 +63,34 @@ export class Database {
    * @param closed is called when a tab deletes or upgrades the database
    */
   static async openExisting(env: Environment, name: string, closed: () => void): Promise<Database | undefined> {
-    let isMissing = false;
+    return Database.connect(env, name, version => version === 0 || isTooOld(version), closed).catch((e: unknown) =>
+      e instanceof OutdatedDatabase ? undefined : Promise.reject(e),
+    );
+  }
+
+  /** Opens and migrates the database, unless `isRefused` holds for its stored version. */
+  private static async connect(
+    env: Environment,
+    name: string,
+    isRefused: (version: number) => boolean,
+    closed: (newVersion: number | null) => void,
+  ): Promise<Database> {
+    let refusal: OutdatedDatabase | undefined;
     const db = await openDB<Schema>(name, VERSION, {
       upgrade(opened, from, to, tx) {
-        isMissing = from === 0 || isTooOld(from);
-        if (!isMissing) return upgrade(opened, from, to, tx);
+        if (!isRefused(from)) return upgrade(opened, from, to, tx);
+        refusal = new OutdatedDatabase(`the database has version ${from}`);
         tx.done.catch(() => undefined);
         tx.abort();
       },
-      blocking() {
-        database?.close();
-        closed();
+      blocking(_, newVersion) {
+        database.close();
+        closed(newVersion);
       },
     }).catch((e: Error) => {
-      if (isMissing) return undefined;
-      throw e.name === 'VersionError' ? new ExpectedError('the database has a newer version') : e;
+      throw e.name === 'VersionError' ? new OutdatedClient('the database has a newer version') : (refusal ?? e);
     });
-    const database: Database | undefined = db && new Database(env, db);
+    const database = new Database(env, db);
     return database;
   }
 

@@ -13,12 +13,14 @@ function reloadAtList(): void {
   location.reload();
 }
 
+export type FailureText = 'failed.text' | 'failed.outdated' | 'failed.downgraded';
+
 /** The error screen for a failed startup or render. It works without an engine. */
-export function Failed({ isOutdated = false }: { readonly isOutdated?: boolean }): JSX.Element {
+export function Failed({ text = 'failed.text' }: { readonly text?: FailureText }): JSX.Element {
   const parley = useContext(ParleyContext);
   return (
     <WelcomeFrame>
-      <Step icon="alert" title={t('failed.title')} text={t(isOutdated ? 'failed.outdated' : 'failed.text')}>
+      <Step icon="alert" title={t('failed.title')} text={t(text)}>
         <Button look="main" onClick={reloadAtList}>
           {t('failed.reload')}
         </Button>
