@@ -25,6 +25,7 @@ import { apiFor, Replica } from './replica';
 import type { Account, Message } from './store/documents';
 import { isEncrypted, needsUpload } from './store/messages/outgoing';
 import { CONNECTING } from './store/status';
+import { VERSION } from './store/schema';
 import type { Store } from './store/store';
 import { Backfill } from './sync/backfill';
 import { ChatList } from './sync/chat-list';
@@ -232,7 +233,15 @@ export class User extends Replica {
       this.leads = false;
       stops.forEach(stop => stop());
     });
+    session.background(this.reprocessAfterUpgrade(end));
     await this.replicate(end);
+  }
+
+  private async reprocessAfterUpgrade(end: AbortSignal): Promise<void> {
+    const { store } = this.session;
+    const node = store.tables.node.at('current').peek();
+    if (node && node.processedWith !== VERSION)
+      await (await import('./sync/reprocess')).reprocess(store, this.messages, end);
   }
 
   /** Connects at once, after the user has joined the node's network. */

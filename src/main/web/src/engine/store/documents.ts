@@ -143,6 +143,8 @@ export interface LockOutPlan {
 }
 
 export interface NodeState {
+  /** The schema version under whose rules all records were processed: see `reprocess.ts`. */
+  readonly processedWith?: number | undefined;
   readonly peer: string;
   /** The cursor at which the event stream resumes. */
   readonly cursor?: string | undefined;

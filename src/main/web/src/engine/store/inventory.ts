@@ -2,7 +2,7 @@
  * The inventory of a chat has the sort position of each message that the node lists and this device has dealt with,
  * whether it has stored the message or not. It is what the device compares with the node.
  */
-import { orderOf } from '../protocol/cursors';
+import { LAST, orderOf } from '../protocol/cursors';
 import type { Database } from './database';
 import type { Message } from './documents';
 import type { Write } from './schema';
@@ -57,5 +57,14 @@ export function forgetInvalid(db: Database): Promise<void> {
   return db.write(async ({ tx }) => {
     const store = tx.objectStore('inventory');
     await Promise.all((await store.index('invalid').getAllKeys()).map(key => store.delete(key)));
+  });
+}
+
+/** Forgets all other sort positions of a chat. */
+export function retainInInventory(db: Database, chat: number, orders: ReadonlySet<string>): Promise<void> {
+  return db.write(async ({ tx }) => {
+    const store = tx.objectStore('inventory');
+    const keys = await store.getAllKeys(between(chat, '', LAST));
+    await Promise.all(keys.filter(([, order]) => !orders.has(order)).map(key => store.delete(key)));
   });
 }

@@ -179,6 +179,11 @@ export class Rows {
     this.places.delete(id);
   }
 
+  async reindex(id: MessageId): Promise<void> {
+    const message = await this.get(id);
+    if (message) this.index(this.places.get(id)!, filterOf(message));
+  }
+
   private index(order: string, filter: string): void {
     const { filters } = this.write;
     filters.set(this.number, (filters.get(this.number) ?? new Map<string, string>()).set(order, filter));

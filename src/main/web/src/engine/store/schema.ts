@@ -117,7 +117,10 @@ type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction) => void;
 /** The oldest version that is upgraded. */
 const OLDEST = 8;
 
-/** The schema migrations. The first creates the oldest supported version. To change the schema, append one. */
+/**
+ * The schema migrations. The first creates the oldest supported version. Append one to change the schema, or when
+ * earlier versions drop records that this one reads: see `sync/reprocess.ts`. Each prevents a rollback in browsers.
+ */
 const STEPS: readonly Step[] = [
   db => {
     const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });

@@ -11,6 +11,7 @@ import { reportIfUnexpected, tolerate } from '../base/errors';
 import { MINUTE } from '../base/time';
 import { isAddress, isHash, type WireSignal } from '../protocol/wire';
 import { forgetInvalid } from '../store/inventory';
+import { VERSION } from '../store/schema';
 import { type EventHandler, PEOPLE } from './event-handler';
 import type { Reupload } from './reupload';
 import type { IdentityWatch } from './identity-watch';
@@ -239,7 +240,8 @@ export class Sync {
     if (known && known.servedBy !== servedBy) await forgetInvalid(store.db);
     await this.node.change('current', old => {
       const epoch = gap || !old ? hex(env.random(8)) : old.epoch;
-      if (!old || gap === 'lost') return { peer, servedBy, cursor, epoch, messageDays };
+      const processedWith = old ? old.processedWith : VERSION;
+      if (!old || gap === 'lost') return { peer, servedBy, cursor, epoch, messageDays, processedWith };
       const next = gap ? { ...old, cursor, epoch, listed: false } : old;
       // A sibling continues the stream, but may lack what only the other node had.
       if (old.servedBy !== servedBy) return { ...next, servedBy, messageDays, checkedUpTo: undefined };

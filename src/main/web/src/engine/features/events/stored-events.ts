@@ -32,25 +32,9 @@ export class StoredEvents {
   }
 
   async load(chat: ChatId): Promise<void> {
-    if (this.loaded.has(chat)) return;
+    if (this.loaded.has(chat) || this.store.tables.chat.numberOf(chat) === undefined) return;
     for await (const page of eventsIn(this.store, chat)) this.update(chat, page);
     this.loaded.add(chat);
-  }
-
-  /** Loads one event, even if it was stored before the index had an entry for extensions. */
-  async loadOne(chat: ChatId, id: MessageId): Promise<void> {
-    const { db, tables } = this.store;
-    const number = tables.chat.numberOf(chat);
-    if (number === undefined) return;
-    const message = await db.message(number, id);
-    if (message) return this.update(chat, [message]);
-    // The UI knows the user's own events by their outbox ids, for which the database has no index.
-    await this.load(chat);
-    if (this.find(chat, id) || tables.outgoing.at(id).peek()) return;
-    for await (const page of db.pagesBack(number)) {
-      const own = page.find(({ local }) => local === id);
-      if (own) return this.update(chat, [own]);
-    }
   }
 
   /** Finds a loaded event by any of its ids. Reactive. */

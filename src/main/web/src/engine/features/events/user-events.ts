@@ -62,7 +62,7 @@ export class UserEvents implements Events {
 
   async watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>> {
     const { messages, people, session } = this.context;
-    await Promise.all([this.stored.loadOne(chat, id), messages.loadFacts(chat)]);
+    await Promise.all([this.stored.load(chat), messages.loadFacts(chat)]);
     session.background(people.askAll(this.membersOf(chat)));
     return computed(() => {
       const message = this.stored.find(chat, id);

@@ -114,6 +114,14 @@ export class Messages {
     await this.update(chat, update => update.reevaluate(ids));
   }
 
+  /** Rebuilds the search index entries of stored messages, and publishes the messages as changed. */
+  async reindex(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
+    await this.update(chat, async update => {
+      await Promise.all(ids.map(id => update.rows.reindex(id)));
+      await update.reevaluate(ids);
+    });
+  }
+
   /** See {@link Update.review}. */
   async review(chat: ChatId, ids: readonly MessageId[], knowsAdmins = false): Promise<MessageId[]> {
     let unconfirmed: MessageId[] = [];
