@@ -40,8 +40,8 @@
     <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
     <secp256k1.version>0.22.0</secp256k1.version>
     <infinispan.version>15.2.6.Final</infinispan.version>
-    <jline.version>3.29.0</jline.version>
-    <commonmark.version>0.27.0</commonmark.version>
+    <jline.version>3.30.17</jline.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <!-- The last version that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -57,7 +57,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.17.2</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.1</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
@@ -99,9 +99,9 @@
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
-    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version></dependency>
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.55.0.0</version></dependency>
     <!-- A program that runs no node may exclude this one. -->
-    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
+    <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.14.0</version></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
@@ -152,7 +152,7 @@
       <!-- It loads a C library through JNI; the terminal is set up with stty instead. -->
       <exclusions><exclusion><groupId>org.jline</groupId><artifactId>jline-native</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version><optional>true</optional></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version><optional>true</optional></dependency>
 
     <dependency>
       <!-- The build copies its one script, for the page /api. The rest of it would configure a Spring application. -->
