@@ -58,7 +58,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-bom</artifactId><version>1.18.1</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.14.5</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
@@ -174,8 +174,8 @@
       <!-- 6 000 classes, which only soft assertions and assumptions use. -->
       <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
   </dependencies>
@@ -196,7 +196,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.7.0</version>
         <configuration>
           <rules>
             <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
@@ -213,12 +213,12 @@
         </configuration>
         <executions><execution><goals><goal>enforce</goal></goals></execution></executions>
       </plugin>
-      <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.0</version></plugin>
-      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+      <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>17</release>
           <parameters>true</parameters>
@@ -273,7 +273,7 @@
         <!-- `mvn spotless:apply` formats the code, and .ci/check checks it. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
@@ -321,7 +321,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.6.1</version>
         <configuration>
           <runOrder>alphabetical</runOrder>
           <!-- The antrun execution "choose-test-plugin" sets this property. -->
@@ -333,7 +333,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <finalName>parley-classes</finalName>
         </configuration>
@@ -457,6 +457,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <!-- With exportAntProperties, 3.2.0 prints a warning for each property of this file. -->
         <version>3.1.0</version>
         <executions>
           <execution>
@@ -548,7 +549,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.6.1</version>
         <configuration>
           <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -563,7 +564,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.6.4</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
@@ -592,9 +593,9 @@
           </execution>
         </executions>
       </plugin>
-      <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-      <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-      <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
+      <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+      <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+      <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
     </plugins>
   </build>
 
@@ -623,6 +624,7 @@
           <plugin>
             <groupId>io.takari.maven.plugins</groupId>
             <artifactId>takari-lifecycle-plugin</artifactId>
+            <!-- Newer versions do not run on Maven 3.8. -->
             <version>2.3.4</version>
             <configuration>
               <compilerId>jdt</compilerId>
