@@ -217,7 +217,7 @@ for (const [where, prepare] of [
       ({ url }, answer) => isReplaced && url.includes('/main-') && answer.writeHead(404).end(),
     );
     t.after(server.close);
-    const page = await openPage(browser, `${server.address}docs`);
+    const page = await openPage(browser, 'about:blank');
     await prepare(page);
     await page.goto(server.address);
     await start(page, 'Ada');
@@ -236,9 +236,8 @@ test('a page that is older than its database says so', async () => {
   const page = await openPage(browser, node);
   await start(page, 'Ada');
 
-  const newerTab = await page.context().newPage();
-  await newerTab.goto(`${node}docs`);
-  await newerTab.evaluate(async () => {
+  const worker = await until(() => page.context().serviceWorkers()[0], 'the service worker');
+  await worker.evaluate(async () => {
     for (const { name, version } of await indexedDB.databases()) indexedDB.open(name, version + 1);
   });
 
