@@ -65,6 +65,10 @@ export function List(): JSX.Element {
           onClick={() => openView('search')}
           onInput={search}
         />
+        {/* A phone shows the filters as soon as the search is tapped. */}
+        {columns.value > 1 && (
+          <IconButton icon="at" label={t('search.mentions')} onClick={() => parley.search('', { mentions: true })} />
+        )}
       </div>
       {(found || shown === 'search') && (
         <Filters text={found?.text ?? ''} filter={found?.filter ?? {}} onSearch={search} />
@@ -91,10 +95,6 @@ function HomeBar(): JSX.Element {
       <h1 class="truncated" tabIndex={-1}>
         <bdi class="name">{appName(parley)}</bdi>
       </h1>
-      {/* A phone shows the filters as soon as the search is tapped. */}
-      {columns.value > 1 && (
-        <IconButton icon="at" label={t('search.mentions')} onClick={() => parley.search('', { mentions: true })} />
-      )}
       {UI_FEATURES.map(({ ListButton }) => ListButton && <ListButton />)}
       <span class={floats ? 'floating' : undefined}>
         <IconButton
