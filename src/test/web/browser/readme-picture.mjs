@@ -14,8 +14,6 @@ const STYLE = `
 const tidy = page =>
   page.evaluate(async () => {
     const { parley, chatNamed } = window;
-    // Hides the row that says that notifications are off.
-    delete window.Notification;
     for (const name of ['Wilhelmina', 'Harbour crew', 'Node news', 'نور']) parley.chats.delete(chatNamed(name));
     const words = [
       'See you at the boathouse',
@@ -36,6 +34,9 @@ const tidy = page =>
 
 async function photograph(options, scroll) {
   const page = await openSample('', options);
+  // Hides the row that says that notifications are off.
+  await page.addInitScript(() => delete window.Notification);
+  await page.reload();
   await chat('Rowing club')(page);
   await tidy(page);
   await scroll(page);
