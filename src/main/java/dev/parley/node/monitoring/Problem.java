@@ -111,7 +111,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     DISK_LOW(
         Level.WARNING,
         "The disk is nearly full",
-        "Free space or enlarge the disk. The operator's page shows who stores the most.",
+        "Free space or enlarge the disk. The status page shows who stores the most.",
         "run/disaster-recovery#the-disk-is-full"),
     DISK_FILLING(
         Level.WARNING,
