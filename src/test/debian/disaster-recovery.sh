@@ -36,7 +36,7 @@ upgrade_fails() {
 disk_is_full() {
   chapter "The disk is full"
   on server 'cat /dev/zero >/var/cache/apt/archives/forgotten.deb' 2>/dev/null || true
-  eventually doctor_says 'takes no messages.*https://chat.example.org/docs/run/disaster-recovery#the-disk-is-full'
+  eventually doctor_says 'rejects writes.*https://chat.example.org/docs/run/disaster-recovery#the-disk-is-full'
   follow server "$(block disaster-recovery 'The disk is full')"
   check server 'parley restore --from /var/backups/parley --check'
   exchange 'after the full disk'
