@@ -30,6 +30,8 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
           "URL",
           URI.class,
           "The node (default: the one of the data directory; with --key, " + DEFAULT_NODE + ").");
+  private final Argument<Boolean> noRelayCheck =
+      flag("--no-relay-check", "Skip the test of the relay, which takes about ten seconds.");
   private final Argument<Boolean> json = flag("--json", "Print the full health report, as JSON.");
 
   public DoctorCommand() {
@@ -78,7 +80,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
   private JsonObject ask(URI url, SigningKey key) {
     try (BlockingClient link = BlockingClient.blocking(ClientOptions.of(url, key))) {
       JsonObject seen = link.await(link.client().overview());
-      List<RelayCheck.Result> relay = checkRelay(link);
+      List<RelayCheck.Result> relay = noRelayCheck.get() ? List.of() : checkRelay(link);
       if (relay.stream().anyMatch(RelayCheck.Result::isWarning)
           && "well".equals(seen.getString("state"))) {
         seen.put("state", "attention").put("summary", "The relay for calls needs attention.");

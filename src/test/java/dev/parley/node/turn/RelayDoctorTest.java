@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,6 +84,12 @@ class RelayDoctorTest {
     assertThat(doctor(vertx, new JsonObject(), 0)).contains("- This node offers no relay");
   }
 
+  @Test
+  void the_check_can_be_skipped(Vertx vertx) throws IOException {
+    JsonObject stopped = turn(FreePort.next(), Coturn.SECRET);
+    assertThat(doctor(vertx, stopped, 0, "--no-relay-check")).doesNotContain("relay");
+  }
+
   private JsonObject turn(int port, String secret) throws IOException {
     Path file = Files.writeString(directory.resolve("secret"), secret + "\n");
     return JsonObject.of("backend", "127.0.0.1:" + port, "secret_file", file.toString());
@@ -99,7 +106,8 @@ class RelayDoctorTest {
     settings.put("domain", "chat.example.org").put("https", https);
   }
 
-  private String doctor(Vertx vertx, JsonObject turn, int exitCode) throws IOException {
+  private String doctor(Vertx vertx, JsonObject turn, int exitCode, String... options)
+      throws IOException {
     String data = directory.resolve("data").toString();
     settings
         .put("data", data)
@@ -108,7 +116,8 @@ class RelayDoctorTest {
         .put("p2p", JsonObject.of("listen", List.of()));
     Parley node = await(Parley.create(vertx, NodeOptions.fromJson(settings)));
     try {
-      Shell.Result result = new Shell().run("doctor", "--data", data);
+      Stream<String> words = Stream.concat(Stream.of("doctor", "--data", data), Stream.of(options));
+      Shell.Result result = new Shell().run(words.toArray(String[]::new));
       assertThat(result.code()).as(result.toString()).isEqualTo(exitCode);
       assertThat(result.out()).doesNotContain(Coturn.SECRET);
       return result.out().replaceAll("\\s+", " ");
