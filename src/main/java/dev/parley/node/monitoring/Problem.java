@@ -188,7 +188,7 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     INTERNAL_ERRORS(
         Level.WARNING,
         "Requests failed with internal errors",
-        "This is a bug. Please report it, with the report of this page and the node's log.",
+        "This is a bug. Please report it, with the status page's diagnostic report and the log.",
         "run/troubleshooting#report-a-bug"),
     CATCHING_UP(
         Level.NOTE,

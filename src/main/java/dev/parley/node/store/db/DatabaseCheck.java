@@ -133,8 +133,8 @@ final class DatabaseCheck {
       return "Start the node with this version first: it upgrades the database";
     }
     return Arrays.compareUnsigned(found, layout.formatBytes()) > 0
-        ? "A newer version wrote it: install that again, or see \"Rollback\" in the"
-            + " documentation's page on upgrades"
+        ? "A newer version wrote it: install that again, or see \"Rollback and downgrade\" in"
+            + " the documentation's page on upgrades"
         : "It is too old to be upgraded: see the documentation's page on upgrades";
   }
 
