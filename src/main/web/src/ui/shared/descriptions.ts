@@ -88,7 +88,9 @@ export function line(content: Content, author: string, own: boolean, me?: Addres
 /** The placeholder text of a deleted message. `admin` is set if an admin has deleted it. */
 export function describeDeleted(admin: Person | undefined, me: Address | undefined): string {
   if (!admin) return t('message.deleted');
-  return admin.address === me ? t('message.deletedByYou') : t('message.deletedBy', { name: nameOf(admin) });
+  if (admin.address === me) return t('message.deletedByYou');
+  // The network's root key has no name.
+  return admin.name ? t('message.deletedBy', { name: nameOf(admin) }) : t('message.deletedByAdmin');
 }
 
 export function describeDelivery(delivery: Delivery): string {
