@@ -20,7 +20,7 @@ const integer = (value: unknown): number | undefined => (Number.isSafeInteger(va
 const days = (value: unknown): number | undefined => integer(value) && clampDays(value as number);
 
 export const statusOf = (wire: WireStatus): Partial<Status> => ({
-  version: /^\d+\.\d+\.\d+/.exec(String(wire.version))?.[0],
+  version: /^\d+\.\d+\.\d+(-rc\.\d+)?/.exec(String(wire.version))?.[0],
   catchingUp: wire.catching_up === true,
   messageDays: days(wire.message_days),
   fileDays: days(wire.file_days),
