@@ -41,7 +41,7 @@ test('a failed question about the storage is reported, and the page connects', a
 
   const { build, version, state, errors } = await diagnosticsOf(page);
 
-  assert.match(`${build} ${version} ${state}`, /^\w{8} \d+\.\d+\.\d+ live$/);
+  assert.match(`${build} ${version} ${state}`, /^\w{8} \d+\.\d+\.\d+(-rc\.\d+)? live$/);
   assert.deepEqual(
     errors.map(({ type, count }) => [type, count]),
     [['TypeError', 1]],
