@@ -70,9 +70,15 @@ final class RosterOracle {
 
   private boolean isTaken(SignedRecord record) {
     return purges.stream().anyMatch(purge -> takes(purge, record))
-        || !(record instanceof MemberOp)
+        || !isSparedByAccountDeletion(record)
             && deletionsOf(record)
                 .anyMatch(deletion -> record.signed().originTs() <= deletion.until());
+  }
+
+  /** Ops stay, and so do key grants, which other people need for their own messages. */
+  private static boolean isSparedByAccountDeletion(SignedRecord record) {
+    return record instanceof MemberOp
+        || record instanceof Message message && message.directive().isAddressed();
   }
 
   private Stream<SignedPurge> deletionsOf(SignedRecord record) {
