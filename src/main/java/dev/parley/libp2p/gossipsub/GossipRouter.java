@@ -132,9 +132,11 @@ final class GossipRouter {
   }
 
   /**
-   * Resends the subscriptions to a peer that has reopened its stream, and may have lost its state.
+   * Called when a peer has reopened its stream. It may have restarted while its old connection was
+   * still half-open, and then knows neither this host's subscriptions nor its backoffs.
    */
   void onStreamReopened(Peer peer) {
+    peer.parted.clear();
     topics.repeat(peer);
   }
 

@@ -29,7 +29,9 @@ final class Peer {
   final LongSet otherTopics = new LongSet();
   final MeshCheck.State check = new MeshCheck.State();
 
-  /** The indexes of the topics with a PRUNE in either direction since the peer connected. */
+  /**
+   * The indexes of the topics with a PRUNE in either direction since the peer opened its stream.
+   */
   final BitSet parted = new BitSet();
 
   Protocol protocol = Protocol.MESHSUB_1_0;

@@ -232,6 +232,17 @@ class MeshTest {
   }
 
   @Test
+  void a_peer_that_restarts_before_its_connection_times_out_gets_no_penalty_either() {
+    TestPeer peer = TestPeer.of(node, "news");
+    topic.mesh().drop(peer.peer);
+    node.router.onStreamReopened(peer.peer);
+    peer.say(RawRpcs.graft("news"));
+
+    assertThat(peer.peer.stats.behaviour).isZero();
+    assertThat(topic.meshPeers()).isEmpty();
+  }
+
+  @Test
   void a_peer_that_knows_the_backoff_and_grafts_again_is_penalized() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(RawRpcs.prune("news", 30));
