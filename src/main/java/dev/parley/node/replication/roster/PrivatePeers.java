@@ -38,8 +38,8 @@ public final class PrivatePeers implements AdmissionPolicy {
   /** The dial interval of a removed node, whose removal may still become unauthorized. */
   private static final long REMOVED_DIAL_MILLIS = 3_600_000;
 
-  /** The length of a removed node's dial window: enough for a few rounds of dials. */
-  private static final long REMOVED_WINDOW_MILLIS = 5_000;
+  /** The length of a removed node's dial window: enough to retry dials that have timed out. */
+  private static final long REMOVED_WINDOW_MILLIS = 60_000;
 
   private static final StreamLimits STREAMS = new StreamLimits(4, 4);
 

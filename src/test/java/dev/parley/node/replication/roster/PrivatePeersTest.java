@@ -207,7 +207,7 @@ class PrivatePeersTest {
     List<Hash> before = first.heads();
     first.by(admin, OpType.REMOVE, removed.address(), Role.NODE);
     network.until("it knows", removed.gate::isRemoved);
-    network.cluster.run(30_000);
+    network.cluster.run(90_000);
     return at ->
         at.op(network.root, OpType.REMOVE, admin.address(), Role.MEMBER, Terms.NONE, before);
   }
@@ -218,12 +218,31 @@ class PrivatePeersTest {
     Function<Node, MemberOp> undo = removeByAnAdmin(removed);
 
     long dials = removed.host().stats().dialsFailed();
-    network.cluster.run(HOUR - 60_000);
+    network.cluster.run(HOUR - 120_000);
     assertThat(removed.host().stats().dialsFailed()).isEqualTo(dials);
     network.cluster.run(60_000);
     assertThat(removed.host().stats().dialsFailed()).isGreaterThan(dials);
 
     first.write(undo.apply(first), Source.UNDO);
+
+    network.untilEqual(first, removed);
+    assertThat(removed.gate.isRemoved()).isFalse();
+  }
+
+  @Test
+  void a_readmitted_node_behind_nat_returns_after_a_restart_although_its_first_dial_fails() {
+    Node removed = network.addNode(first);
+    network.cluster.network().shelter(removed.machine.ip());
+    network.untilEqual(first, removed);
+    first.byRoot(OpType.REMOVE, removed.address(), Role.NODE);
+    network.until("it knows", removed.gate::isRemoved);
+    removed.switchOff();
+    first.byRoot(OpType.ADD, removed.address(), Role.NODE);
+    first.switchOff();
+
+    removed.boot();
+    network.cluster.run(15_000);
+    first.boot();
 
     network.untilEqual(first, removed);
     assertThat(removed.gate.isRemoved()).isFalse();
