@@ -118,9 +118,10 @@ class ForeignSyncIT {
       eventually(
           () -> assertThat(foreigner.answered()).contains(new JsonObject().put("Digests", 1)));
       JsonObject first = foreigner.answered().get(0);
-      assertThat(first.fieldNames())
-          .containsExactlyInAnyOrder("Digests", "Sketch", "Fetch", "Push");
+      assertThat(first.fieldNames()).containsExactlyInAnyOrder("Digests", "Sketch", "Fetch");
       assertThat(first.getInteger("Digests")).isGreaterThan(1);
+      // The node pushes only after several sessions in which the peer has not pulled.
+      assertThat(foreigner.answered()).filteredOn(asked -> asked.containsKey("Push")).hasSize(1);
       assertThat(foreigner.records(Domain.MESSAGES, SHARED + 8))
           .isEqualTo(node.records(Domain.MESSAGES));
     }
