@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
 import dev.parley.Programs;
+import dev.parley.Wait;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -294,8 +295,12 @@ class ShellGuidesIT {
     return url;
   }
 
+  /** Retries commands. Each attempt starts JVMs, so a busy machine manages few in a minute. */
   private void eventually(String commands) {
-    await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> shell.run(commands));
+    await()
+        .atMost(Wait.LONG)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() -> shell.run(commands));
   }
 
   private static String urlOf(JarTalker node) {
