@@ -85,7 +85,8 @@ impl Parley {
         write!(stream, "GET /node HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n\r\n", self.http).unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
-        let count = answer.split("\"received\":").nth(1).unwrap();
+        let gossip = answer.split("\"gossip\":{").nth(1).unwrap();
+        let count = gossip.split("\"received\":").nth(1).unwrap();
         count.split(',').next().unwrap().parse().unwrap()
     }
 }
