@@ -60,7 +60,7 @@ class OwnRuntimeIT {
     starting.environment().put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
     starting.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
     // The default grows with the machine's memory, and the node warns if it exceeds `ulimit -n`.
-    starting.environment().put("PARLEY_HTTP_LIMITS_CONNECTIONS", "1000");
+    starting.environment().put("PARLEY_HTTP_CONNECTIONS", "1000");
     starting.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     try (JarNode node = new JarNode(starting)) {
