@@ -22,6 +22,8 @@ FIELDS_BY_PATH = {
     ("/messages", "/control"): {"to", "erases", "until"},
     # It may be missing only with `erases`.
     ("/control",): {"control"},
+    # Only `create` and `set_title` have a title.
+    ("/ops",): {"title"},
     # The lists of a request have a common limit.
     ("/records", "/records/missing"): {"body"},
 }
