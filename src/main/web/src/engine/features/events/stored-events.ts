@@ -25,16 +25,26 @@ export async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGener
 /** A cache of the stored messages that are events, which every write keeps current. */
 export class StoredEvents {
   readonly byId = signal<ReadonlyMap<MessageId, { readonly chat: ChatId; readonly message: Message }>>(new Map());
-  private readonly loaded = new Set<ChatId>();
+  private readonly scans = new Map<ChatId, Promise<void>>();
 
   constructor(private readonly store: Store) {
     store.onMessages(({ chat, added, changed }) => this.update(chat, [...added, ...changed]));
   }
 
+  /** Loads a chat's events once. Concurrent calls, as from the cards of one screen, share the work. */
   async load(chat: ChatId): Promise<void> {
-    if (this.loaded.has(chat) || this.store.tables.chat.numberOf(chat) === undefined) return;
-    for await (const page of eventsIn(this.store, chat)) this.update(chat, page);
-    this.loaded.add(chat);
+    if (this.store.tables.chat.numberOf(chat) === undefined) return;
+    if (!this.scans.has(chat)) this.scans.set(chat, this.scan(chat));
+    await this.scans.get(chat);
+  }
+
+  private async scan(chat: ChatId): Promise<void> {
+    try {
+      for await (const page of eventsIn(this.store, chat)) this.update(chat, page);
+    } catch (e) {
+      this.scans.delete(chat);
+      throw e;
+    }
   }
 
   /** Finds a loaded event by any of its ids. Reactive. */
