@@ -59,11 +59,20 @@ export class Device {
     return this.page.locator('script[type=module]').getAttribute('src');
   }
 
-  async acceptUpdate() {
+  acceptUpdate() {
+    return this.#update(() => Promise.all([this.page.waitForEvent('load'), press(this.page, 'Reload')]));
+  }
+
+  updateByRestart() {
+    return this.#update(() => this.close().then(() => this.open()));
+  }
+
+  async #update(action) {
     const before = await this.script();
     await this.page.getByText('A new version is ready.').waitFor();
-    await Promise.all([this.page.waitForEvent('load'), press(this.page, 'Reload')]);
-    assert.notEqual(await this.script(), before);
+    await action();
+    const after = await this.script();
+    assert.notEqual(after, before);
   }
 
   async openChat(title) {

@@ -19,7 +19,7 @@ const noted = text => (texts.push(text), text);
 const says = (device, text, status) => device.send(noted(text), status);
 const dan = command => second.chat('Dan', command);
 const danSays = text => dan(`send ${groupId} '${noted(text)}'`);
-const shows = (read, pattern) => eventually(async () => expect(String(await read())).toMatch(pattern));
+const shows = (read, pattern) => eventually(() => read().then(screen => assert.match(screen, pattern)));
 
 async function botSays(text) {
   await eventually(() => first.curl(`${botApi}/getMe`));
@@ -189,12 +189,11 @@ async function comeBack() {
   await cem.context.setOffline(false);
   noted('Cem in the tunnel');
   await ben.open();
-  for (const device of [ben, cem]) {
-    // The cached page syncs first, and skips what it does not know.
-    await hasEverything(device, 3);
-    await device.acceptUpdate();
-    await device.openChat('Crew');
-  }
+  // The cached pages sync first, and skip what they do not know.
+  for (const device of [ben, cem]) await hasEverything(device, 3);
+  await ben.updateByRestart();
+  await cem.acceptUpdate();
+  for (const device of [ben, cem]) await device.openChat('Crew');
   await expect(ben.page.locator('#composer')).toHaveValue('A draft');
   for (const device of [ada, ben, cem]) await says(device, `${device.name} after the upgrade`);
   await danSays('Dan after the upgrade');
