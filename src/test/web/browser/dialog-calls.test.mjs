@@ -7,6 +7,7 @@ import {
   CALL_FLAGS,
   foundClub,
   hangUp,
+  hasConnections,
   hasHungUp,
   holdMessages,
   joinCall,
@@ -193,22 +194,23 @@ test('without the permission for the microphone, the user can still listen', asy
   await hangUp(ada, ben);
 });
 
-/** Runs in a page as a malicious node, which changes the descriptions in the event stream while `tampers` is set. */
+const inBoth = script => Promise.all([ada, ben].map(page => page.evaluate(script)));
+
+/** Runs in a page as a malicious node, which changes the descriptions in the event stream while `tampers()` is true. */
 function tamperWithDescriptions() {
   const { parse } = JSON;
-  window.tampers = true;
+  window.tampers = () => true;
   JSON.parse = text => {
     const value = parse(text);
-    if (!window.tampers || value?.msg_type !== 21 || !value.msg_id) return value;
+    if (value?.msg_type !== 21 || !value.msg_id || !window.tampers()) return value;
     window.hasTampered = true;
     return { ...value, control: `${value.control.slice(0, 2000)}AAAAAAAA${value.control.slice(2008)}` };
   };
 }
 
-test('a changed offer yields no media, and an ICE restart makes up for it once the node is honest', async () => {
+test('a changed offer yields no media, and a retransmission makes up for it once the node is honest', async () => {
   await ben.reload();
   await chatRow(ben, 'Ada').click();
-  const inBoth = script => Promise.all([ada, ben].map(page => page.evaluate(script)));
   await inBoth(tamperWithDescriptions);
   await press(ada, 'Video call');
   await press(ben, 'Answer');
@@ -218,9 +220,26 @@ test('a changed offer yields no media, and an ICE restart makes up for it once t
   await expect.poll(() => inBoth(() => window.connections.at(-1).remoteDescription)).toEqual([null, null]);
   for (const page of [ada, ben]) await expect.poll(() => statistics(page)).toMatchObject([{ frames: 0, energy: 0 }]);
 
-  await inBoth(() => (window.tampers = false));
+  await inBoth(() => void (window.tampers = () => false));
 
   await receives(ben, { video: 1 });
+  await hangUp(ada, ben);
+});
+
+test('an answer that arrives after the timeout still connects the first offer', async () => {
+  const iceUsernames = () => inBoth(() => window.connections.at(-1).localDescription?.sdp.match(/ice-ufrag:.*/)[0]);
+  await inBoth(() => void (window.tampers = () => window.connections.at(-1).signalingState === 'have-local-offer'));
+  await press(ada, 'Video call');
+  await press(ben, 'Answer');
+  for (const page of [ada, ben]) await hasConnections(page, 1);
+  await expect.poll(iceUsernames).not.toContain(undefined);
+  const first = await iceUsernames();
+  for (const page of [ada, ben]) await page.getByText('Can’t connect').waitFor();
+
+  await inBoth(() => void (window.tampers = () => false));
+
+  await receives(ben, { video: 1 });
+  await expect.poll(iceUsernames).toEqual(first);
   await hangUp(ada, ben);
 });
 

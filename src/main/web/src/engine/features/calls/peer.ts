@@ -7,7 +7,7 @@ import type { MediaState, Participant } from './api';
 import type { LocalMedia } from './local-media';
 import { type Description, type Endpoint, MAX_CANDIDATES, type Signalling, supersedes } from './signalling';
 
-/** The timeout of one attempt to connect. The offerer then restarts ICE, which also repairs lost signalling. */
+/** The timeout of one attempt to connect. An ICE restart or a retransmission follows. */
 const ATTEMPT_MS = 15_000;
 /** How long a broken connection may take to recover by itself. */
 const RECOVERY_MS = 2_000;
@@ -107,8 +107,24 @@ export class Peer {
       .catch(e => e instanceof DOMException || reportIfUnexpected(this.context.env, e));
   }
 
+  /**
+   * A new offer invalidates the answer to the previous one. So an unanswered offer is retransmitted instead, or a slow
+   * device would never connect. A connection that has worked always restarts ICE, since the network may have changed.
+   */
   private attempt(): void {
-    if (this.isOfferer) this.enqueue(() => this.offer());
+    const isAwaitingAnswer = this.local?.generation !== this.applied?.generation;
+    if (this.isOfferer && (this.hasConnected || !isAwaitingAnswer)) this.enqueue(() => this.offer());
+    else if (!this.hasConnected) this.retransmit();
+    this.restartTimeout();
+  }
+
+  private retransmit(): void {
+    this.sent = undefined;
+    void this.flush();
+  }
+
+  private restartTimeout(): void {
+    this.cancelTimeout?.();
     this.cancelTimeout = this.context.env.after(ATTEMPT_MS, () => {
       this.attempt();
       this.failure = this.received && !this.hasConnected ? 'no_route' : 'lost';
@@ -142,6 +158,8 @@ export class Peer {
     if (isNew) await this.connection.setRemoteDescription({ type: this.isOfferer ? 'answer' : 'offer', sdp });
     const added = candidates.slice(isNew ? 0 : this.applied!.candidates.length);
     this.applied = description;
+    // ICE can only begin now, however long the answer has taken.
+    if (isNew && this.isOfferer && !this.hasConnected && !this.end.signal.aborted) this.restartTimeout();
     if (isNew && !this.isOfferer) {
       if (!this.local) this.enableSending();
       await this.describe(await this.connection.createAnswer(), generation);

@@ -15,7 +15,7 @@ import { PRESENCE_MS } from './call-state';
 const DESCRIPTION = 21;
 const MEDIA_SECTIONS = 3;
 export const MAX_CANDIDATES = 64;
-/** The limit for records that wait to be verified. An ICE restart makes up for one that is dropped. */
+/** The limit for records that wait to be verified. The sender's next attempt makes up for one that is dropped. */
 const MAX_QUEUED_CHARS = 2 << 20;
 
 /** An offer or an answer with all candidates so far. Each supersedes the earlier ones, so their order does not matter. */
