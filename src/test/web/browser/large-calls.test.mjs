@@ -18,9 +18,17 @@ import { press } from './user.mjs';
 const nodes = await privateNetwork(new Node('a'), new Node('b'));
 let browser, ada, ben, cem, dora, eva, finn, gil;
 
+/** Runs in a page. The audio processing of six pages would take a third of a core; the smaller calls' tests keep it. */
+function disableAudioProcessing() {
+  const capture = navigator.mediaDevices.getUserMedia;
+  const raw = { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
+  navigator.mediaDevices.getUserMedia = ({ audio, video }) => capture({ audio: audio && { ...audio, ...raw }, video });
+}
+
 before(async () => {
   browser = await launch({ flags: [...CALL_FLAGS, '--use-fake-device-for-media-stream=fps=5'] });
   [ada, ben, cem, dora, eva, finn, gil] = await committee(browser, nodes, ['Ben', 'Cem', 'Dora', 'Eva', 'Finn', 'Gil']);
+  for (const page of [ada, ben, cem, dora, eva, finn, gil]) await page.evaluate(disableAudioProcessing);
 });
 after(() => browser?.close());
 
