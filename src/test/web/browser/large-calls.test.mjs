@@ -73,6 +73,8 @@ test('of two who take the last place at once, the later one leaves', async () =>
   releaseFinn();
 
   await isToldFull(gil);
+  // While seven are present, a device whose connections have all timed out would leave too.
+  await receives(finn, { audio: 5 });
   releaseGil();
 });
 
