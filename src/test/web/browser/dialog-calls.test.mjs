@@ -243,6 +243,38 @@ test('an answer that arrives after the timeout still connects the first offer', 
   await hangUp(ada, ben);
 });
 
+/** Runs in a page. Drops the candidates of the first offer and answer, and notes an ICE restart before its timeout. */
+function dropFirstCandidates() {
+  const { prototype } = RTCPeerConnection;
+  const { addIceCandidate, createOffer, setRemoteDescription } = prototype;
+  let [descriptions, hasTimedOut] = [0, false];
+  window.hasRestartedEarly = false;
+  prototype.setRemoteDescription = async function (description) {
+    await setRemoteDescription.call(this, description);
+    descriptions++;
+    // Timers of equal length fire in order, so this one precedes the page's own.
+    setTimeout(() => (hasTimedOut = true), 15_000);
+  };
+  prototype.addIceCandidate = async function (candidate) {
+    if (descriptions > 1) await addIceCandidate.call(this, candidate);
+  };
+  prototype.createOffer = function (options) {
+    window.hasRestartedEarly ||= options.iceRestart && !hasTimedOut;
+    return createOffer.call(this, options);
+  };
+}
+
+test('if the first attempt finds no route, ICE restarts after a timeout that begins at the answer', async () => {
+  await inBoth(dropFirstCandidates);
+  await press(ada, 'Video call');
+  await press(ben, 'Answer');
+
+  await receives(ben, { video: 1 });
+
+  await expect.poll(() => inBoth(() => window.hasRestartedEarly)).toEqual([false, false]);
+  await hangUp(ada, ben);
+});
+
 test('without a route, no track is sent, and both are told what to do', async () => {
   for (const page of [ada, ben])
     await page.evaluate(() => void (RTCPeerConnection.prototype.addIceCandidate = async () => undefined));
