@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>There are 1 000 listeners. The test first measures the capacity of the nodes, and then sends a
  * third of that for an hour, or {@code -Dparley.minutes}. It prints 30 rows, and fails if memory,
- * open files, threads or latency have grown.
+ * open files, threads or the CPU time per message have grown. Latency is only printed, because it
+ * depends on what else the host is doing.
  */
 @Tag("release")
 class EnduranceIT {
@@ -65,7 +66,12 @@ class EnduranceIT {
           // all later growth is native.
           + " -XX:MinHeapFreeRatio=99 -XX:MaxHeapFreeRatio=100 -XX:+AlwaysPreTouch";
 
-  private record Row(long messages, Histogram answer, Histogram delivery, List<Vitals> nodes) {}
+  private record Row(
+      long messages,
+      Histogram answer,
+      Histogram delivery,
+      double generatorCpuSeconds,
+      List<Vitals> nodes) {}
 
   @TempDir private Path directory;
 
@@ -189,7 +195,7 @@ class EnduranceIT {
         "%.0f messages a second for %d minutes, %d listeners, %d cores%n"
             + "minute messages failed load | answer p50 p99 ms | delivery p50 p99 ms"
             + " | for each node, in MiB: heap | index | resident | RocksDB;"
-            + " files | threads | CPU s%n",
+            + " files | threads | CPU s | CPU s of the load generator%n",
         rate, MINUTES, LISTENERS, Runtime.getRuntime().availableProcessors());
     chatter.answerMicros.reset();
     chatter.deliveryMicros.reset();
@@ -207,6 +213,7 @@ class EnduranceIT {
               chatter.sent(),
               chatter.answerMicros.getIntervalHistogram(),
               chatter.deliveryMicros.getIntervalHistogram(),
+              ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3,
               new ArrayList<>());
       for (JarNode node : nodes) {
         row.nodes().add(Vitals.of(node));
@@ -220,7 +227,7 @@ class EnduranceIT {
 
   private void print(double minute, Row row) {
     System.out.printf(
-        "%4.0f %8d %d %4.1f | %5.1f %6.1f | %5.1f %6.1f | %s | %s | %s | %s | %s | %s | %s%n",
+        "%4.0f %8d %d %4.1f | %5.1f %6.1f | %5.1f %6.1f | %s | %s | %s | %s | %s | %s | %s | %.0f%n",
         minute,
         row.messages(),
         chatter.failures.sum(),
@@ -235,7 +242,8 @@ class EnduranceIT {
         each(row, Vitals::rocksMib),
         each(row, Vitals::openFiles),
         each(row, Vitals::threads),
-        each(row, Vitals::cpuSeconds));
+        each(row, Vitals::cpuSeconds),
+        row.generatorCpuSeconds());
   }
 
   /**
@@ -255,15 +263,27 @@ class EnduranceIT {
       compare(all, "resident" + of, Vitals::residentMib, 1.03, rocksGrowth);
       compare(all, "files" + of, Vitals::openFiles, 1.1, 0);
       compare(all, "threads" + of, Vitals::threads, 1, 2);
+      compare(relativeCpu(rows, node), "relative CPU" + of, percent -> percent, 1.25, 0);
       limit("index" + of + ": at most", most(all, Vitals::indexMib), INDEX_MIB);
       limit("RocksDB" + of + ": at most", most(all, Vitals::rocksMib), ROCKS_MIB);
       System.out.println(
           "      grown most, KiB: " + all.get(all.size() - 1).grownSince(all.get(0)));
     }
-    compare(rows, "answer p50", row -> ms(row.answer(), 50), 1.25, 1);
-    compare(rows, "answer p99", row -> ms(row.answer(), 99), 1.5, 10);
-    compare(rows, "delivery p50", row -> ms(row.delivery(), 50), 1.25, 1);
-    compare(rows, "delivery p99", row -> ms(row.delivery(), 99), 1.5, 10);
+  }
+
+  /**
+   * A node's CPU time between the rows, in percent of the load generator's. The generator's work
+   * per message is constant, so the varying speed of a shared host cancels out.
+   */
+  private static List<Double> relativeCpu(List<Row> rows, int node) {
+    List<Double> percents = new ArrayList<>();
+    for (int i = 1; i < rows.size(); i++) {
+      Row from = rows.get(i - 1);
+      Row to = rows.get(i);
+      double seconds = to.nodes().get(node).cpuSeconds() - from.nodes().get(node).cpuSeconds();
+      percents.add(100 * seconds / (to.generatorCpuSeconds() - from.generatorCpuSeconds()));
+    }
+    return percents;
   }
 
   private <T> void compare(
