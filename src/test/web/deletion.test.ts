@@ -52,7 +52,7 @@ describe('deleting a chat', () => {
     await say(other);
     link.setConnected(false);
     await atAda.send({ text: 'old unsent', files: [newFile('old unsent bytes')] });
-    atAda.saveDraft('old draft');
+    atAda.saveDraft({ text: 'old draft', mentions: [] });
     ada.search('old');
     await until(() => ada.found.value!.messages.length === 2, 'the search');
     assert.equal((await ada.files.usage()).chats.length, 2);
@@ -61,7 +61,6 @@ describe('deleting a chat', () => {
     assert.equal(rowOf(ada, id), undefined);
     assert.deepEqual(ada.found.value!.messages, []);
     await deletion.commit();
-    atAda.saveDraft('old draft');
 
     await until(() => !ada.found.value!.searching, 'the second search');
     assert.deepEqual(ada.found.value!.messages, []);
@@ -77,7 +76,7 @@ describe('deleting a chat', () => {
     link.setConnected(false);
     await until(() => ada.connection.value.state === 'offline', 'that the connection is lost');
     await atAda.send({ text: 'unsent' });
-    atAda.saveDraft('draft');
+    atAda.saveDraft({ text: 'draft', mentions: [] });
     ada.chats.pin(id, true);
 
     const deletion = ada.chats.delete(id);

@@ -56,7 +56,7 @@ describe('a device', () => {
     const chat = await dialog(await person('Ada'), await person('Ben'));
 
     const sending = chat.send({ text: 'one' });
-    chat.saveDraft('tw');
+    chat.saveDraft({ text: 'tw', mentions: [] });
     await sending;
 
     assert.equal(chat.conversation.value.draft, 'tw');
@@ -67,9 +67,9 @@ describe('a device', () => {
     const stored = new Set<string>();
     const stop = chat.conversation.subscribe(({ draft }) => stored.add(draft));
 
-    for (const draft of ['o', 'on', 'one']) chat.saveDraft(draft);
+    for (const draft of ['o', 'on', 'one']) chat.saveDraft({ text: draft, mentions: [] });
     await until(() => chat.conversation.value.draft === 'one', 'the draft');
-    chat.saveDraft('one more');
+    chat.saveDraft({ text: 'one more', mentions: [] });
     await until(() => chat.conversation.value.draft === 'one more', 'the longer draft');
     stop();
 

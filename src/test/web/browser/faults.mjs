@@ -105,6 +105,16 @@ export const dropDatabase = (page, { announce = false, untilReload = false } = {
     [announce, untilReload],
   );
 
+/** Blocks the page's writes to IndexedDB until it is reloaded, as a slow disk does. */
+export const stallWrites = page =>
+  page.evaluate(() => {
+    const database = window.faults.databases.at(-1);
+    const [name] = database.objectStoreNames;
+    const store = database.transaction(database.objectStoreNames, 'readwrite').objectStore(name);
+    const keepOpen = () => (store.count().onsuccess = keepOpen);
+    keepOpen();
+  });
+
 /** So many reads of Blobs fail, also after a reload. */
 export const failBlobReads = (page, count) => page.evaluate(count => void (localStorage.failingReads = count), count);
 

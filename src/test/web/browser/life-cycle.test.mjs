@@ -12,6 +12,7 @@ import {
   hasHungRequest,
   resume,
   silenceStreams,
+  stallWrites,
   stopScripts,
   suspend,
   withFaults,
@@ -47,6 +48,14 @@ async function chatting(context, { script, ...options } = {}) {
   await write(ben, 'Welcome');
   await sees(ada, 'Welcome');
   return ada;
+}
+
+async function secondTabOf(first) {
+  const second = await first.context().newPage();
+  await second.goto(url);
+  await chatRow(second, 'Ben').click();
+  await sees(second, 'Welcome');
+  return second;
 }
 
 async function talkBothWays(ada) {
@@ -119,11 +128,33 @@ test('if the database cannot be opened again, the page reloads, and keeps what w
   await talkBothWays(ada);
 });
 
+test('a reload keeps a draft that was not stored yet', async context => {
+  const ada = await chatting(context);
+  await stallWrites(ada);
+  await composer(ada).fill('Typed just now');
+
+  await ada.reload();
+
+  await expect(composer(ada)).toHaveValue('Typed just now');
+});
+
+test('all tabs show the same draft, so that none overwrites it unseen', async context => {
+  const first = await chatting(context);
+  const second = await secondTabOf(first);
+
+  await composer(first).pressSequentially('Half a thought');
+  await expect(composer(second)).toHaveValue('Half a thought');
+  await composer(second).pressSequentially(', and the rest');
+  await expect(composer(first)).toHaveValue('Half a thought, and the rest');
+  await press(second, 'Send');
+
+  await sees(ben, 'Half a thought, and the rest');
+  await expect(composer(first)).toHaveValue('');
+});
+
 test('a leader without a database lets another tab lead, and its draft goes with a logout', async context => {
   const first = await chatting(context);
-  const second = await first.context().newPage();
-  await second.goto(url);
-  await chatRow(second, 'Ben').click();
+  const second = await secondTabOf(first);
   const keptDrafts = () =>
     first.evaluate(() => Object.keys(sessionStorage).filter(key => key.includes('draft')).length);
   // The page has just reloaded, so it waits before it does that again.
@@ -131,6 +162,7 @@ test('a leader without a database lets another tab lead, and its draft goes with
   await disableTimeouts(first);
   await dropDatabase(first, { untilReload: true });
   await composer(first).fill('A secret');
+  await first.evaluate(() => dispatchEvent(new Event('pagehide')));
   await expect.poll(keptDrafts).toBe(1);
 
   await talkBothWays(second);
@@ -188,10 +220,7 @@ test('the user can agree to delete unreadable chats, which then come from the se
 
 test('a visible tab takes over from a leader that has stopped, which then follows', async context => {
   const first = await chatting(context);
-  const second = await first.context().newPage();
-  await second.goto(url);
-  await chatRow(second, 'Ben').click();
-  await sees(second, 'Welcome');
+  const second = await secondTabOf(first);
   const wake = await stopScripts(first);
 
   await talkBothWays(second);

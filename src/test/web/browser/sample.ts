@@ -1,4 +1,4 @@
-import { computed, type Signal, signal } from '@preact/signals';
+import { batch, computed, signal, type Signal } from '@preact/signals';
 import { pollFormat } from 'engine/features/polls/format';
 import {
   type Account,
@@ -24,6 +24,7 @@ import {
   Refusal,
   type SearchFilter,
   type Settings,
+  type Written,
 } from 'model';
 import { sampleChanges, markupOf } from './changes';
 import { club, ROWERS } from './club';
@@ -127,6 +128,7 @@ const pinsIn = ({ pinned = [], messages }: Scene): readonly Quote[] =>
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
   known.push(...club(Date.now()));
+  const draftMentions = signal<ReadonlyMap<string, Written['mentions']>>(new Map());
   const scenes = new Map([...known, ...strangers].map(one => [one.conversation.id, one]));
   const accepted = new Set(known.map(one => one.conversation.id));
   const conversations = signal<readonly Conversation[]>([]);
@@ -393,7 +395,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       excess: words => Math.max(0, words.length - 1000),
       typing: computed(() => shown.conversation.value.typing ?? []),
       typed: () => undefined,
-      saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
+      draft: computed(() => ({ text: shown.conversation.value.draft, mentions: draftMentions.value.get(id) ?? [] })),
+      saveDraft: ({ text: draft, mentions }) =>
+        batch(() => {
+          draftMentions.value = new Map(draftMentions.value).set(id, mentions);
+          change(id, { draft });
+        }),
       unseen,
       markSeen: ids => ids.some(one => unseen.value.includes(one)) && (unseen.value = []),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),

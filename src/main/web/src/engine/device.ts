@@ -8,7 +8,7 @@ import { removeWorker } from './browser/offline';
 import { type Environment, within } from './base/environment';
 import { reportIfUnexpected, tolerate } from './base/errors';
 import { KeysUnreadable } from './store/transactions';
-import { discardUnsavedDrafts, restoreUnsavedDrafts } from './store/unsaved-drafts';
+import { discardUnsavedDrafts, restoreUnsavedDrafts } from './store/drafts';
 import { Siblings } from './sync/node/siblings';
 import { Database } from './store/database';
 import { Store, type WriteNotice } from './store/store';

@@ -21,6 +21,7 @@ import { Typing } from './features/typing';
 import type { WireSignal } from './protocol/wire';
 import { apiFor, Replica } from './replica';
 import type { Account, Message, Outgoing } from './store/documents';
+import { Drafts } from './store/drafts';
 import { isEncrypted, needsUpload } from './store/messages/outgoing';
 import { CONNECTING } from './store/status';
 import { VERSION } from './store/schema';
@@ -47,6 +48,7 @@ const isStorageFailure = (e: unknown): boolean =>
 
 export class User extends Replica {
   readonly typing: Typing;
+  readonly drafts: Drafts;
   readonly successors: Successors;
   readonly clock: Clock;
   readonly contents: Contents;
@@ -97,6 +99,7 @@ export class User extends Replica {
     const { session, people, messages } = this;
     this.successors = new Successors(session);
     this.typing = new Typing(session, people);
+    this.drafts = new Drafts(store, end.signal);
     this.keySharer = new KeySharer(this);
     const clock = (this.clock = new Clock(session.env, end.signal));
     this.contents = new Contents(session, people, messages, clock);

@@ -1,7 +1,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Replacement } from '../succession';
 import type { Conversation } from './conversations';
-import type { Draft, DraftMention } from './drafts';
+import type { Draft, Written } from './drafts';
 import type { Answer, ChatFeatures, ResponseNames } from './features';
 import type { ChatFile } from './files';
 import type { Member } from './groups';
@@ -113,7 +113,9 @@ export interface Chat {
 
   /** Sends a typing indicator, and prepares the chat key. Call it on each keystroke. */
   typed(): void;
-  saveDraft(text: string, mentions?: readonly DraftMention[]): void;
+  /** What the user has typed so far, in any tab. */
+  readonly draft: ReadonlySignal<Written>;
+  saveDraft(draft: Written): void;
   /** Marks all messages up to this row as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
   /** Notes that some messages of `unseen` were on the screen. */

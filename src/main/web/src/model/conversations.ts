@@ -1,5 +1,4 @@
 import type { NewAccount } from '../succession';
-import type { DraftMention } from './drafts';
 import type { Role } from './groups';
 import type { Content, Delivery } from './messages';
 import type { Person } from './people';
@@ -55,7 +54,6 @@ export interface Conversation {
   /** When the mute ends; `Infinity` for never. Absent unless the chat is muted. */
   readonly mutedUntil?: Time;
   readonly draft: string;
-  readonly draftMentions?: readonly DraftMention[];
 }
 
 /** The preview of a chat's last message. In a group without one, it says how the user joined. */

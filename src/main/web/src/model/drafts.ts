@@ -13,6 +13,13 @@ export interface Draft {
   readonly extensions?: Extensions;
 }
 
+/** The contents of the composer. */
+export interface Written {
+  readonly text: string;
+  /** The mentions, in text order. */
+  readonly mentions: readonly DraftMention[];
+}
+
 /** A mention, as a UTF-16 range of the draft's text. `@all` has no address. */
 export interface DraftMention {
   readonly start: number;

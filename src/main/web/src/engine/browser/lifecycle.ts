@@ -25,6 +25,11 @@ export function onFreeze(signal: AbortSignal, listener: () => void): void {
   globalThis.document?.addEventListener('freeze', listener, { signal });
 }
 
+/** Calls `listener` before a reload, a navigation or the close of the tab. Only synchronous work completes. */
+export function onPageHide(signal: AbortSignal, listener: () => void): void {
+  globalThis.addEventListener?.('pagehide', listener, { signal });
+}
+
 /** Follows the Page Lifecycle API. Chromium freezes hidden tabs, which suspends their timers, requests and transactions. */
 export class FreezeState {
   /** Set while the tab is frozen, and resolves when it resumes. */

@@ -174,7 +174,6 @@ export class Conversations {
       muted,
       ...(muted && { mutedUntil: mutedUntil(chat) }),
       draft,
-      ...(chat.draftMentions && { draftMentions: chat.draftMentions }),
     };
   }
 

@@ -5,6 +5,7 @@ import type { MessageParts } from '../features/actions/messages';
 import type { Typing } from '../features/typing';
 import { unreadOf } from '../store/chat-state';
 import type { Chat } from '../store/documents';
+import type { Drafts } from '../store/drafts';
 import type { Status } from '../store/status';
 import { watchPeople } from '../sync/watchers';
 import { ChatView } from './chat';
@@ -16,6 +17,7 @@ interface OpenChatParts extends SearchParts, Omit<MessageParts, 'contents'> {
   readonly history: History;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
+  readonly drafts: Drafts;
   readonly prepareSend: (chat: ChatId) => void;
   readonly isAccepted: (chat: ChatId) => boolean;
 }
@@ -61,6 +63,7 @@ export class OpenChat {
     return {
       ...{ session, people, chats, history, messages, contents, files, status, typing, group },
       groups: this.parts.groups,
+      drafts: this.parts.drafts,
       prepareSend: () => this.parts.prepareSend(id),
       conversation: conversations.at(id),
       finder: new Search(() => this.parts, id),

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Chat, ChatId, Message, Problem } from '../../model';
+import type { Chat, ChatId, Message, Problem, Written } from '../../model';
 import { QuoteOf } from '../chat/quote';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
@@ -10,7 +10,7 @@ import { useAction } from '../shared/action';
 import { focusComposer } from '../shared/focus';
 import { t } from '../shared/texts';
 import type { Writing } from '../text/use-writing';
-import { NOTHING, toDraft, type Written, writtenOf } from '../text/written';
+import { NOTHING, toDraft, writtenOf } from '../text/written';
 import { currentOf } from './current';
 
 const editTarget = signal<{ readonly chat: ChatId; readonly message: Message } | null>(null);
@@ -34,6 +34,8 @@ export function editLastMessage(chat: Chat): boolean {
 }
 
 const writtenIn = ({ content }: Message): Written => (content.type === 'text' ? writtenOf(content) : NOTHING);
+
+const isSame = (a: Written, b: Written): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 interface Editing {
   /** The message being edited; undefined while the user writes a new one. */
@@ -67,16 +69,22 @@ export function useEditing(chat: Chat, { write, latest }: Writing): Editing {
 
   const save = async (): Promise<void> => {
     saved.current = target;
-    if (JSON.stringify(latest()) !== JSON.stringify(writtenIn(message!)))
-      await chat.edit(message!.id, toDraft(latest()));
+    if (!isSame(latest(), writtenIn(message!))) await chat.edit(message!.id, toDraft(latest()));
     if (editTarget.peek() === target) stopEditing(chat);
+  };
+  const changeDraft: Editing['changeDraft'] = change => {
+    if (draft.current) draft.current = change(draft.current);
+    else {
+      const changed = change(latest());
+      if (!isSame(changed, latest())) write(changed);
+    }
   };
   return {
     message,
     hasFile: message?.content.type === 'text' && message.content.files !== undefined,
     problem: saved.current === target ? problem : null,
     save: () => void run(save),
-    changeDraft: change => (draft.current ? void (draft.current = change(draft.current)) : write(change(latest()))),
+    changeDraft,
   };
 }
 

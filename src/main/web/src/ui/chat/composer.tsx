@@ -71,7 +71,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
   const writing = useWriting(
     chat,
-    ({ text, mentions }) => isEditing(chat) || chat.saveDraft(text, mentions),
+    draft => isEditing(chat) || chat.saveDraft(draft),
     // Editing sends no typing indicator, since no new message would clear it.
     () => isEditing(chat) || chat.typed(),
   );
@@ -87,6 +87,8 @@ function Form({ chat, onSend }: Props): JSX.Element {
     editing.changeDraft(draft => joined([draft, { text: shared.text, mentions: [] }]));
     files.add(shared.files);
   });
+  // Shows what is typed in another tab, so that this one does not overwrite it unseen.
+  useEffect(() => chat.draft.subscribe(draft => editing.changeDraft(() => draft)), []);
   useCancelledCaptions(chat.id, texts => editing.changeDraft(draft => joined([...texts, draft])));
   const excess = chat.excess(text);
   const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.attached.length === 0);

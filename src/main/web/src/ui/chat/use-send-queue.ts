@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
-import type { Chat, MessageId, NewFile, Problem } from '../../model';
+import type { Chat, MessageId, NewFile, Problem, Written } from '../../model';
 import { problemOf } from '../shared/errors';
-import { toDraft, type Written } from '../text/written';
+import { toDraft } from '../text/written';
 
 /** The texts and files that could not be put into the outbox, in their original order. */
 interface Unsent {

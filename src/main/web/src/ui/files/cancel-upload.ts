@@ -1,9 +1,9 @@
 /** Cancels a message whose files are being uploaded, and returns its caption to the composer. */
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Chat, ChatId, Message } from '../../model';
+import type { Chat, ChatId, Message, Written } from '../../model';
 import { discard } from '../chat/send-failure';
-import { type Written, writtenOf } from '../text/written';
+import { writtenOf } from '../text/written';
 
 /** The captions that wait for the composers of their chats. */
 const captions = signal<readonly { readonly chat: ChatId; readonly written: Written }[]>([]);

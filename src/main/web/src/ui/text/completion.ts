@@ -2,11 +2,10 @@
 import { endsInCodeBlock } from '../../engine/protocol/conversation/markdown';
 import { MAX_MENTIONS } from '../../engine/protocol/items';
 import { fold } from '../../fold';
-import type { Address, Chat, Person } from '../../model';
+import type { Address, Chat, Person, Written } from '../../model';
 import { filterPeople } from '../shared/filter-people';
 import { nameOf } from '../shared/person';
 import { ALL } from './plain-text';
-import type { Written } from './written';
 
 export const MENTION_LIST = 'mention-list';
 export const optionId = (index: number): string => `${MENTION_LIST}-${index}`;

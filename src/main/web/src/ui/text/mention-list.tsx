@@ -1,13 +1,13 @@
 /** The composer's autocomplete list and highlights for mentions. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Written } from '../../model';
 import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { MENTION_LIST, optionId } from './completion';
 import type { Writing } from './use-writing';
-import type { Written } from './written';
 
 /** The autocomplete list for mentions. The focus stays in the field, so that a phone keeps its keyboard open. */
 export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {

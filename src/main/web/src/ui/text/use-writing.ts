@@ -1,10 +1,10 @@
 import { useRef, useState } from 'preact/hooks';
 import { endsInCodeBlock } from '../../engine/protocol/conversation/markdown';
-import type { Chat } from '../../model';
+import type { Chat, Written } from '../../model';
 import { useParley } from '../shared/context';
 import { type Completion, completionAt, MENTION_LIST, optionId, withTypedAll } from './completion';
 import { replaceRange, toggleMarker } from './field-edits';
-import { retyped, type Written } from './written';
+import { retyped } from './written';
 
 /** The keys that format the selection, together with Ctrl. */
 const MARKERS: Record<string, string> = { b: '**', i: '_', e: '`' };
@@ -29,10 +29,7 @@ export interface Writing {
 export function useWriting(chat: Chat, onChange: (written: Written) => void, onTyped: () => void): Writing {
   const me = useParley().me.peek()?.address;
   const field = useRef<HTMLTextAreaElement>(null);
-  const [written, setWritten] = useState((): Written => {
-    const { draft, draftMentions = [] } = chat.conversation.peek();
-    return { text: draft, mentions: draftMentions };
-  });
+  const [written, setWritten] = useState(() => chat.draft.peek());
   const latest = useRef(written);
   /** Where the user has typed last. Undefined once the caret has left, or the list was closed. */
   const [typedAt, setTypedAt] = useState<number>();

@@ -1,12 +1,6 @@
 /** The composer's text, and the tracking of its mentions' positions across edits. */
 import { isUsedIn, type MarkedText } from '../../engine/protocol/conversation/markdown';
-import type { Draft, DraftMention, Mention } from '../../model';
-
-export interface Written {
-  readonly text: string;
-  /** The mentions, in text order. */
-  readonly mentions: readonly DraftMention[];
-}
+import type { Draft, DraftMention, Mention, Written } from '../../model';
 
 export const NOTHING: Written = { text: '', mentions: [] };
 

@@ -11,6 +11,7 @@ import type {
   QuoteOutcome,
   SearchFilter,
   Time,
+  Written,
 } from '../../../model';
 import { chatFeatures } from '../../../registry/engine';
 import type { FoundMessage } from '../../features/feature';
@@ -19,7 +20,6 @@ import { MAX_TEXT } from '../../protocol/content';
 import type { Listed } from '../attachments';
 import { Window } from '../window';
 import { Changes } from './changes';
-import { Drafts } from './drafts';
 import { Gallery } from './gallery';
 import { Quotes } from './quotes';
 import { ReadPosition } from './read-position';
@@ -43,6 +43,7 @@ export class ChatView implements Chat {
   readonly unseen: Chat['unseen'];
   readonly refused: Chat['refused'];
   readonly features: Chat['features'];
+  readonly draft = computed(() => this.parts.drafts.of(this.id));
   readonly typing = computed(() =>
     this.parts.typing.in(this.id).value.map(address => this.parts.people.at(address).value),
   );
@@ -53,7 +54,6 @@ export class ChatView implements Chat {
   private readonly receipts: Receipts;
   private readonly gallery: Gallery;
   private readonly readPosition: ReadPosition;
-  private readonly drafts: Drafts;
   private readonly sender: Sender;
   private readonly changes: Changes;
   private readonly stopFollowing: () => void;
@@ -68,7 +68,6 @@ export class ChatView implements Chat {
     this.receipts = new Receipts(scope, parts);
     this.gallery = new Gallery(scope, parts);
     this.readPosition = new ReadPosition(scope, parts);
-    this.drafts = new Drafts(scope, parts);
     this.sender = new Sender(scope, parts);
     this.changes = new Changes(scope, parts);
     this.timeline = new Timeline(scope, parts, this.quotes, this.receipts);
@@ -167,11 +166,14 @@ export class ChatView implements Chat {
   }
 
   typed(): void {
-    this.drafts.typed();
+    const { status, typing, prepareSend } = this.parts;
+    if (status.peek().state !== 'live') return;
+    typing.send(this.id);
+    prepareSend();
   }
 
-  saveDraft(draft: string, mentions?: Draft['mentions']): void {
-    this.drafts.saveDraft(draft, mentions);
+  saveDraft(draft: Written): void {
+    this.parts.session.background(this.parts.drafts.save(this.id, draft));
   }
 
   send(draft: Draft): Promise<MessageId> {

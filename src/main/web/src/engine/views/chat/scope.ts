@@ -5,6 +5,7 @@ import type { Files } from '../../features/files/files';
 import type { Typing } from '../../features/typing';
 import { isVisible } from '../../store/chat-state';
 import type { Chat as StoredChat, Message as Stored } from '../../store/documents';
+import type { Drafts } from '../../store/drafts';
 import type { Messages } from '../../store/messages/messages';
 import type { Status } from '../../store/status';
 import type { Chats } from '../../sync/chats';
@@ -29,6 +30,7 @@ export interface Parts {
   readonly actions: () => Promise<MessageActions>;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
+  readonly drafts: Drafts;
   readonly prepareSend: () => void;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
