@@ -36,6 +36,15 @@ test('a latecomer joins from a page that was closed when the call began', async 
   for (const page of [ada, ben]) await receives(page);
 });
 
+test('another tab offers to move the call, instead of joining it', async () => {
+  const other = await ben.context().newPage();
+  await other.goto(nodes[1].url);
+  await chatRow(other, 'Committee').click();
+
+  await expect(other.locator('.call-join button, .call-line button')).toHaveText(['Move call here', 'Move call here']);
+  await other.close();
+});
+
 test('a reload leaves the call', async () => {
   const bar = cem.getByRole('group', { name: 'Ongoing call' });
   await expect(bar).toContainText('Ben');

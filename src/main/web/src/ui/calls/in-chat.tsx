@@ -26,6 +26,9 @@ function describe(call: Call | undefined, isVideo: boolean, isOwn: boolean): str
   return call?.status === 'ended' ? `${kind} (${playLength(call.durationMs / 1000)})` : kind;
 }
 
+/** Joining a call that the user is already in ends it in her other tab, or on her other device. */
+const joinLabel = (call: Call): string => t(call.people.some(({ isMe }) => isMe) ? 'call.moveHere' : 'call.join');
+
 export function CallLine({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
   const parley = useParley();
   const { calls } = parley.features;
@@ -53,7 +56,7 @@ export function CallLine({ chat, message }: { chat: Chat; message: Message }): J
       )}
       {isOpen && (
         <Button look="link" onClick={isJoined ? showCall : () => void calls.join(call, false)}>
-          {t(isJoined ? 'call.return' : 'call.join')}
+          {isJoined ? t('call.return') : joinLabel(call)}
         </Button>
       )}
     </p>
@@ -75,7 +78,7 @@ export function JoinBar({ chat }: { chat: Chat }): JSX.Element | null {
         <small class="truncated">{someNames(call.people)}</small>
       </p>
       <Button look="main" compact onClick={() => void calls.join(call, false)}>
-        {t('call.join')}
+        {joinLabel(call)}
       </Button>
     </div>
   );

@@ -5,6 +5,7 @@ import { hex } from '../../base/bytes';
 import { within } from '../../base/environment';
 import { tolerate } from '../../base/errors';
 import { MINUTE } from '../../base/time';
+import { onPageHide } from '../../browser/lifecycle';
 import type { Outgoing } from '../../store/documents';
 import { announcedSecret } from '../../sync/e2ee/own-key';
 import { problemOf } from '../../sync/node/problems';
@@ -109,7 +110,7 @@ export class MeshSession implements CallSession {
       this.hangUp();
       noteInterruptedCall(this.mesh.device);
     };
-    addEventListener('pagehide', unload, { signal: this.end.signal });
+    onPageHide(this.end.signal, unload);
     this.open().catch(e => this.fail(e));
   }
 
