@@ -215,6 +215,7 @@ test('the user can agree to delete unreadable chats, which then come from the se
   await failBlobReads(ada, 1);
   await press(ada, 'Delete and download');
 
+  await chatRow(ada, 'Ben').click();
   await sees(ada, 'Welcome');
 });
 

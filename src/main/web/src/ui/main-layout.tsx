@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
+import type { ChatId, Parley } from '../model';
 import { UI_FEATURES } from '../registry/ui';
 import { ChatPane } from './chat/chat';
 import { watchUnsent } from './shared/background-sync';
@@ -14,7 +15,7 @@ import { FirstChat } from './new-chat/first-chat';
 import { Announcer } from './notifications/announcer';
 import { showUnreadCount } from './list/unread-count';
 import { closeChat, openChat } from './shared/open-chat';
-import { route } from './shared/route';
+import { replace, route } from './shared/route';
 import { listenToKeys } from './shortcuts';
 import { present } from './components/modal';
 import { columns } from './shared/viewport';
@@ -39,7 +40,7 @@ export function MainLayout(): JSX.Element {
   const request = parley.joining.request.value;
   useEffect(() => listenToKeys(parley, () => present(close => <ShortcutHelp onClose={close} />)), []);
   useEffect(() => {
-    if (open) void openChat(parley, open);
+    if (open) void openOrShowList(parley, open);
     else closeChat(parley);
   }, [open]);
   useEffect(() => () => closeChat(parley), []);
@@ -55,6 +56,13 @@ export function MainLayout(): JSX.Element {
       <ConnectionAnnouncer />
     </>
   );
+}
+
+/** A reload restores the route, although the device may no longer have that chat. */
+async function openOrShowList(parley: Parley, chat: ChatId): Promise<void> {
+  const from = route.peek();
+  await openChat(parley, chat);
+  if (route.peek() === from && parley.opened.peek()?.id !== chat) replace({ at: 'list' });
 }
 
 function OpenedLink(): JSX.Element | null {

@@ -230,7 +230,8 @@ export class Store {
    * @param prepare may change them before anything is shown
    */
   async load(prepare?: () => Promise<void>): Promise<void> {
-    await Promise.all(LOADED.map(type => this.tables[type].load()));
+    // One at a time, so that a read error leaves no other reads waiting for their retries.
+    for (const type of LOADED) await this.tables[type].load();
     await prepare?.();
     // The account comes last, because the engine starts as soon as it is there.
     await this.tables.account.load();

@@ -18,7 +18,7 @@ class VaultChanged extends ExpectedError {}
 /** Thrown if another tab has rotated the row keys. Nothing was written. */
 class KeysChanged extends Error {}
 
-/** The browser cannot read the file with the row keys, for now or for good. */
+/** The browser cannot read the file with the row keys. The failure may be temporary or permanent. */
 export class KeysUnreadable extends ExpectedError {}
 
 export const LOCK = 'lock';
