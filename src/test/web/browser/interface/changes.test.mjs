@@ -238,7 +238,7 @@ test('editing does not count as typing', () =>
 
 test('a timer shows in the details, the header and the chat; in a group only admins set it', () =>
   visit('', {}, async page => {
-    await steps(details('Ada'), press('Disappearing messages'), see('The server deletes its copy too'))(page);
+    await steps(details('Ada'), press('Disappearing messages'), see('deletes its encrypted copy too'))(page);
     await page.getByRole('radio', { name: '4 weeks' }).check();
     await press('Save')(page);
     await page.locator('.chat-header', { hasText: /Messages disappear after .4 weeks/ }).waitFor();
