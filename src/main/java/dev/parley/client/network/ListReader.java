@@ -172,7 +172,7 @@ final class ListReader {
             get(
                 "/network/successors" + SignedRequests.page(PAGE / 2, after),
                 json -> new Page<>(ResponseReader.plainOps(json, network), json.getString("next"))),
-        op -> GroupOp.of(op).successor() != null);
+        op -> GroupOp.of(op).isLockOut());
   }
 
   /** Downloads the verified ops of the roster, including the leaves that name a successor. */

@@ -106,10 +106,7 @@ final class PushSender {
 
   /** Sends a push, and retries it after temporary failures. It replaces a push that is waiting. */
   void send(Subscription to) {
-    Scheduled waiting = scheduled.remove(to);
-    if (waiting != null) {
-      vertx.cancelTimer(waiting.timer());
-    }
+    unschedule(to);
     queue.add(to);
   }
 
@@ -133,6 +130,16 @@ final class PushSender {
     }
   }
 
+  /** Cancels the push that is waiting, if there is one. Returns the number of its attempts. */
+  private int unschedule(Subscription to) {
+    Scheduled waiting = scheduled.remove(to);
+    if (waiting == null) {
+      return 0;
+    }
+    vertx.cancelTimer(waiting.timer());
+    return waiting.attempts();
+  }
+
   private void resume(Subscription to) {
     if (push.subscriptions().of(to.user()).contains(to) && hasNews.test(to.user())) {
       queue.add(to);
@@ -142,11 +149,7 @@ final class PushSender {
   }
 
   private Future<?> attempt(Subscription to) {
-    Scheduled waiting = scheduled.remove(to);
-    int retries = waiting == null ? 0 : waiting.attempts();
-    if (waiting != null) {
-      vertx.cancelTimer(waiting.timer());
-    }
+    int retries = unschedule(to);
     return post(to)
         .onSuccess(
             outcome -> {

@@ -109,6 +109,11 @@ public record GroupOp(
     return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
   }
 
+  /** Whether this is a leave that names a successor. */
+  public boolean isLockOut() {
+    return successor() != null;
+  }
+
   /** Returns the lost key that an invitation replaces. Meaningful only in a roster. */
   public @Nullable Address replaces() {
     return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;

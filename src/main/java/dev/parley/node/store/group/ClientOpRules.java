@@ -1,6 +1,6 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.ACCEPTED;
+import static dev.parley.node.store.group.Verdict.accepted;
 import static dev.parley.node.store.group.Verdict.rejectIf;
 import static java.util.Objects.requireNonNull;
 
@@ -72,7 +72,7 @@ final class ClientOpRules {
 
   private Verdict checkKeyReplacement() {
     if (!isInRoster()) {
-      return ACCEPTED;
+      return accepted();
     }
     KeyReplacementRules rules = new KeyReplacementRules(rows, roster);
     return rules.checkRetirement(op).and(() -> rules.checkAdd(op));

@@ -66,7 +66,7 @@ final class GroupPermissions {
     if (refusal == Refusal.STALE_PREV) {
       return new Verdict.MissingAncestors(List.copyOf(unreferenced));
     }
-    return refusal == null ? Verdict.ACCEPTED : new Verdict.Rejected(refusal);
+    return refusal == null ? Verdict.accepted() : new Verdict.Rejected(refusal);
   }
 
   private @Nullable Refusal refusal() {
@@ -98,7 +98,7 @@ final class GroupPermissions {
       return Refusal.STALE_PREV;
     }
     // A thief who keeps signing ops with an admin's key must not be able to delay its lock-out.
-    if (undo && author.isAdmin() && op.successor() != null) {
+    if (undo && author.isAdmin() && op.isLockOut()) {
       return null;
     }
     return refusal(author, rows.member(chat, op.target()));
@@ -136,7 +136,7 @@ final class GroupPermissions {
     // seen.
     boolean needsAllHeads =
         op.makesAdmin()
-            || op.isRevoking() && target.isAdmin() && op.successor() == null
+            || op.isRevoking() && target.isAdmin() && !op.isLockOut()
             || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
     if (needsAllHeads
         && !undo

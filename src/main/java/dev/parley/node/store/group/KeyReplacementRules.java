@@ -1,6 +1,6 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.ACCEPTED;
+import static dev.parley.node.store.group.Verdict.accepted;
 import static dev.parley.node.store.group.Verdict.rejectIf;
 import static java.util.Objects.requireNonNull;
 
@@ -29,13 +29,13 @@ final class KeyReplacementRules {
 
   /** Checks a lock-out or a replacement link, and accepts any other op. */
   Verdict checkRetirement(GroupOp op) {
-    if (op.successor() != null) {
+    if (op.isLockOut()) {
       // Nothing about the successor's standing may delay a lock-out.
       return rejectIf(!Consent.isInLeave(chat, op), Refusal.NO_CONSENT);
     }
     Address old = op.replaces();
     if (old == null) {
-      return ACCEPTED;
+      return accepted();
     }
     boolean isStillIn = roster.statusOf(old).isPerson() && !old.equals(op.author());
     return rejectIf(isStillIn, Refusal.KEY_IN_USE)

@@ -1,6 +1,6 @@
 package dev.parley.node.store.group;
 
-import static dev.parley.node.store.group.Verdict.ACCEPTED;
+import static dev.parley.node.store.group.Verdict.accepted;
 import static dev.parley.node.store.group.Verdict.rejectIf;
 import static java.util.Objects.requireNonNull;
 
@@ -59,7 +59,7 @@ final class LimitedPermissions {
   /** Checks a join, or an op by which a link or a node gives up its role. */
   Verdict check(LimitedAdd add) {
     if (add.isRemovedBy(op) && !Invitations.isKeyKnownToMembers(rows, roster, chat, add)) {
-      return add.isOpen() ? ACCEPTED : new Verdict.Redundant(add.until());
+      return add.isOpen() ? accepted() : new Verdict.Redundant(add.until());
     }
     if (!add.permits(op)) {
       return new Verdict.Rejected(Refusal.NOT_INVITED);
@@ -76,7 +76,7 @@ final class LimitedPermissions {
       return rules == null ? new Verdict.Rejected(Refusal.NOT_INVITED) : rules.checkJoin(add, op);
     }
     return checkJoin(chat, add)
-        .and(() -> chat.equals(roster.id()) ? checkRosterJoin(add) : ACCEPTED);
+        .and(() -> chat.equals(roster.id()) ? checkRosterJoin(add) : accepted());
   }
 
   /** Whether a user who awaits approval now joins by a link that requires none. */
@@ -115,7 +115,7 @@ final class LimitedPermissions {
   private Verdict checkGroupOf(LimitedAdd link) {
     Hash group = link.group();
     return group == null || rows.role(group, op.target()) != null
-        ? ACCEPTED
+        ? accepted()
         : checkJoin(group, requireNonNull(invitations.best(group, link.key())));
   }
 

@@ -197,7 +197,7 @@ public final class MemberWrites {
     OpPosition opPosition = groups.opPosition(chat, op.key());
     if (opPosition != null && !halfWritten.contains(chat)) {
       // A lock-out retires its key even if an add remains.
-      boolean isStale = GroupOp.of(op).successor() == null && leavesTargetIn(op, opPosition);
+      boolean isStale = !GroupOp.of(op).isLockOut() && leavesTargetIn(op, opPosition);
       Refusal refusal = isStale ? Refusal.STALE_PREV : refusalOfBannedJoin(op);
       return refusal == null ? success : Outcome.refused(op.key(), refusal);
     }
@@ -359,7 +359,7 @@ public final class MemberWrites {
    */
   private void invalidatePeople(MemberOp op) {
     GroupOp it = GroupOp.of(op);
-    if (it.successor() != null
+    if (it.isLockOut()
         || it.replaces() != null
         || op.terms().has(Term.CONSENT)
         || op.type() == OpType.REMOVE) {

@@ -8,8 +8,6 @@ import java.util.function.Supplier;
 /** The result of an authorization rule for a client's op. */
 sealed interface Verdict {
 
-  Verdict ACCEPTED = new Accepted();
-
   /** The op may be stored. */
   record Accepted() implements Verdict {}
 
@@ -21,8 +19,12 @@ sealed interface Verdict {
   /** The op must be signed again, as a descendant of these limited ops and of the current heads. */
   record MissingAncestors(List<Hash> limitedOps) implements Verdict {}
 
+  static Verdict accepted() {
+    return new Accepted();
+  }
+
   static Verdict rejectIf(boolean isViolated, Refusal reason) {
-    return isViolated ? new Rejected(reason) : ACCEPTED;
+    return isViolated ? new Rejected(reason) : accepted();
   }
 
   /** Applies the next rule, unless this one has decided against storing the op. */
