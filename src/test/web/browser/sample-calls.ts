@@ -58,7 +58,7 @@ function sampleMedia(withVideo: boolean) {
     failure: signal<CaptureFailure | undefined>(undefined),
     canShareScreen: navigator.maxTouchPoints === 0,
     setMuted: (isMuted: boolean) => change({ isMuted }),
-    setHeld: (isHeld: boolean) => void (state.value = { ...state.value, isMuted: isHeld }),
+    suspendMicrophone: (isSuspended: boolean) => void (state.value = { ...state.value, isMuted: isSuspended }),
     setCamera: (isOn: boolean) => change({ video: isOn ? 'camera' : 'off' }),
     setScreenSharing: (isOn: boolean) => change({ video: isOn ? 'screen' : 'off' }),
     flipCamera: () => select(devices.value.find(one => one.source === 'camera' && !one.isSelected)!),

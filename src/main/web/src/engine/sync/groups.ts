@@ -109,15 +109,11 @@ export class Groups {
   private async fetchNew(chat: ChatId): Promise<Group> {
     // Skip the roster, which is not a chat and may have far too many ops.
     const { roster } = this.session.store.tables.network.at('current').peek() ?? {};
-    return chat === roster?.id ? NOTHING : this.fetchPastFlood(chat);
+    return chat === roster?.id ? NOTHING : this.fetchOps(chat);
   }
 
-  /** Fetches the roster's ops, which determine who has a successor key and who has left the network. */
-  fetchRoster(id: ChatId): Promise<Group> {
-    return this.fetchPastFlood(id);
-  }
-
-  private async fetchPastFlood(chat: ChatId): Promise<Group> {
+  /** Fetches the new ops of a group or of the roster, without treating it as a chat. */
+  async fetchOps(chat: ChatId): Promise<Group> {
     const { group } = this.session.store.tables;
     const known = (await group.read(chat)) ?? NOTHING;
     const fetched = await this.fetchAfter(chat, known);

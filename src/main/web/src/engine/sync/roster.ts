@@ -139,7 +139,7 @@ export class Roster {
   private async fetch(): Promise<KeyChanges> {
     const { id } = this;
     if (!id) throw new Refusal({ code: 'not_invited' });
-    const [leaves] = await Promise.all([this.fetchLeaves(), this.groups.fetchRoster(id)]);
+    const [leaves] = await Promise.all([this.fetchLeaves(), this.groups.fetchOps(id)]);
     const { ops } = await this.groups.add(id, leaves);
     await (resolved(ops) ? this.derive(id) : this.trustNodeListing(id));
     this.groups.require(id, ops);

@@ -165,7 +165,7 @@ export class GroupView {
 
   /** Returns a member. The new key of an admin who awaits her link stands for her, although it is not in the network yet. */
   private personOf(member: Address): Person {
-    const old = this.successors.awaitedFor(member);
+    const old = this.successors.lockedKeyNaming(member);
     return old ? { address: member, name: this.people.show(old).name } : this.people.at(member).value;
   }
 
@@ -294,7 +294,7 @@ export class GroupView {
         this.line(op.op_id, op.author, shown, this.successors.of(op.author)!.next ? { type: 'new_account' } : LOCKED),
       ];
     // The leave that follows gets the notice.
-    if (op.op === 'add' && this.successors.awaitedFor(op.target) === op.author) return [];
+    if (op.op === 'add' && this.successors.lockedKeyNaming(op.target) === op.author) return [];
     // Hide a duplicate join: a device rejoins when its join is lost, and the first join may be re-uploaded later.
     if (wasMember && op.role === 'member' && this.linkCreatorOf(op)) return [];
     const [seconds, isOn] = [timerIn(op), historyIn(op)];

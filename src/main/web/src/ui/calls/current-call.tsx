@@ -36,7 +36,7 @@ function LiveCall({ session }: { session: CallSession }): JSX.Element {
   useEffect(keepScreenOn, []);
   useEffect(askBeforeClosing, []);
   // The others must not hear a voice message.
-  useEffect(() => isRecording.subscribe(isOn => session.media.setHeld(isOn)), []);
+  useEffect(() => isRecording.subscribe(isOn => session.media.suspendMicrophone(isOn)), []);
   useEffect(suppressRinging, []);
   useEffect(pausePlaying, []);
   useEffect(() => (hasRingback ? play(RINGBACK) : undefined), [hasRingback]);

@@ -127,7 +127,7 @@ export interface MediaControls {
   readonly canShareScreen: boolean;
   setMuted(isMuted: boolean): Promise<void>;
   /** Silences the microphone for a while, and keeps the user's own choice. `setMuted` ends that. */
-  setHeld(isHeld: boolean): void;
+  suspendMicrophone(isSuspended: boolean): void;
   setCamera(isOn: boolean): Promise<void>;
   setScreenSharing(isOn: boolean): Promise<void>;
   /** Switches between the front and the rear camera, or else to the next one. */

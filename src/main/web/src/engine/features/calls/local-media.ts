@@ -15,7 +15,7 @@ function reasonOf(e: unknown): CaptureFailure['reason'] {
 export class LocalMedia implements MediaControls {
   private readonly tracks = signal<Partial<Record<Source, MediaStreamTrack>>>({});
   private readonly isMuted = signal(false);
-  private readonly isHeld = signal(false);
+  private readonly isSuspended = signal(false);
   /** Whether the system has taken the microphone, as iOS does for a telephone call. It may never give it back. */
   private isInterrupted = false;
   private readonly inputs = signal<readonly MediaDeviceInfo[]>([]);
@@ -34,7 +34,7 @@ export class LocalMedia implements MediaControls {
   readonly state = computed((): MediaState => {
     const { microphone, camera, screen } = this.tracks.value;
     return {
-      isMuted: !microphone || this.isMuted.value || this.isHeld.value,
+      isMuted: !microphone || this.isMuted.value || this.isSuspended.value,
       video: screen ? 'screen' : camera ? 'camera' : 'off',
     };
   });
@@ -67,18 +67,18 @@ export class LocalMedia implements MediaControls {
 
   async setMuted(isMuted: boolean): Promise<void> {
     this.isMuted.value = isMuted;
-    this.setHeld(false);
+    this.suspendMicrophone(false);
     if (!isMuted && (!this.audio.peek() || this.isInterrupted)) await this.capture('microphone');
   }
 
-  setHeld(isHeld: boolean): void {
-    this.isHeld.value = isHeld;
+  suspendMicrophone(isSuspended: boolean): void {
+    this.isSuspended.value = isSuspended;
     const track = this.audio.peek();
     if (track) this.applyMute(track);
   }
 
   private applyMute(microphone: MediaStreamTrack): void {
-    microphone.enabled = !this.isMuted.peek() && !this.isHeld.peek();
+    microphone.enabled = !this.isMuted.peek() && !this.isSuspended.peek();
   }
 
   async setCamera(isOn: boolean): Promise<void> {

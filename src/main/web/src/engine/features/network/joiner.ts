@@ -45,7 +45,7 @@ const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
  * @param session the old key's, with an `api` that signs with the new key
  */
 async function requireOut(session: Session, roster: ChatId | undefined): Promise<void> {
-  const changes = roster ? keyChangesOf(roster, (await new Groups(session).fetchRoster(roster)).ops) : undefined;
+  const changes = roster ? keyChangesOf(roster, (await new Groups(session).fetchOps(roster)).ops) : undefined;
   if (!changes?.isOut(session.self)) throw new Refusal({ code: 'link_invalid' });
 }
 
@@ -230,9 +230,7 @@ export class Joiner {
         return this.enter(asLink, { ...offer, returning: user.session.self }, name);
       // An admin has removed the key of an earlier, unfinished attempt.
       const isKeyRemoved = hasEnded(e) && e.members['reason'] === 'removed';
-      if (lockOut && isReturn && isKeyRemoved && !isRetry && (await lockOut.discardPlan(user.session)))
-        return this.enter(asLink, offer, name, true);
-      if (lockOut && offer.replaces && isKeyRemoved && !isRetry)
+      if (lockOut && isKeyRemoved && !isRetry)
         return lockOut.renewPlannedKey(user!.session).then(() => this.enter(asLink, offer, name, true));
       // Keep the new key for the next link: the roster may have accepted it before the group rejected it.
       if (hasEnded(e) || isUnknown(e))

@@ -85,12 +85,17 @@ export async function start(session: Session): Promise<void> {
   });
 }
 
-/** The lock also covers storing the id, or a concurrent renewal would take the new subscription for a dead one. */
-const subscribeAndStore = (session: Session): Promise<string> =>
+/**
+ * The lock also covers storing the id, or a concurrent renewal would take the new subscription for a dead one.
+ * @param enables whether to turn pushes on. Otherwise the subscription ends if the user has turned them off meanwhile.
+ */
+const subscribeAndStore = (session: Session, enables = true): Promise<string> =>
   session.store.tabs.exclusively('push', async () => {
     const id = await subscribe(session);
-    await session.store.tables.account.change('me', old => old && renewed({ ...old, push: old.push ?? id }, id));
-    await uploadStoredMutes(session);
+    const account = await session.store.tables.account.change('me', old =>
+      renewed(old && enables ? { ...old, push: old.push ?? id } : old, id),
+    );
+    await (account?.push ? uploadStoredMutes(session) : end(session.api, id));
     return id;
   });
 
@@ -111,15 +116,8 @@ export async function test(session: Session): Promise<PushTest> {
  * false after a failure.
  */
 export async function renew(session: Session): Promise<boolean> {
-  const { api, store } = session;
   try {
-    await store.tabs.exclusively('push', async () => {
-      const id = await subscribe(session);
-      const account = await store.tables.account.change('me', old => renewed(old, id));
-      // The user has disabled push meanwhile, perhaps in another tab.
-      if (!account?.push) return end(api, id);
-      await uploadStoredMutes(session);
-    });
+    await subscribeAndStore(session, false);
     return true;
   } catch (e) {
     if (problemWith(session.env, e).code === 'push_forbidden' || hasCode(e, 'validation')) await stop(session);

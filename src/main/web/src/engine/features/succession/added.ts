@@ -38,7 +38,7 @@ export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conve
   const roster = network.roster?.id;
   if (!roster) return [];
   // Fall back to the local ops when offline.
-  await groups.fetchRoster(roster).catch(tolerate(session.env));
+  await groups.fetchOps(roster).catch(tolerate(session.env));
   const found = [];
   for (const chat of [undefined, ...chats]) {
     const group = await session.store.tables.group.read(chat?.id ?? roster);

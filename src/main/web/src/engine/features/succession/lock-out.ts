@@ -59,12 +59,11 @@ async function plan(session: Session, progress: Pick<LockOutPlan, 'byLink' | 'is
   return account.lockOut;
 }
 
-/** Discards the new key of an unfinished join. Returns false if there is none, or if a lock-out has named it. */
-export async function discardPlan(session: Session): Promise<boolean> {
-  const stored = await planOf(session);
-  if (!stored?.byLink || stored.isLocked || Object.values(stored.groups).includes('admin')) return false;
-  await session.store.tables.account.change('me', old => old && { ...old, lockOut: undefined });
-  return true;
+/** Discards the new key of an unfinished join, unless a group has made it an admin. */
+async function discardUnusedKey({ store }: Session): Promise<void> {
+  const isUnused = (plan?: LockOutPlan) =>
+    plan?.byLink && !plan.isLocked && !Object.values(plan.groups).includes('admin');
+  await store.tables.account.change('me', old => (old && isUnused(old.lockOut) ? { ...old, lockOut: undefined } : old));
 }
 
 export interface LockOutParts {
@@ -81,7 +80,7 @@ export function lockOut(parts: LockOutParts): Promise<void> {
     if (!known || (known.byLink && !known.isLocked)) {
       await requireAllowed(parts);
       // An admin may have removed the key that an unfinished return has left in the roster.
-      await discardPlan(parts.session);
+      await discardUnusedKey(parts.session);
       await plan(parts.session, { byLink: false });
     }
     await resume(parts);

@@ -48,7 +48,7 @@ export async function undoLost(parts: LostAccountParts, key: Address, since: Tim
   const { id } = parts.network.roster!;
   const changes = await parts.roster.verify();
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
-    const roster = await groups.fetchRoster(id);
+    const roster = await groups.fetchOps(id);
     const plan = planUndo(roster, groups.require(id, roster.ops), session.self, admin, since, session.env.now());
     if (plan) await sendAndStoreOps(session, id, [plan.removal], plan.seen, { undo: true });
   }

@@ -73,7 +73,7 @@ export class Successors {
   }
 
   /** Returns the old key that has named a key in a lock-out, while its owner awaits a link. Reactive. */
-  awaitedFor(key: Address): Address | undefined {
+  lockedKeyNaming(key: Address): Address | undefined {
     return this.replaced.value.find(old => {
       const { next, named, time } = this.of(old)!;
       return !next && named?.includes(key) && this.session.store.env.now() - time < STAND_IN_MS;

@@ -168,7 +168,7 @@ export class PushReader {
   private async readRoster({ chat_id: id, cause, applicant }: WireNotification): Promise<JoinNotification | undefined> {
     const { session, groups, people } = this;
     require((await new NetworkState(session).refresh()).id === id, 'the roster');
-    const { ops } = await groups.fetchRoster(id);
+    const { ops } = await groups.fetchOps(id);
     const state = groups.require(id, ops);
     const changes = keyChangesOf(id, ops);
     require(changes !== undefined, 'the roster');
