@@ -39,6 +39,7 @@ import {
 import { apiOf, codeOf, follow, newAdmin, newcomer } from './private-network';
 import { reupload, signedOp } from './raw-records';
 import { idle, until } from './wait.mjs';
+import { Database } from 'engine/store/database';
 
 after(closeAll);
 
@@ -259,6 +260,11 @@ test('a device with a flooded roster admits no new reader, and recovers after an
   await until(async () => (await storedIn(ivo)).length < MAX_OPS * 100, 'the pruned roster');
   await say(chat, 'After the flood');
   await messageIn(await inGeneral(kai), 'After the flood');
+  await closeTabs(ivo);
+  const db = await Database.open(env, databaseOf(first), () => undefined);
+  const stored = (await db.get('group', roster))!.value.ops;
+  db.close();
+  assert.ok(keyChangesOf(roster, stored)!.isMember(addressOf(kai)));
 });
 
 test('an admin whom the thief has appointed cannot remove the owner after her lock-out, but she can remove him', async () => {

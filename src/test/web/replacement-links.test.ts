@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Node, privateNetwork } from './nodes.mjs';
 import { addressOf, browser, closeAll } from './people';
-import { codeOf, newcomer } from './private-network';
+import { apiOf, codeOf, newcomer } from './private-network';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -53,4 +53,26 @@ test('a visitor without an account is told that the link replaces one', async ()
   const invitation = await visitor.joining.look(codeOf(await ada.links.forNetwork()));
 
   assert.deepEqual([replacement.leadsTo, invitation.leadsTo], ['replacement', 'network']);
+});
+
+test('a node cannot make a member give up her key by calling an invitation her replacement', async ({ mock }) => {
+  const cem = await newcomer('Cem', await ada.links.forNetwork());
+  const old = addressOf(cem);
+  const code = codeOf(await ada.links.forNetwork());
+  const asAda = await apiOf(ada, node);
+  const { id: roster } = await asAda.get<{ id: string }>('/network');
+  const ops = await asAda.get(`/groups/${roster}/ops?limit=500`);
+  const realFetch = fetch;
+  mock.method(globalThis, 'fetch', async (url: string, init: RequestInit) => {
+    const { pathname } = new URL(url);
+    if (pathname === '/invitation')
+      return Response.json({ ...(await (await realFetch(url, init)).json()), replaces: old });
+    if (pathname === '/network') return Response.json({ code: 'not_invited', reason: 'replaced' }, { status: 403 });
+    if (pathname === '/join') return Response.json({ results: [] });
+    return pathname === `/groups/${roster}/ops` ? Response.json(ops) : realFetch(url, init);
+  });
+
+  await assert.rejects(cem.joining.join(code, 'Cem', { replaces: old }), { problem: { code: 'link_invalid' } });
+
+  assert.equal(addressOf(cem), old);
 });

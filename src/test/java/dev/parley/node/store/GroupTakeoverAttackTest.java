@@ -5,7 +5,9 @@ import static dev.parley.node.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.bus.GroupOpsPage;
+import dev.parley.node.bus.Outcome;
 import dev.parley.node.bus.Query;
+import dev.parley.node.bus.Refusal;
 import dev.parley.node.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -99,6 +101,19 @@ class GroupTakeoverAttackTest {
     assertThat(store.apply(List.of(remove(alice, carol, dave)), Source.UNDO).get(0).refusal())
         .isNull();
     assertThat(store.members(alice, group)).containsOnlyKeys(alice, bob, user(4));
+  }
+
+  @Test
+  void only_an_admin_can_skip_many_ops_by_declaring_an_undo() {
+    MemberOp joined = stored(add(alice, mallory, Role.MEMBER, last));
+    MemberOp head = joined;
+    for (int i = 0; i < 300; i++) {
+      head = stored(add(alice, user(10 + i), Role.MEMBER, head));
+    }
+
+    Outcome leave = store.apply(List.of(remove(mallory, mallory, joined)), Source.UNDO).get(0);
+
+    assertThat(leave.refusal()).isEqualTo(Refusal.STALE_PREV);
   }
 
   @Test
