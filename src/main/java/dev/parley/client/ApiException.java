@@ -43,8 +43,8 @@ public final class ApiException extends RuntimeException {
       @Nullable Duration clockSkew,
       @Nullable JsonObject problem) {
     super(
-        isWaiting(code, problem)
-            ? code + ": you have asked to join, and an admin must still approve that"
+        code.equals("not_invited")
+            ? code + ": " + whyNotInvited(problem)
             : describe(status, code, detail, errors, clockSkew));
     this.status = status;
     this.code = code;
@@ -70,13 +70,9 @@ public final class ApiException extends RuntimeException {
 
   /** Returns whether a request failed because the user is still waiting for an admin's approval. */
   public static boolean isWaiting(Throwable failure) {
-    return failure instanceof ApiException refusal && isWaiting(refusal.code, refusal.problem);
-  }
-
-  private static boolean isWaiting(String code, @Nullable JsonObject problem) {
-    return code.equals("not_invited")
-        && problem != null
-        && "waiting".equals(problem.getValue("reason"));
+    return failure instanceof ApiException refusal
+        && refusal.code.equals("not_invited")
+        && "waiting".equals(refusal.problem().getValue("reason"));
   }
 
   /** Returns whether a daily rate limit was exceeded, so that an immediate retry cannot succeed. */
@@ -113,13 +109,20 @@ public final class ApiException extends RuntimeException {
     return problem == null ? new JsonObject() : problem;
   }
 
+  private static String whyNotInvited(@Nullable JsonObject problem) {
+    return switch (problem == null ? "" : String.valueOf(problem.getValue("reason"))) {
+      case "waiting" -> "you have asked to join, and an admin must still approve that";
+      case "replaced" ->
+          "this key was locked out or replaced. Ask an admin for a link that replaces it";
+      default -> "this network is private, and you are not in it. Ask one of its admins";
+    };
+  }
+
   private static String describe(
       int status, String code, String detail, List<FieldError> errors, @Nullable Duration skew) {
     StringBuilder text = new StringBuilder();
     text.append(code.isEmpty() ? "HTTP " + status : code);
-    if (code.equals("not_invited")) {
-      text.append(": this network is private, and you are not in it. Ask one of its admins");
-    } else if (!detail.isEmpty()) {
+    if (!detail.isEmpty()) {
       text.append(": ").append(detail);
     }
     for (FieldError error : errors) {

@@ -32,6 +32,8 @@ final class CallRefused extends RuntimeException {
   static @Nullable CallRefused of(Throwable failure) {
     if (failure instanceof CallRefused refusal) {
       return refusal;
+    } else if (failure instanceof InterruptedException) {
+      return new CallRefused(503, "the gateway is stopping");
     } else if (failure instanceof Malformed || failure instanceof FileException) {
       return badRequest(String.valueOf(failure.getMessage()));
     } else if (failure instanceof RefusedException refused

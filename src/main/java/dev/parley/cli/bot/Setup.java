@@ -12,12 +12,15 @@ import dev.parley.client.chat.ChatClientImpl;
 import dev.parley.client.http.Retries;
 import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkRefusedException;
+import dev.parley.client.network.NewKey;
 import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,12 +65,26 @@ final class Setup {
     if (name != null) {
       once("name", name, () -> await(client.setName(name)));
     } else if (await(client.names(List.of(client.address()))).isEmpty()) {
-      await(client.setName(DEFAULT_NAME));
+      await(client.setName(formerName().orElse(DEFAULT_NAME)));
     }
     once("approval", "of " + linkId, this::awaitApproval);
     for (String title : groups) {
       once("group " + title, "of " + linkId, () -> joinListed(title));
     }
+    if (replaces && groups.isEmpty()) {
+      err.println("A new key starts in no group. Add --group for each listed group of the bot.");
+      err.flush();
+    }
+  }
+
+  /** Returns the name of the key that the bot has replaced, if there is one. */
+  private Optional<String> formerName() {
+    List<Address> former =
+        await(client.encrypted().keyChanges()).all().stream()
+            .filter(change -> client.address().equals(change.key()))
+            .map(NewKey::old)
+            .toList();
+    return await(client.names(former)).values().stream().findFirst();
   }
 
   /** Runs a setup step, unless it has already completed with the same value. */

@@ -125,6 +125,9 @@ final class Joining {
   LinkPreview join(Role role, Predicate<Hash> wantsGroup, Predicate<Address> succeeds) {
     LinkPreview preview = look();
     Address old = preview.replaces();
+    if (newcomer.key().address().equals(old)) {
+      throw new LinkRefusedException(Reason.NEEDS_NEW_KEY, preview.inviter());
+    }
     if (old != null && !succeeds.test(old)) {
       throw new LinkRefusedException(Reason.REPLACES_KEY, preview.inviter());
     }

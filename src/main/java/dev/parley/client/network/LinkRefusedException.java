@@ -33,6 +33,8 @@ public final class LinkRefusedException extends RuntimeException {
     /** The link replaces a lost key, and the user has not asked to succeed that key. */
     REPLACES_KEY(
         "This link replaces a lost account, and makes you its owner. If it was yours, join with --replace. Otherwise ask %s for an ordinary link."),
+    /** The link replaces the very key with which the user tries to join. */
+    NEEDS_NEW_KEY("This link from %s replaces this key. Join with a new key file."),
     /** The node gave a reason that this client does not know. */
     ENDED("This link no longer works. Ask %s for a new one.");
 

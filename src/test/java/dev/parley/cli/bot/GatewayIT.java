@@ -116,9 +116,14 @@ class GatewayIT {
     RunningBot lost = readyBot("Echo");
     lost.call("sendMessage", "chat_id", lost.chatId("Alerts"), "text", "before");
     Address old = seen("before").author();
-    lost.close();
     String link = await(ada.network().replace(old)).link().url();
+    assertThat(await(lost.process.onExit()).exitValue()).isNotZero();
+    assertThat(lost.log()).contains("not_invited").doesNotContain("ERROR");
 
+    RunningBot sameKey = new RunningBot(directory.resolve("Echo"), "--join", link, "--replace");
+    started.add(sameKey);
+    assertThat(await(sameKey.process.onExit()).exitValue()).isNotZero();
+    assertThat(sameKey.log()).contains("Join with a new key file");
     RunningBot unasked = bot("new", link);
     assertThat(await(unasked.process.onExit()).exitValue()).isNotZero();
     assertThat(unasked.log()).contains("--replace");
@@ -129,6 +134,7 @@ class GatewayIT {
 
     Address key = seen("after").author();
     assertThat(await(ada.keyChanges().list())).containsExactly(new NewKey(old, key, ada.address()));
+    assertThat(await(ada.names(List.of(key)))).containsValue("Echo");
   }
 
   @Test
