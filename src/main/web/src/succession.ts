@@ -48,6 +48,8 @@ export interface LostAccount {
   readonly wasAdmin: boolean;
   /** Whether the account is an admin, or was one when it left. Its replacement then becomes one too. */
   readonly returnsAsAdmin: boolean;
+  /** Whether the link by which the account joined still works. A replacement revokes it. */
+  readonly hasLiveLink: boolean;
   /** The accounts that claim to succeed this one and are still in the network. */
   readonly followers: readonly Person[];
   /** The people whom the account or its successors have admitted, and their own successors, newest first. */

@@ -279,6 +279,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       earlier: [],
       wasAdmin: true,
       returnsAsAdmin: true,
+      hasLiveLink: true,
       followers: [],
       invitees: invitedBy(address).map(person => ({ person, since: Date.now() - HOUR })),
     }),

@@ -123,7 +123,7 @@ export async function lockOut(page) {
 /** Answers a member's lock-out from an admin's chat list, and returns the link. */
 export async function makeReplacementLink(page) {
   await press(page, 'Make a link');
-  await press(page, 'Lock out and create link');
+  await press(page, 'Create link');
   await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Link copied').last().waitFor();
   await page.keyboard.press('Escape');

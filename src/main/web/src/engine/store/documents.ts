@@ -203,6 +203,8 @@ export interface StoredNetwork {
   readonly joinedBy?: { readonly [id: ChatId]: string | undefined } | undefined;
   /** The key that the user has consented to succeed, in the join of the roster on this device. */
   readonly replaced?: Address | undefined;
+  /** When the user's key first joined the roster. */
+  readonly joinedAt?: Time | undefined;
   /** The retired keys, each with the time after which this device ignores its records. */
   readonly retired?: { readonly [key: Address]: Time | undefined } | undefined;
 }

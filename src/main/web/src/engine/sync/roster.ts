@@ -178,6 +178,7 @@ export class Roster {
     if (!changes) return;
     const { ops } = roster;
     await this.storeRetirements(roster, changes);
+    await this.storeJoinTime(resolved(ops)!);
     await this.storeMembers(
       id,
       [...resolved(ops)!.byUser.keys()].filter(one => changes.isMember(one)),
@@ -185,6 +186,13 @@ export class Roster {
     this.admins.value = resolved(ops)!.admins.join();
     await this.updatePeople(changes, resolved(ops)!);
     await this.storePurges(purgesIn(resolved(ops)!, ops, changes));
+  }
+
+  private async storeJoinTime(state: GroupState): Promise<void> {
+    const [first] = membershipsOf(state, this.session.self);
+    const joinedAt = first && timeOf(String(first.from));
+    if (joinedAt !== this.tables.network.at('current').peek()?.joinedAt)
+      await this.tables.network.change('current', old => ({ ...old, joinedAt }));
   }
 
   /** A retirement applies from its receipt, so that a backdated one hides nothing that the user has seen. */

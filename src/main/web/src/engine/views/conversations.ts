@@ -127,8 +127,8 @@ export class Conversations {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
-    // A colleague's group does not turn into a request when that colleague's account is replaced.
-    if (!peer && person?.succession) return 'accepted';
+    // A colleague's chat does not turn into a request when that colleague's key is retired.
+    if (person?.succession) return 'accepted';
     return accepted || (from && (this.people.isColleague(from) || this.contacts.has(from))) ? 'accepted' : 'requests';
   }
 
@@ -188,7 +188,10 @@ export class Conversations {
     const { successors, people } = this;
     const old = successors.of(peer) ? peer : successors.before(peer).value;
     if (!old || successors.isAccepted(old)) return undefined;
-    const { next, confirmedBy } = successors.of(old)!;
+    const { next, confirmedBy, time } = successors.of(old)!;
+    const { joinedAt = 0 } = this.session.store.tables.network.get('current') ?? {};
+    const knewOldKey = time >= joinedAt || this.chats.ids.value.some(id => this.chats.get(id)!.peer === old);
+    if (!knewOldKey) return undefined;
     return {
       before: people.show(old),
       ...(next && { now: people.at(next).value }),
@@ -288,7 +291,8 @@ export class Conversations {
     const members = [...membersOf(state).keys()];
     const without = members.filter(member => {
       const person = this.session.store.tables.person.get(member);
-      return person !== undefined && person.asked > 0 && !person.out && !keyOf(identityOf(person));
+      const isKeyless = person !== undefined && person.asked > 0 && !person.out && !keyOf(identityOf(person));
+      return isKeyless && !this.successors.lockedKeyNaming(member);
     });
     return { state: 'encrypted', without: without.map(member => this.people.at(member).value) };
   }

@@ -51,6 +51,7 @@ function ReplaceAccount({
   const undoSince = undoes && value?.wasAdmin ? new Date(`${day}T00:00`).getTime() : undefined;
   const { confirmed, attempt } = useManyJoins();
   const name = nameOf(lost ?? person);
+  const isLocked = lost?.replaced === true && value?.followers.length === 0 && remove.length === 0 && !undoes;
 
   const replace = async (): Promise<void> => {
     const shown = remove.filter(one => value!.invitees.some(({ person }) => person.address === one));
@@ -81,8 +82,8 @@ function ReplaceAccount({
       title={t('replace.title', { name })}
       picture={<PersonFlag person={person} />}
       text={t('replace.text', { name })}
-      action={t('replace.action')}
-      danger
+      action={t(isLocked ? 'replace.createLink' : 'replace.action')}
+      danger={!isLocked}
       disabled={!lost || !value || (undoSince !== undefined && !(undoSince > 0))}
       onConfirm={replace}
       onClose={onClose}
@@ -97,6 +98,7 @@ function ReplaceAccount({
         <small>{t('replace.followers', { names: someNames(value.followers) })}</small>
       )}
       {lost && value?.returnsAsAdmin && <Strip icon="shield">{t('replace.admin', { name })}</Strip>}
+      {lost && value?.hasLiveLink && <Strip icon="link">{t('replace.usedLink', { name })}</Strip>}
       {lost && value?.wasAdmin && (
         <Card hint={t('replace.undo.hint')}>
           <CheckRow label={t('replace.undo')} checked={undoes} onChange={setUndoes} />

@@ -60,7 +60,7 @@ function LockOut({ me }: { me: Me }): JSX.Element {
     <Page title={t('lost')} footer={footer}>
       <p class="page-intro quiet">{t('lost.intro')}</p>
       <Card>
-        {!isAdmin && <Row icon="link" label={t('lost.needsLink')} />}
+        <Row icon="link" label={t(isAdmin ? 'lost.staysAdmin' : 'lost.needsLink')} />
         <Row icon="lock" label={t('lost.locked')} />
         <Row icon="eye" label={t('lost.readable')} />
         <Row icon="buoy" label={t('lost.words')} />
@@ -80,7 +80,7 @@ function Waiting(): JSX.Element {
 }
 
 function Closing({ me }: { me: Me }): JSX.Element {
-  const { lostDevice, conversations } = useParley();
+  const { lostDevice, conversations, network } = useParley();
   const { value: added = [] } = useLoad(
     async () => (me.lockOut === 'returned' ? [] : lostDevice.added()),
     [conversations.value],
@@ -97,7 +97,9 @@ function Closing({ me }: { me: Me }): JSX.Element {
   );
   return (
     <Page title={t(isLockOut ? 'lost.done' : 'signIn.title')} footer={footer}>
-      <p class="page-intro quiet">{t('lost.strip')}</p>
+      <p class="page-intro quiet">
+        {t('lost.strip')} {isLockOut && network.value?.role === 'admin' && t('lost.staysAdmin')}
+      </p>
       <Card>
         <PasskeyRow me={me} />
         <WordsRow me={me} />

@@ -346,7 +346,10 @@ export class AdminActions implements Admin {
   }
 
   lostAccount(person: Address): Promise<LostAccount> {
-    return explained(this.session.env, () => describeLost(this.parts, person));
+    return explained(this.session.env, async () => ({
+      ...(await describeLost(this.parts, person)),
+      hasLiveLink: (await this.findLeftovers(person)).usedLinks.length > 0,
+    }));
   }
 
   /** Replaces a lost account. The lost key stays in its groups, so that their admins can substitute the new one. */

@@ -18,7 +18,7 @@ export interface LostAccountParts extends DirectoryParts {
   readonly groups: Groups;
 }
 
-export async function describeLost(parts: LostAccountParts, key: Address): Promise<LostAccount> {
+export async function describeLost(parts: LostAccountParts, key: Address): Promise<Omit<LostAccount, 'hasLiveLink'>> {
   const changes = await parts.roster.verify();
   const earlier = new Set<Address>();
   for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))

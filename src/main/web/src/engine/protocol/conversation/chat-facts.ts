@@ -13,6 +13,8 @@ export interface ChatFacts {
   readonly peer?: Address | undefined;
   /** The group's state. Absent in a dialog, and while the ops are unknown: then nobody is an admin. */
   readonly group?: GroupState | undefined;
+  /** Whether a key was the user's on this device, before a lock-out or a replacement. */
+  readonly wasSelf?: (key: Address) => boolean;
   /** Whether the reader has blocked a user. */
   readonly blocked: (user: Address) => boolean;
   /** Undefined in a dialog, over which the network's admins have no power. */

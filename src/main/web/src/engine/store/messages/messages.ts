@@ -61,10 +61,11 @@ export class Messages {
     const { self, store } = this.session;
     const peer = this.peerOf(id).value;
     const blocked = (user: string): boolean => store.tables.person.get(user)?.blocked === true;
+    const wasSelf = (key: string): boolean => store.tables.person.get(key)?.formerSelf === true;
     const retired = store.retiredKeys.value;
     return peer
-      ? { self, peer, blocked, retired, roster: undefined }
-      : { self, group: this.stateOf(id).value, blocked, retired, roster: rosterFacts(store, id) };
+      ? { self, peer, wasSelf, blocked, retired, roster: undefined }
+      : { self, group: this.stateOf(id).value, wasSelf, blocked, retired, roster: rosterFacts(store, id) };
   }
 
   /** Like `facts`, but first loads a group's ops from disk. */

@@ -61,7 +61,8 @@ export class Summary {
   }
 
   private isUnread(message: Message | undefined): boolean {
-    return message !== undefined && isUnread(this.chat, message, this.facts.self) && this.isVisible(message);
+    if (!message || this.facts.wasSelf?.(message.author)) return false;
+    return isUnread(this.chat, message, this.facts.self) && this.isVisible(message);
   }
 
   private noteNew(message: Message): void {

@@ -1,0 +1,71 @@
+/** What the chat list and the chats show after somebody has changed keys. */
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { ada, admin, lockOutAndReturn, member, messageIn } from './club';
+import { addressOf, closeAll, dialog, openGroup, rowOf, say } from './people';
+import { newAdmin, newcomer } from './private-network';
+import { idle, until } from './wait.mjs';
+
+after(closeAll);
+
+test('an unanswered dialog does not turn into a message request', async () => {
+  const [ben, cem] = [await member('Ben'), await member('Cem')];
+  const old = addressOf(ben);
+  const chat = await dialog(ben, cem);
+  await say(chat, 'Hello');
+  await until(() => rowOf(cem, chat.id)?.last, 'the dialog');
+
+  await ben.lostDevice.lockOut();
+
+  await until(async () => (await cem.people.lookUp(old)).replaced, 'that Cem knows');
+  await idle(cem);
+  assert.deepEqual(cem.requests.value, []);
+});
+
+test('the texts of the user’s former key are not unread', async () => {
+  const [dora, eva] = [await newAdmin('Dora', ada), await member('Eva')];
+  await say(await dialog(dora, eva), 'Hello');
+
+  await lockOutAndReturn(dora);
+
+  await idle(dora);
+  assert.equal(dora.conversations.value.find(({ peer }) => peer?.name === 'Eva')?.unread, 0);
+});
+
+test('a key that awaits its link is not reported as a member who cannot read', async () => {
+  const [finn, gus] = [await member('Finn'), await member('Gus')];
+  const old = addressOf(finn);
+  const group = await finn.groups.create('group', 'Crew', [addressOf(gus)]);
+  const chat = await openGroup(gus, group);
+
+  await finn.lostDevice.lockOut();
+
+  await until(async () => (await gus.people.lookUp(old)).replaced, 'that Gus knows');
+  await say(chat, 'Anybody there?');
+  await messageIn(chat, 'Anybody there?');
+  await idle(gus);
+  assert.deepEqual(chat.conversation.value.encryption, { state: 'encrypted', without: [] });
+});
+
+test('a newcomer is not warned about a key change from before she joined', async () => {
+  const hal = await newAdmin('Hal', ada);
+  await lockOutAndReturn(hal);
+
+  const ida = await newcomer('Ida', await hal.links.forNetwork());
+
+  const chat = await dialog(ida, hal);
+  await idle(ida);
+  assert.equal(chat.conversation.value.newAccount, undefined);
+});
+
+test('an admin learns beforehand that a replacement revokes the link by which the member joined', async () => {
+  const shared = await newcomer('Jo', await ada.links.forNetwork({ uses: 100, days: 7 }));
+  const single = await newcomer('Kai', await ada.links.forNetwork({ uses: 1, days: 7 }));
+
+  const accounts = [await admin.lostAccount(addressOf(shared)), await admin.lostAccount(addressOf(single))];
+
+  assert.deepEqual(
+    accounts.map(({ hasLiveLink }) => hasLiveLink),
+    [true, false],
+  );
+});
