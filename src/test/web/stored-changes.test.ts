@@ -36,6 +36,7 @@ import { KeysUnreadable } from 'engine/store/transactions';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
 import { newChat } from 'engine/sync/chats';
 import type { Groups } from 'engine/sync/groups';
+import type { History } from 'engine/sync/history';
 import type { Session } from 'engine/sync/session';
 import { openDB } from 'idb';
 import { env, random } from './environment';
@@ -85,6 +86,7 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   } as const;
   if (isGroup) await store.tables.group.change(CHAT, () => ({ ops: [create, add], cursor: '', withheld: false }));
   const groups = { current: async () => undefined } as unknown as Groups;
+  const history = { resync: async () => undefined } as unknown as History;
   const api = { unconfirmedMs: 0, confirmedNow: () => env.now() };
   const session = { self: ADA, env, store, api, background: () => undefined } as unknown as Session;
   const messages = new Messages(session);
@@ -99,7 +101,14 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
     messages,
     rows,
     views,
-    eraser: new Eraser(session, groups, { id: undefined, verify: async () => undefined! }, messages, end.signal),
+    eraser: new Eraser(
+      session,
+      groups,
+      { id: undefined, verify: async () => undefined! },
+      messages,
+      history,
+      end.signal,
+    ),
   };
 }
 

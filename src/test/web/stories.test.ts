@@ -16,9 +16,10 @@ import {
   MAX_TARGETS,
   REACTION,
   RESPONSE,
+  RESTORE,
   targetsOf,
-  type Text,
   TEXT,
+  type Text,
   TIMER,
 } from 'engine/protocol/content';
 import { actionsOn } from 'engine/protocol/conversation/actions';
@@ -61,7 +62,8 @@ function contentOf(message: any, all: any[]): Content {
     return { type, target: idOf(message.target), ...answer, hash: pollHashOf(seen) };
   }
   if (type === EDIT) return { type, target: idOf(message.target), text, markdown, mentions };
-  if (type === DELETE) return { type, targets: message.targets.map(idOf) };
+  if (type === DELETE) return { type, targets: message.targets.map(idOf), isCopy: message.copy };
+  if (type === RESTORE) return { type, targets: message.targets.map(idOf) };
   if (type === TIMER) return { type, seconds: timer };
   return {
     ...{ type, text, timer, markdown, mentions, forwarded },

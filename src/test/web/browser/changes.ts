@@ -31,6 +31,8 @@ type Changes = Pick<
   | 'respond'
   | 'edit'
   | 'delete'
+  | 'restorableText'
+  | 'restore'
   | 'deleteForMe'
   | 'report'
   | 'forward'
@@ -64,9 +66,12 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
         react: isText,
         edit: isText && own && isEditable(content),
         delete: isText && (own || role() === 'admin'),
+        restore: content.type === 'deleted' && content.isRestorable === true && role() === 'admin',
         forward: isText,
       };
     },
+    restorableText: async () => 'The regatta starts at nine',
+    restore: async id => call('restore', id),
     react: async (id, emoji) => {
       call('react', emoji);
       replace(id, old => ({ ...old, reactions: withOwnReaction(old.reactions ?? [], emoji) }));

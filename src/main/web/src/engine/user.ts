@@ -10,7 +10,7 @@ import type { DeviceMap } from './features/devices/device-map';
 import { watchTransfers } from './features/devices/transfers';
 import { Eraser } from './features/eraser';
 import { watchDueGroups } from './features/listed/watcher';
-import { watchPurges } from './features/moderation/watcher';
+import { watchPurgedDeletes, watchPurges } from './features/moderation/watcher';
 import { watchLostJoins } from './features/network/lost-joins';
 import { watchHousekeeping } from './features/housekeeping/watcher';
 import { watchJoins, watchNetworkName, watchOnboarding, watchQuota } from './features/network/watchers';
@@ -145,7 +145,9 @@ export class User extends Replica {
     const user = new User(store, apiFor(account, store, base, siblings), new AbortController(), arrived);
     const { background } = user.session;
     background(user.deletions.finish());
-    background(new Eraser(user.session, user.groups, user.roster, user.messages, user.end.signal).start());
+    background(
+      new Eraser(user.session, user.groups, user.roster, user.messages, user.history, user.end.signal).start(),
+    );
     user.end.signal.addEventListener('abort', followNode(user.session));
     user.answerTabs();
     user.supervisor.run().catch(e => user.syncDied(e));
@@ -236,6 +238,7 @@ export class User extends Replica {
       watchQuota(this),
       watchSuccessions(this),
       watchPurges(this),
+      watchPurgedDeletes(this, end),
       roster.watchPeople(),
     ];
     end.addEventListener('abort', () => stops.forEach(stop => stop()));

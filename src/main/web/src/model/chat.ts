@@ -88,7 +88,7 @@ export interface Chat {
   discard(message: MessageId): Promise<boolean>;
 
   /** Returns the actions that the user may currently take on a message. Reactive. */
-  can(message: Message): { react: boolean; edit: boolean; delete: boolean; forward: boolean };
+  can(message: Message): { react: boolean; edit: boolean; delete: boolean; restore: boolean; forward: boolean };
   /**
    * Sets the user's reaction; an empty `emoji` removes it. Like all changes it is applied optimistically, even offline.
    */
@@ -99,6 +99,10 @@ export interface Chat {
   edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
   /** Deletes messages for everybody: the user's own, or as an admin those of others. */
   delete(messages: readonly MessageId[]): Promise<void>;
+  /** Returns the text that `restore` would bring back. */
+  restorableText(message: MessageId): Promise<string | undefined>;
+  /** Shows everybody a message again that a former admin, who may have been a thief, has deleted. */
+  restore(message: MessageId): Promise<void>;
   /** Erases a message on the user's devices only. */
   deleteForMe(message: MessageId): Promise<void>;
   /** Sends a message's text to the network's admins, except its author, with a link by which they can purge it. */
@@ -147,6 +151,6 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
  * `delivery`.
  */
 export interface RefusedChange {
-  readonly change: 'reaction' | 'timer' | 'delete' | keyof ResponseNames;
+  readonly change: 'reaction' | 'timer' | 'delete' | 'restore' | keyof ResponseNames;
   readonly problem: Problem;
 }

@@ -54,7 +54,7 @@ export type Content =
       readonly extensions?: Extensions;
     }
   /** The author has deleted the message, or `admin` has. */
-  | { readonly type: 'deleted'; readonly admin?: Person }
+  | { readonly type: 'deleted'; readonly admin?: Person; readonly isRestorable?: true }
   /** The author has set the timer for disappearing messages; 0 turns it off. */
   | { readonly type: 'timer'; readonly seconds: number }
   /** The author wrote a message here that this device cannot get. */

@@ -45,6 +45,7 @@ class StableApiTest {
           Content.Delete.class,
           Content.Timer.class,
           Content.Moved.class,
+          Content.Restore.class,
           Content.Unknown.class,
           Content.Unreadable.class);
 

@@ -4,6 +4,7 @@ import type { Cancel } from '../base/environment';
 import { tolerate } from '../base/errors';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
+import type { History } from '../sync/history';
 import { hasCode } from '../sync/node/api';
 import type { Roster } from '../sync/roster';
 import type { Session } from '../sync/session';
@@ -20,6 +21,7 @@ export class Eraser {
     private readonly groups: Groups,
     private readonly roster: Pick<Roster, 'id' | 'verify'>,
     private readonly messages: Messages,
+    private readonly history: History,
     private readonly end: AbortSignal,
   ) {}
 
@@ -64,13 +66,14 @@ export class Eraser {
   }
 
   /**
-   * Erases messages that an admin has deleted, after checking that the deletion was not revoked while this device was
-   * offline. If the node is unreachable, it retries a day later.
+   * Erases messages that an admin has deleted, after checking that the deletion was not revoked or undone while this
+   * device was offline. If the node is unreachable, it retries a day later.
    */
   private async eraseForAdmins(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
     try {
       if (this.roster.id) await this.roster.verify();
       await this.groups.current(chat);
+      await this.history.resync(chat);
     } catch (e) {
       // A former member learns nothing more about the group.
       if (!hasCode(e, 'not_member') && !hasCode(e, 'not_invited')) throw e;

@@ -26,7 +26,7 @@ import { decodeResponseItem, encodeResponseItem, type ResponseItem } from './res
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
-/** The maximum number of targets of one delete. */
+/** The maximum number of targets of one delete or restore. */
 export const MAX_TARGETS = 16;
 
 export const TEXT = 0;
@@ -47,6 +47,7 @@ export const KEY_REQUEST = 18;
 export const RESPONSE = 19;
 /** Carries the signed record of a pinned text or of its edit, so that it outlives the retention. */
 export const RENEWAL = 20;
+export const RESTORE = 22;
 
 /** The inputs of a message id, apart from the author. */
 export interface Attempt {
@@ -93,6 +94,14 @@ export interface Edit extends Markup {
 export interface Delete {
   readonly type: typeof DELETE;
   readonly targets: readonly MessageId[];
+  /** Whether it repeats another admin's delete, which a purge has taken off the nodes. */
+  readonly isCopy?: boolean | undefined;
+}
+
+/** An admin's undo of what former admins have deleted. */
+export interface Restore {
+  readonly type: typeof RESTORE;
+  readonly targets: readonly MessageId[];
 }
 
 /** Sets the timer of a dialog; 0 turns it off. */
@@ -102,7 +111,7 @@ export interface Timer {
 }
 
 /** The decoded content of a message. When a type is added, the compiler flags each table that lacks an entry for it. */
-export type Content = Text | Reaction | Response | Edit | Delete | Timer;
+export type Content = Text | Reaction | Response | Edit | Delete | Restore | Timer;
 
 /** The types without a {@link Content}. The modules that use them read their bytes. */
 type RawType =
@@ -158,6 +167,11 @@ function encodeText(content: Text): Encoded {
     previous ? encodeItem(Item.previous, concat(unhex(previous.id), uint(previous.ts, 8))) : NOTHING,
     unbase64(extensions),
   ];
+}
+
+function decodeTargets(control: Uint8Array): MessageId[] | undefined {
+  const ids = findItems(control, Item.target, MAX_TARGETS).filter(value => value.length === 32);
+  return ids.length > 0 ? ids.map(id => hex(id)) : undefined;
 }
 
 type Encoded = [text: string, ...items: Uint8Array[]];
@@ -248,8 +262,21 @@ const KINDS = {
     stored: 'target',
     shown: 'no',
     decode(_, control) {
-      const ids = findItems(control, Item.target, MAX_TARGETS).filter(value => value.length === 32);
-      return ids.length > 0 ? { type: DELETE, targets: ids.map(id => hex(id)) } : undefined;
+      const targets = decodeTargets(control);
+      return targets && { type: DELETE, targets, ...(findItem(control, Item.forwarded, 0) && { isCopy: true }) };
+    },
+    encode: ({ targets, isCopy }) => [
+      '',
+      ...targets.map(encodeReplyTo),
+      isCopy ? encodeItem(Item.forwarded, NOTHING) : NOTHING,
+    ],
+  },
+  [RESTORE]: {
+    stored: 'target',
+    shown: 'no',
+    decode(_, control) {
+      const targets = decodeTargets(control);
+      return targets && { type: RESTORE, targets };
     },
     encode: ({ targets }) => ['', ...targets.map(encodeReplyTo)],
   },

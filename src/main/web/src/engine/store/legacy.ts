@@ -4,7 +4,18 @@
  */
 import type { MessageId } from '../../model';
 import { base64, concat, hex, uint } from '../base/bytes';
-import { DELETE, EDIT, MOVED, REACTION, type Response, RESPONSE, type Text, TEXT, TIMER } from '../protocol/content';
+import {
+  DELETE,
+  EDIT,
+  MOVED,
+  REACTION,
+  type Response,
+  RESPONSE,
+  type RESTORE,
+  type Text,
+  TEXT,
+  TIMER,
+} from '../protocol/content';
 import { encodeItem, type Markup, NOTHING } from '../protocol/items';
 import type { Change, DocumentType, Outgoing, Person } from './documents';
 
@@ -20,7 +31,7 @@ interface OldPoll {
 
 interface OldOutgoing
   extends Omit<Outgoing, 'content'>, Pick<Text, 'text' | 'replyTo' | 'forwarded' | 'timer' | 'files'>, OldVote {
-  readonly type: Outgoing['content']['type'];
+  readonly type: Exclude<Outgoing['content']['type'], typeof RESTORE>;
   readonly control: string;
   readonly targets?: readonly MessageId[];
   readonly markup?: Markup;

@@ -227,8 +227,8 @@ export class Chats {
     );
   }
 
-  /** Updates the previews and the unread counts of groups, after somebody was blocked or unblocked. */
-  async blocksChanged(): Promise<void> {
+  /** Updates the previews and the unread counts of groups, after somebody was blocked, unblocked or succeeded. */
+  async rederiveGroups(): Promise<void> {
     for (const id of this.table.ids.peek())
       if (this.table.at(id).peek()!.oldest && !this.table.at(id).peek()!.peer) await this.messages.rederive(id);
   }

@@ -8,7 +8,7 @@ import { TEXT } from '../protocol/content';
 import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, orderBefore } from '../protocol/cursors';
 import { compareHlc, hlcAt, pathOf, timeOf } from '../protocol/records';
 import { require, type WireMessage } from '../protocol/wire';
-import { unreadAfter } from '../store/chat-state';
+import { unreadAfter, withRecheck } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
 import { inventoryOf } from '../store/inventory';
@@ -31,6 +31,8 @@ export const MAX_COMPARED = 256;
 
 /** How many steps `fetchEarlier` may take to get past reactions, edits and deletes. */
 const STEPS = 6;
+/** Bounds a resync at a node that never ends its listing. */
+const MAX_RESYNC_STEPS = 1_000;
 
 /** A sanity limit on the ranges in a comparison, above what an honest node returns. */
 const MAX_PARTS = 2_000;
@@ -99,6 +101,13 @@ export class History {
       fetched += page?.messages.length ?? 0;
       texts += page?.messages.filter(({ msg_type }) => msg_type === TEXT).length ?? 0;
     }
+  }
+
+  /** Compares a whole chat with the node and fetches what is missing, without waiting for the event stream. */
+  async resync(id: ChatId): Promise<void> {
+    await this.table.change(id, old => old && withRecheck(old));
+    for (let steps = 0; steps < MAX_RESYNC_STEPS && !isComplete(this.session, this.chat(id)); steps++)
+      await this.step({ id, since: floorOf(this.session, this.chat(id)) }, LARGEST_PAGE);
   }
 
   /** Fetches the newest page of a chat, although events should have brought it: they may be late. */

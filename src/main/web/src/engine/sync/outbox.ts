@@ -18,13 +18,14 @@ import {
   messageKind,
   MOVED,
   NOT_FOR_READING,
+  RESTORE,
   TEXT,
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_ATTEMPTS } from '../protocol/conversation/repeats';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
-import { NOW } from '../protocol/conversation/chat-facts';
+import { isByAdmin, NOW } from '../protocol/conversation/chat-facts';
 import { isAmendment, mayAmend } from '../protocol/conversation/responses';
 import { encryptedFiles } from '../protocol/files/item';
 import type { Previous } from '../protocol/items';
@@ -243,7 +244,6 @@ export class Outbox {
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     if (await this.isStored(outgoing)) return this.finish(outgoing);
-    if (isAmendment(contentToSend(outgoing))) await this.requireMayAmend(outgoing);
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
     // Check before signing a change again, since a duplicate would override newer changes from another device.
@@ -256,6 +256,7 @@ export class Outbox {
           outgoing.id,
           old => old && { ...old, signed: undefined, uploaded: undefined },
         ));
+      await this.requireRole(outgoing);
       const withdraws = await this.filesDeletedBy(this.withSentIds(outgoing));
       const fresh = await this.sign(chat, outgoing);
       // If another tab has signed the message first, its version is sent.
@@ -269,11 +270,17 @@ export class Outbox {
     await this.finish(outgoing, wire.msg_id);
   }
 
-  /** Nodes cannot check an amendment, and readers would silently ignore one whose author has lost the role meanwhile. */
-  private async requireMayAmend(outgoing: Outgoing): Promise<void> {
+  /** Nodes cannot check an admin's change, and readers would silently ignore one whose author has lost the role. */
+  private async requireRole(outgoing: Outgoing): Promise<void> {
+    const { type } = outgoing.content;
+    if (type !== DELETE && type !== RESTORE && !isAmendment(contentToSend(outgoing))) return;
     const facts = await this.messages.loadFacts(outgoing.chat);
-    for (const target of await this.targetsOf(outgoing))
-      if (!mayAmend(facts, { author: facts.self, hlc: NOW }, target)) throw new Refusal({ code: 'not_admin' });
+    const change = { author: facts.self, hlc: NOW };
+    const isAllowed = (target: Message): boolean =>
+      type === RESTORE
+        ? isByAdmin(facts, change, target)
+        : (type === DELETE && target.author === facts.self) || mayAmend(facts, change, target);
+    if (!(await this.targetsOf(outgoing)).every(isAllowed)) throw new Refusal({ code: 'not_admin' });
   }
 
   /** Whether the event stream has already delivered one of a text's send attempts. */
@@ -367,8 +374,11 @@ export class Outbox {
   private sharingOf(chat: Chat, outgoing: Pick<Outgoing, 'content'>, targets: readonly Message[]): Sharing {
     if (outgoing.content.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
     // Whoever may read a text must learn of its delete and its amendments, even if the history is off now.
-    const isForAllReaders = outgoing.content.type === DELETE || isAmendment(contentToSend(outgoing));
-    return ({ history }) => (history || isForAllReaders) && !chat.peer && targets.some(({ shared }) => shared);
+    const { type } = outgoing.content;
+    const isForAllReaders = type === DELETE || type === RESTORE || isAmendment(contentToSend(outgoing));
+    // A tombstone no longer says whether its text had a shared key.
+    const mayBeShared = targets.some(({ shared, erased }) => shared ?? erased);
+    return ({ history }) => (history || isForAllReaders) && !chat.peer && mayBeShared;
   }
 
   /** When the last of these texts disappears; undefined if any is permanent. */

@@ -278,7 +278,14 @@ export class Roster {
       blocked.add(next);
       await people.change(next, old => ({ ...old, blocked: true }));
     }
-    if (blocked.size > 0) await chats.blocksChanged();
+    const nextKeys = (): string =>
+      person.ids
+        .peek()
+        .flatMap(one => person.at(one).peek()?.succession?.next ?? [])
+        .join();
+    const before = nextKeys();
     if (edits.size > 0) await person.changeAll(edits);
+    // A successor's deletes, and the blocks that it inherits, change what the chat list shows.
+    if (nextKeys() !== before) await chats.rederiveGroups();
   }
 }

@@ -186,8 +186,8 @@ export function contentOf(
   reader: Reader,
   quoteOf?: QuoteOf,
 ): Content {
-  const { state, content, admin } = view;
-  if (state !== 'shown') return deletedBy(admin, reader);
+  const { state, content, admin, isRestorable } = view;
+  if (state !== 'shown') return { ...deletedBy(admin, reader), ...(isRestorable && { isRestorable }) };
   if (closed) return { type: 'closed', reason: closed };
   const known = SHOW[type as ShownType]?.({ content, control, reader, quoteOf });
   // Otherwise the content has a format that this version does not know. Only a text can be deleted, and may be shown.

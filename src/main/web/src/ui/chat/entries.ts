@@ -74,6 +74,7 @@ const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'de
 /** Whether a placeholder follows one of the same former member. A purged flood then takes a single row. */
 const repeatsDeletion = (before: Entry | undefined, { author, content }: Message): boolean =>
   content.type === 'deleted' &&
+  !content.isRestorable &&
   !!author.outside &&
   before?.type === 'bubble' &&
   before.message.content.type === 'deleted' &&

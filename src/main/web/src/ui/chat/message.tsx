@@ -7,9 +7,11 @@ import { Reactions } from '../changes/reactions';
 import { Button, IconButton } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
+import { present } from '../components/modal';
 import { describeFiles, isVisual } from '../files/describe-files';
 import { MessageFiles } from '../files/message-files';
 import { describeDeleted } from '../shared/descriptions';
+import { lazy } from '../shared/lazy';
 import { AdminBadge, colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
@@ -22,6 +24,8 @@ import { jumpToQuoted } from './quote-jump';
 import { canReact, canReply } from './read-only';
 import { describeReaders } from './readers';
 import { SendFailure } from './send-failure';
+
+const RestoreMessage = lazy(async () => (await import('../changes/restore-message')).RestoreMessage);
 
 /** Matches stacked combining marks. Only such texts are clipped, since clipping makes painting more expensive. */
 const STACKED_MARKS = /\p{M}[\p{M}\p{Cf}]/u;
@@ -124,6 +128,16 @@ export function MessageRow({
         )}
       </div>
       {hasTools && <Tools context={context} message={message} />}
+      {content.type === 'deleted' && chat.can(message).restore && (
+        <p class="message-note">
+          <Button
+            look="link"
+            onClick={() => present(close => <RestoreMessage chat={chat} message={message} onClose={close} />)}
+          >
+            {t('restoreMessage')}
+          </Button>
+        </p>
+      )}
       {written && !message.encrypted && (
         <p class="message-note warn">
           <Icon name="unlock" inline /> {t('message.plain')}

@@ -75,10 +75,10 @@ final class RosterOracle {
                 .anyMatch(deletion -> record.signed().originTs() <= deletion.until());
   }
 
-  /** Ops stay, and so do key grants, which other people need for their own messages. */
+  /** Ops stay, and so do key grants and erasures, which other people's devices need. */
   private static boolean isSparedByAccountDeletion(SignedRecord record) {
     return record instanceof MemberOp
-        || record instanceof Message message && message.directive().isAddressed();
+        || record instanceof Message message && !message.directive().isErasable();
   }
 
   private Stream<SignedPurge> deletionsOf(SignedRecord record) {

@@ -67,7 +67,7 @@ final class ChatJson {
           putTargets(json, content)
               .put("options", array(((Content.Vote) content).options(), index -> index + 1));
       case EDIT -> putMarkup(putTargets(json, content), ((Content.Edit) content).markup());
-      case DELETE, RESPONSE -> putTargets(json, content);
+      case DELETE, RESTORE, RESPONSE -> putTargets(json, content);
       case TIMER -> json.put("seconds", ((Content.Timer) content).duration().toSeconds());
       case MOVED, UNKNOWN, UNREADABLE -> json;
     };

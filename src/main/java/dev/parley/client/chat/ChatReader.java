@@ -315,13 +315,17 @@ final class ChatReader {
   }
 
   private void eraseHidden(Hash group) {
-    RuntimeException failure = tryToFetch(() -> await(client.groupState(group)));
+    Recipient chat = new Recipient.Group(group);
+    // An admin may have undone the delete while this device was offline.
+    RuntimeException failure =
+        tryToFetch(
+            () -> {
+              await(client.groupState(group));
+              catchUp(chat, false, MAX_PAGE, () -> Position.START);
+            });
     // A former member receives no more ops, so the last known group state decides.
     if (failure == null || ApiException.hasCode(failure, "not_member")) {
-      storage
-          .history()
-          .eraseHidden(
-              group, sync.facts(new Recipient.Group(group), user -> false), confirmedNowMs());
+      storage.history().eraseHidden(group, sync.facts(chat, user -> false), confirmedNowMs());
     }
   }
 }

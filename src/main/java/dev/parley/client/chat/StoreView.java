@@ -301,7 +301,7 @@ final class StoreView {
       return MessageView.deletes(change, text.posted(), facts(chat));
     }
     List<Posted> relevant = new ArrayList<>(text.changes());
-    relevant.removeIf(other -> !(other.content() instanceof Content.Delete));
+    relevant.removeIf(other -> other.id().equals(change.id()) || !affectsVisibility(other));
     MessageView before = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
     relevant.add(change);
     MessageView after = MessageView.of(text.posted(), relevant, facts(chat), nowMs);
@@ -311,6 +311,11 @@ final class StoreView {
                 && vote.options().isEmpty()
                 && !after.votes().byOption().isEmpty();
     return after.state() == MessageView.State.SHOWN && (revokes || !after.equals(before));
+  }
+
+  private static boolean affectsVisibility(Posted change) {
+    return change.content() instanceof Content.Delete
+        || change.content() instanceof Content.Restore;
   }
 
   /** Returns the newest user-visible message of a chat. */

@@ -32,6 +32,7 @@ public sealed interface Content {
     REACTION(11, Use.RESPONSE, Reaction::parse),
     EDIT(12, Use.CHANGE, Edit::parse),
     DELETE(13, Use.CHANGE, Delete::parse),
+    RESTORE(22, Use.CHANGE, Restore::parse),
     TIMER(14, Use.SHOWN, Timer::parse),
     VOTE(19, Use.RESPONSE, Response::parse),
     /**
@@ -743,21 +744,61 @@ public sealed interface Content {
     }
   }
 
-  /** Deletes texts for everybody: those of the author or, if an admin sends it, anybody's. */
-  record Delete(List<Hash> targets) implements Content {
+  /**
+   * Deletes texts for everybody: those of the author or, if an admin sends it, anybody's.
+   *
+   * @param isCopy whether it repeats another admin's delete, which a purge has taken off the nodes
+   */
+  record Delete(List<Hash> targets, boolean isCopy) implements Content {
 
     public static final int MAX_TARGETS = 16;
 
     public Delete {
-      if (targets.isEmpty() || targets.size() > MAX_TARGETS) {
-        throw new Malformed("targets", "must be 1 to " + MAX_TARGETS + " messages");
+      targets = checkedTargets(targets);
+    }
+
+    public Delete(List<Hash> targets) {
+      this(targets, false);
+    }
+
+    private static Optional<Content> parse(Draft fields) {
+      ContentItems items = new ContentItems(fields.control());
+      List<Hash> targets = items.targets();
+      return targets.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Delete(targets, items.isForwarded()));
+    }
+
+    @Override
+    public Draft toDraft() {
+      ContentItems items = new ContentItems().addTargets(targets);
+      if (isCopy) {
+        items.addForwarded();
       }
-      targets = List.copyOf(targets);
+      return draft(this, items.encode());
+    }
+
+    @Override
+    public Content withTarget(Hash other) {
+      return new Delete(List.of(other), isCopy);
+    }
+
+    @Override
+    public Type type() {
+      return Type.DELETE;
+    }
+  }
+
+  /** An admin's undo of what former admins have deleted. Only the web client offers it. */
+  record Restore(List<Hash> targets) implements Content {
+
+    public Restore {
+      targets = checkedTargets(targets);
     }
 
     private static Optional<Content> parse(Draft fields) {
       List<Hash> targets = new ContentItems(fields.control()).targets();
-      return targets.isEmpty() ? Optional.empty() : Optional.of(new Delete(targets));
+      return targets.isEmpty() ? Optional.empty() : Optional.of(new Restore(targets));
     }
 
     @Override
@@ -767,13 +808,20 @@ public sealed interface Content {
 
     @Override
     public Content withTarget(Hash other) {
-      return new Delete(List.of(other));
+      return new Restore(List.of(other));
     }
 
     @Override
     public Type type() {
-      return Type.DELETE;
+      return Type.RESTORE;
     }
+  }
+
+  private static List<Hash> checkedTargets(List<Hash> targets) {
+    if (targets.isEmpty() || targets.size() > Delete.MAX_TARGETS) {
+      throw new Malformed("targets", "must be 1 to " + Delete.MAX_TARGETS + " messages");
+    }
+    return List.copyOf(targets);
   }
 
   /**

@@ -21,7 +21,7 @@ public record Actions(boolean react, boolean edit, boolean delete, boolean forwa
     return new Actions(
         facts.mayRespond(facts.self(), NOW) && isReadable,
         mayWrite && isReadable && isOwn && !isPoll,
-        mayWrite && isShown && (isOwn || facts.mayTakeDown(facts.self(), NOW, message.author())),
+        mayWrite && isShown && (isOwn || facts.mayTakeDown(message.author())),
         isReadable);
   }
 }

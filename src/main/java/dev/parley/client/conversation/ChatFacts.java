@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.membership.People;
 import java.util.List;
@@ -77,15 +78,19 @@ public record ChatFacts(
   }
 
   /** Whether a user may take down the texts of another key, as an admin or as its current key. */
-  boolean mayTakeDown(Address user, long hlc, Address author) {
-    return isAdminSince(user, hlc) || people().currentKey(author).equals(user);
+  boolean mayTakeDown(Address author) {
+    return isAdminSince(self, Long.MAX_VALUE) || people().currentKey(author).equals(self);
   }
 
-  /**
-   * Whether a user is an admin now, and has been one since an HLC timestamp. Both are required: a
-   * former admin could backdate a message, and a new admin's earlier deletes must not take effect
-   * retroactively.
-   */
+  boolean wasAdmin(Address user, long hlc) {
+    return group != null && group.membership(user).roleAt(hlc) == Role.ADMIN;
+  }
+
+  boolean isRetired(Address key) {
+    return wasRetired.test(key, Long.MAX_VALUE);
+  }
+
+  /** Whether a user is an admin now, and has been one since an HLC timestamp. */
   public boolean isAdminSince(Address user, long hlc) {
     return group != null
         && group.membership(user).grants().stream()

@@ -43,7 +43,8 @@ public final class Gaps {
       return Optional.empty();
     }
     List<Posted> deletes =
-        MessageView.deletes(previous.id(), message, changes.apply(previous.id()), facts);
+        new Deletes(previous.id(), Hlc.of(previous.ts(), 0), message, facts)
+            .inForce(changes.apply(previous.id()));
     return deletes.isEmpty() ? Optional.of(previous) : Optional.empty();
   }
 }

@@ -46,8 +46,7 @@ public record MessageView(
   public enum State {
     SHOWN,
     /**
-     * Taken down, but not yet erased. The message reappears if the takedown is cancelled or becomes
-     * unauthorized.
+     * Taken down, but not yet erased. The message reappears if the takedown is cancelled or undone.
      */
     HIDDEN,
     /** A placeholder is shown instead of the message. */
@@ -79,7 +78,7 @@ public record MessageView(
       return gone(State.DISAPPEARED, null, disappearsAt, 0);
     }
     List<Posted> changes = all.stream().filter(one -> !facts.isAfterRetirement(one)).toList();
-    List<Posted> deletes = deletes(message.id(), message, changes, facts);
+    List<Posted> deletes = Deletes.of(message, facts).inForce(changes);
     List<Takedown> takedowns = new ArrayList<>();
     deletes.forEach(delete -> takedowns.add(Takedown.of(delete)));
     ids.forEach(id -> takedowns.addAll(facts.purgesOf(id, message.author(), message.ts())));
@@ -121,32 +120,9 @@ public record MessageView(
         : Collections.min(takedowns, Takedown.BY_SIGNED_TIME).by();
   }
 
-  /**
-   * Returns the authorized deletes of the text with an id.
-   *
-   * @param text that text or, if it is not stored, its author's next one
-   */
-  static List<Posted> deletes(Hash id, Posted text, Collection<Posted> changes, ChatFacts facts) {
-    if (changes.isEmpty()) {
-      return List.of();
-    }
-    return changes.stream()
-        .filter(
-            change ->
-                change.content() instanceof Content.Delete delete && delete.targets().contains(id))
-        .filter(
-            delete ->
-                delete.author().equals(text.author())
-                    ? delete.erases() || delete.mayChange(text)
-                    : !delete.erases()
-                        && delete.mayChange(text)
-                        && facts.mayTakeDown(delete.author(), delete.hlc(), text.author()))
-        .toList();
-  }
-
   /** Whether a delete is authorized for a text, even one that is already erased. */
   public static boolean deletes(Posted delete, Posted text, ChatFacts facts) {
-    return !deletes(text.id(), text, List.of(delete), facts).isEmpty();
+    return !Deletes.of(text, facts).inForce(List.of(delete)).isEmpty();
   }
 
   private static MessageView gone(

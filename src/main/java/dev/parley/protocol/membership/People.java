@@ -41,7 +41,8 @@ public record People(Map<Address, Address> successors) {
     return successors.keySet().stream().collect(Collectors.groupingBy(this::currentKey));
   }
 
-  private List<Address> chain(Address key) {
+  /** Returns a key followed by its successors. */
+  public List<Address> chain(Address key) {
     if (!successors.containsKey(key)) {
       return List.of(key);
     }

@@ -24,8 +24,9 @@ import {
   MAX_TEXT,
   REACTION,
   RESPONSE,
-  type Text,
+  RESTORE,
   TEXT,
+  type Text,
   TIMER,
 } from '../../protocol/content';
 import { isOneEmoji } from '../../protocol/conversation/emoji';
@@ -34,7 +35,7 @@ import { attachmentOf } from '../../protocol/files/item';
 import { backInList } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { markupOf, newOutgoing } from '../../store/messages/outgoing';
-import { idOf } from '../../store/messages/stored';
+import { attemptsOf, authorsRecordsOf, idOf } from '../../store/messages/stored';
 import type { Chats } from '../../sync/chats';
 import { changesOf, discard } from '../../sync/outbox';
 import { MAX_BULK_REQUESTS } from '../files/connections';
@@ -46,12 +47,6 @@ import type { GroupParts } from './groups';
 export type Target = Message | Outgoing;
 
 const isStored = (target: Target): target is Message => 'author' in target;
-
-/** The ids of a text's edits by its author, also those that later ones have replaced. */
-const editsOf = ({ author, changes = [], replacedEdits = [] }: Message): MessageId[] => [
-  ...changes.filter(one => one.type === EDIT && one.author === author).map(({ id }) => id),
-  ...replacedEdits,
-];
 
 /** The maximum number of reacting users whose names are fetched. */
 const NAMED = 100;
@@ -130,11 +125,20 @@ export class MessageActions {
     // The nodes erase the user's own messages, and their edits with them.
     const own = stored
       .filter(({ author }) => author === session.self)
-      .flatMap(one => [one.id, ...(one.attempts ?? []), ...editsOf(one), ...this.unsentEdits(one.id)]);
-    const others = stored
-      .filter(({ author }) => author !== session.self)
-      .flatMap(({ id, attempts = [] }) => [id, ...attempts]);
+      .flatMap(one => [...authorsRecordsOf(one), ...this.unsentEdits(one.id)]);
+    const others = stored.filter(({ author }) => author !== session.self).flatMap(attemptsOf);
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
+  }
+
+  restorableText(target: Target): string | undefined {
+    if (!isStored(target) || !this.viewOf(target).isRestorable) return undefined;
+    const { content } = this.viewOf({ ...target, changes: target.changes?.filter(({ type }) => type !== DELETE) });
+    return content?.type === TEXT ? this.parts.contents.withNames(content, false) : undefined;
+  }
+
+  async restore(target: Target): Promise<void> {
+    if (isStored(target) && this.viewOf(target).isRestorable)
+      await this.enqueue({ type: RESTORE, targets: attemptsOf(target).slice(0, MAX_TARGETS) });
   }
 
   async deleteForMe(target: Target): Promise<void> {

@@ -60,12 +60,12 @@ export class PeopleActions implements Model {
 
   async block(address: Address): Promise<void> {
     await this.present.people.change(address, old => ({ ...old, blocked: true }));
-    await this.present.chats.blocksChanged();
+    await this.present.chats.rederiveGroups();
   }
 
   async unblock(address: Address): Promise<void> {
     await this.present.people.change(address, old => ({ ...old, blocked: false }));
-    await this.present.chats.blocksChanged();
+    await this.present.chats.rederiveGroups();
   }
 
   commonGroups(address: Address): Conversation[] {

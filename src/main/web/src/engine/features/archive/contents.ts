@@ -48,7 +48,7 @@ function joinDeletes(changes: readonly Change[]): Message[] {
     if (change.content.type !== DELETE) continue;
     const before = byId.get(change.id)?.content;
     const targets = [...(before?.type === DELETE ? before.targets : []), ...change.content.targets];
-    byId.set(change.id, { ...change, content: { type: DELETE, targets } });
+    byId.set(change.id, { ...change, content: { ...change.content, targets } });
   }
   return [...byId.values()].map(asMessage);
 }

@@ -170,7 +170,7 @@ export class Sharing {
     for (const mirror of this.mirrors) {
       await mirror.collect();
       const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
-      if (applied.some(({ kind }) => kind === Kind.blocked)) await chats.blocksChanged();
+      if (applied.some(({ kind }) => kind === Kind.blocked)) await chats.rederiveGroups();
       const deleted = applied.filter(({ kind }) => kind === Kind.deleted).map(({ key }) => chatIn(key, session.self)!);
       session.background(deletions.finish(deleted));
     }

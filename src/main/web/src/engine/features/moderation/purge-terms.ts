@@ -2,12 +2,13 @@
 import type { Address, MessageId } from '../../../model';
 import type { Purge } from '../../../network';
 import { concat, unhex } from '../../base/bytes';
-import { EDIT, filesOf } from '../../protocol/content';
+import { filesOf } from '../../protocol/content';
 import { LAST } from '../../protocol/cursors';
 import { encryptedFiles } from '../../protocol/files/item';
 import { filePurgeId } from '../../protocol/records';
 import { MAX_TERMS_BYTES, type Term, type TermValues, writeTerms } from '../../protocol/terms';
 import { isAddress, isHash, require } from '../../protocol/wire';
+import { authorsRecordsOf } from '../../store/messages/stored';
 import type { Session } from '../../sync/session';
 import { unusedGroupsOf } from '../network/unused-groups';
 
@@ -20,10 +21,8 @@ const MAX_SEARCHED = 200;
 async function recordsOf(session: Session, id: MessageId): Promise<string[]> {
   const stored = await session.store.db.anyMessage(id);
   if (!stored) return [id];
-  const { author, attempts = [], changes = [], replacedEdits = [] } = stored;
-  const edits = changes.filter(one => one.type === EDIT && one.author === author).map(one => one.id);
-  const files = encryptedFiles(filesOf(stored)).map(file => filePurgeId(author, file.id));
-  return [id, ...attempts, ...edits, ...replacedEdits, ...files];
+  const files = encryptedFiles(filesOf(stored)).map(file => filePurgeId(stored.author, file.id));
+  return [...authorsRecordsOf(stored), ...files];
 }
 
 /** Returns the stored group messages that these authors have dated ahead, which a purge of `authors` would miss. */

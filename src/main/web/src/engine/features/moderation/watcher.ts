@@ -1,10 +1,53 @@
+/** The leader tab's jobs after purges. Each returns a stop function. */
+import type { ChatId } from '../../../model';
 import { Queue } from '../../base/queue';
+import { computedList } from '../../base/signals';
+import { DAY } from '../../base/time';
+import { ChatJobs } from '../../sync/chat-jobs';
+import { isComplete } from '../../sync/history-state';
+import type { JobContext } from '../feature';
 import type { SweepParts } from './sweep';
 
-/** The leader tab's job that applies new and cancelled purges to the stored messages. Returns a stop function. */
+/** For how long after a purge each start of the client checks the groups again. */
+const RECHECK_MS = 7 * DAY;
+
+/** Applies new and cancelled purges to the stored messages. */
 export function watchPurges(parts: SweepParts): () => void {
   const queue = new Queue();
   return parts.session.store.tables.purges.at('current').subscribe(purges => {
     if (purges?.unswept.length) parts.session.background(queue.run(async () => (await import('./sweep')).sweep(parts)));
+  });
+}
+
+/** Signs the deletes of a purged admin again. */
+export const watchPurgedDeletes = (context: JobContext, end: AbortSignal): (() => void) =>
+  afterAuthorPurges(context, end, async chat => (await import('./purged-deletes')).repeatPurgedDeletes(context, chat));
+
+/** After a purge of somebody's data, runs a job for each group that is in sync. */
+export function afterAuthorPurges(
+  { session, status }: JobContext,
+  end: AbortSignal,
+  job: (group: ChatId) => Promise<void>,
+): () => void {
+  const { chat: chats, purges } = session.store.tables;
+  const jobs = new ChatJobs(session, end, group => job(group).then(() => undefined));
+  const due = computedList(() => {
+    const recent = purges
+      .get('current')
+      ?.active.filter(one => one.authors.length > 0 && session.env.now() - one.receivedAt < RECHECK_MS);
+    if (!recent?.length || status.value.state !== 'live' || status.value.catchingUp) return [];
+    const latest = Math.max(...recent.map(({ receivedAt }) => receivedAt));
+    // A member who becomes an admin has more to do.
+    return chats.ids.value.flatMap(id => {
+      const chat = chats.get(id);
+      return chat?.role && isComplete(session, chat) ? `${id} ${chat.role} ${latest}` : [];
+    });
+  });
+  const started = new Set<string>();
+  return due.subscribe(all => {
+    for (const version of all.filter(one => !started.has(one))) {
+      started.add(version);
+      jobs.run(version.slice(0, version.indexOf(' ')));
+    }
   });
 }

@@ -10,6 +10,7 @@ export interface Actions {
   readonly react: boolean;
   readonly edit: boolean;
   readonly delete: boolean;
+  readonly restore: boolean;
   readonly forward: boolean;
 }
 
@@ -19,13 +20,12 @@ export function actionsOn(message: Posted, view: MessageView, facts: ChatFacts):
   const isFinal = view.content?.type === TEXT && !isEditable(view.content);
   const writes = mayWrite(facts, facts.self, NOW);
   const isOwn = message.author === facts.self;
+  const isAdmin = isAdminSince(facts, facts.self, NOW);
   return {
     react: mayRespond(facts, facts.self, NOW) && isReadable,
     edit: writes && isReadable && isOwn && !isFinal,
-    delete:
-      writes &&
-      isShown &&
-      (isOwn || personOf(facts, message.author) === facts.self || isAdminSince(facts, facts.self, NOW)),
+    delete: writes && isShown && (isOwn || personOf(facts, message.author) === facts.self || isAdmin),
+    restore: isAdmin && view.isRestorable === true,
     forward: isReadable,
   };
 }

@@ -1,7 +1,7 @@
 /** The inputs of the conversation rules: the chat's membership and the local user. */
 import type { Address, Time } from '../../../model';
 import { type GroupState, mayRespond as mayRespondIn, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
-import { timeOf } from '../records';
+import { laterHlc, timeOf } from '../records';
 import type { PersonMap } from '../rules/person-map';
 import type { Purgeable, ReceivedPurge } from '../rules/purges';
 import { bySignedTime, type Posted } from './posted';
@@ -52,9 +52,16 @@ const isInDialog = ({ self, peer }: ChatFacts, user: Address): boolean =>
   peer !== undefined && (user === self || user === peer);
 
 /**
- * Whether a user has been an admin from an HLC timestamp until now. A former admin could backdate a message, and a new
- * admin's earlier deletes must not take effect retroactively.
+ * Whether a change of a text is by somebody who was an admin then. It stays in force when the role ends. Backdating it
+ * to before the text gains nothing, so a former admin has no power over what was written after his term.
  */
+export const isByAdmin = (
+  { group }: ChatFacts,
+  { author, hlc }: Pick<Posted, 'author' | 'hlc'>,
+  text: Pick<Posted, 'hlc'>,
+): boolean => group !== undefined && roleOf(group, author, BigInt(laterHlc(hlc, text.hlc))) === 'admin';
+
+/** Whether a user has been an admin from an HLC timestamp until now. */
 export const isAdminSince = ({ group }: ChatFacts, user: Address, hlc: string): boolean =>
   group !== undefined &&
   membershipsOf(group, user).some(

@@ -4,7 +4,8 @@ import { TEXT } from '../content';
 import type { Previous } from '../items';
 import { hlcAt } from '../records';
 import { type ChatFacts, isMember, isPurged } from './chat-facts';
-import { deletesOf, type MessageView } from './message-view';
+import { deletesOf } from './deletes';
+import type { MessageView } from './message-view';
 import type { Posted } from './posted';
 
 /**
@@ -25,7 +26,7 @@ export function gapBefore(
   const hasDisappeared = timer && previous.ts + timer * 1000 <= now;
   if (previous.ts > message.ts || hasDisappeared || has(previous.id)) return undefined;
   if (!isMember(facts, facts.self, hlcAt(previous.ts))) return undefined;
-  const missing = { ...previous, author: message.author, encrypted: false };
+  const missing = { ...previous, author: message.author, hlc: hlcAt(previous.ts), encrypted: false };
   if (isPurged(facts, missing)) return undefined;
   return deletesOf(missing, changes(previous.id), facts).length === 0 ? previous : undefined;
 }

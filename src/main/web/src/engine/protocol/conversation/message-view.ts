@@ -1,10 +1,11 @@
 /** Computes how a message is displayed after applying its edits, deletes, reactions and responses. */
 import type { Address, CountedResponse, Time } from '../../../model';
 import { DAY } from '../../base/time';
-import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
+import { type Content, type Edit, EDIT, type Text, TEXT } from '../content';
 import { isEditable, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
-import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, personOf } from './chat-facts';
+import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, NOW, personOf } from './chat-facts';
+import { deletesOf, isUndoneAt } from './deletes';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 import { responsesTo } from './responses';
@@ -24,6 +25,8 @@ export interface MessageView {
   readonly admin?: Address | undefined;
   /** Whether the deletion rests on an admin's role, a succession or a purge, which must be checked before erasing. */
   readonly isRevocable?: true | undefined;
+  /** Whether an admin's restore would show the hidden message again. */
+  readonly isRestorable?: true | undefined;
   /** The signed time of the effective edit. */
   readonly editedAt?: Time | undefined;
   readonly reactions: Reactions;
@@ -71,27 +74,20 @@ export function messageView(message: Posted, received: readonly Posted[], facts:
     all.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
   if (finalAt <= now) return { ...deleted, admin, isRevocable: true };
   const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
-  return { ...deleted, state: 'hidden', admin, eraseAt: eraseAt === Infinity ? undefined : eraseAt };
+  const isRestorable = purges.length === 0 && deletes.every(one => isUndoneAt(NOW, one, message, facts));
+  return {
+    ...deleted,
+    state: 'hidden',
+    admin,
+    eraseAt: eraseAt === Infinity ? undefined : eraseAt,
+    ...(isRestorable && { isRestorable }),
+  };
 }
 
 /** Returns the tombstone data if the message must now be erased with its edits and reactions; otherwise undefined. */
 export function erasedOf({ state, admin, disappearsAt }: MessageView): Erased | undefined {
   if (state === 'disappeared') return { hasDisappeared: true };
   return state === 'deleted' ? { ...(admin && { admin }), ...(disappearsAt && { disappearsAt }) } : undefined;
-}
-
-/** Returns the authorized deletes of a text. */
-export function deletesOf(
-  text: Pick<Posted, 'id' | 'author' | 'encrypted'>,
-  changes: readonly Posted[],
-  facts: ChatFacts,
-): Posted[] {
-  return changes.filter(one => {
-    if (one.content?.type !== DELETE || !one.content.targets.includes(text.id)) return false;
-    if (one.isErasure) return one.author === text.author;
-    const isByAuthor = one.author === text.author || one.author === personOf(facts, text.author);
-    return mayChange(one, text) && (isByAuthor || isAdminSince(facts, one.author, one.hlc));
-  });
 }
 
 function shown(

@@ -3,10 +3,10 @@ import type { Address, CountedResponse, MessageId } from '../../../model';
 import { append } from '../../base/lists';
 import { type Content, type Response, RESPONSE } from '../content';
 import { type Question, responseKind } from '../extensions';
-import { roleOf } from '../group';
 import { laterHlc } from '../records';
 import {
   type ChatFacts,
+  isByAdmin,
   isHidden,
   isMember,
   isPurged,
@@ -85,10 +85,9 @@ type Authored = Pick<Posted, 'author' | 'hlc'>;
 
 /**
  * Whether an amendment is by the text's author, or by somebody who was an admin then. It stays in force after its author
- * has left, or was blocked or purged, since the group has relied on it. Backdating it to before the text gains nothing.
+ * has left, or was blocked or purged, since the group has relied on it.
  */
-export function mayAmend(facts: ChatFacts, { author, hlc }: Authored, text: Authored): boolean {
-  const at = laterHlc(hlc, text.hlc);
-  if (personOf(facts, author) === personOf(facts, text.author)) return mayWrite(facts, author, at);
-  return facts.group !== undefined && roleOf(facts.group, author, BigInt(at)) === 'admin';
+export function mayAmend(facts: ChatFacts, change: Authored, text: Authored): boolean {
+  if (personOf(facts, change.author) !== personOf(facts, text.author)) return isByAdmin(facts, change, text);
+  return mayWrite(facts, change.author, laterHlc(change.hlc, text.hlc));
 }

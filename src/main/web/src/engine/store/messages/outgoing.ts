@@ -2,7 +2,17 @@
 import type { Address, ChatId, Draft, MessageId, RefusedChange, Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
-import { type Content, MOVED, REACTION, RESPONSE, targetsOf, type Text, TEXT, TIMER } from '../../protocol/content';
+import {
+  type Content,
+  MOVED,
+  REACTION,
+  RESPONSE,
+  RESTORE,
+  targetsOf,
+  TEXT,
+  type Text,
+  TIMER,
+} from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
 import { responseKind } from '../../protocol/extensions';
@@ -63,6 +73,7 @@ export function mapReferences(outgoing: Outgoing, map: (id: MessageId) => Messag
  */
 export function refusedAs({ content }: Outgoing): RefusedChange['change'] | undefined {
   if (content.type === RESPONSE) return responseKind(content.kind)?.name ?? 'reaction';
+  if (content.type === RESTORE) return 'restore';
   return content.type === REACTION ? 'reaction' : content.type === TIMER ? 'timer' : undefined;
 }
 

@@ -2,6 +2,7 @@
 import { kindOf } from '../../../file-format';
 import type { Address, MessageId, Time } from '../../../model';
 import { reportedIn } from '../../../report-link';
+import { append } from '../../base/lists';
 import {
   type Content,
   contentIn,
@@ -9,8 +10,9 @@ import {
   EDIT,
   messageKind,
   RESPONSE,
-  type Text,
+  RESTORE,
   TEXT,
+  type Text,
   withTarget,
 } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
@@ -44,6 +46,16 @@ function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: 
 
 /** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Message): string => local ?? id;
+
+/** The ids of all attempts to send a text. A change may name any of them. */
+export const attemptsOf = ({ id, attempts = [] }: Message): MessageId[] => [id, ...attempts];
+
+/** The ids of all records with the words of a text: its attempts, and its edits including the superseded ones. */
+export function authorsRecordsOf(message: Message): MessageId[] {
+  const { author, changes = [], replacedEdits = [] } = message;
+  const edits = changes.filter(one => one.type === EDIT && one.author === author).map(({ id }) => id);
+  return [...attemptsOf(message), ...edits, ...replacedEdits];
+}
 
 /** Whether an attachment is prefetched. If it has a thumbnail, only the thumbnail is. */
 export const isPrefetched = (file: FileItem): boolean =>
@@ -89,11 +101,22 @@ const keyOf = ({ id, author, type, encrypted, isErasure = false, content }: Chan
     isErasure,
     content.type === EDIT && content.text === '',
     content.type === RESPONSE && slotOf(id, content),
+    dependsOnRole(type) && id,
   ].join();
 
-/** Deletes are ordered by HLC timestamp: if an admin's earlier delete is authorized, so is the latest. */
-const replaces = (one: Change, other: Change): boolean =>
-  (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
+const dependsOnRole = (type: number): boolean => type === DELETE || type === RESTORE;
+
+/**
+ * Keeps the first and the last of each author's deletes, and likewise of the restores. Either may be the only one within
+ * the author's term as an admin.
+ */
+function withinDeleteLimit(changes: readonly Change[]): readonly Change[] {
+  const byAuthor = new Map<string, Change[]>();
+  for (const one of changes) if (dependsOnRole(one.type)) append(byAuthor, keyOf({ ...one, id: '' }), one);
+  const byHlc = (a: Change, b: Change): number => compareHlc(a.hlc, b.hlc) || compareIds(a.id, b.id);
+  const dropped = new Set([...byAuthor.values()].flatMap(all => all.sort(byHlc).slice(1, -1)));
+  return changes.filter(one => !dropped.has(one));
+}
 
 /**
  * Merges changes and drops superseded ones, which bounds the storage for a flood. A known change adopts the node's HLC
@@ -105,11 +128,11 @@ export function mergeChanges(known: readonly Change[], incoming: readonly Change
   let hasChanged = false;
   for (const change of incoming) {
     const other = latest.get(keyOf(change));
-    if (other && (other.id === change.id ? other.hlc === change.hlc : !replaces(change, other))) continue;
+    if (other && (other.id === change.id ? other.hlc === change.hlc : bySignedTime(change, other) <= 0)) continue;
     latest.set(keyOf(change), change);
     hasChanged = true;
   }
-  return hasChanged ? withinResponseLimit([...latest.values()]) : known;
+  return hasChanged ? withinResponseLimit(withinDeleteLimit([...latest.values()])) : known;
 }
 
 /** Reduces an erased message to its tombstone. */

@@ -25,14 +25,15 @@ import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
 import {
+  authorsRecordsOf,
   changeOf,
   dueOf,
   firstReceived,
   idOf,
   isPrefetched,
   mergeChanges,
-  tombstoneOf,
   textIn,
+  tombstoneOf,
   viewOf,
 } from './stored';
 import { type Saved, Summary } from './summary';
@@ -59,11 +60,9 @@ const retargeted = (change: Change, target: MessageId): Change => ({
 /** Returns the ids of all records that contain a message's text or that of its changes. */
 const recordsOf = (...versions: Message[]): MessageId[] => [
   ...new Set(
-    versions.flatMap(({ id, attempts = [], changes = [], replacedEdits = [] }) => [
-      id,
-      ...attempts,
-      ...replacedEdits,
-      ...changes.filter(one => !isDelete(one)).map(one => one.id),
+    versions.flatMap(one => [
+      ...authorsRecordsOf(one),
+      ...(one.changes ?? []).filter(change => !isDelete(change)).map(({ id }) => id),
     ]),
   ),
 ];

@@ -21,12 +21,19 @@ export class Changes {
     const posted = { id, author: author.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
     const readable: Text | undefined =
       content.type === 'text' ? { type: TEXT, text: content.text, extensions: knownExtensions(content) } : undefined;
-    const view = { state: 'shown', content: readable, reactions: NO_REACTIONS, mentionsUser: false } as const;
+    const isRestorable = content.type === 'deleted' ? content.isRestorable : undefined;
+    const view = {
+      state: 'shown',
+      content: readable,
+      isRestorable,
+      reactions: NO_REACTIONS,
+      mentionsUser: false,
+    } as const;
     const actions = actionsOn(posted, view, this.parts.messages.facts(this.scope.id));
     // Check the stored role, since the local ops may not show a removal yet. A failed message can only be retried or
     // discarded.
     const changes = (peer || role) && delivery?.state !== 'failed';
-    return changes ? actions : { ...actions, react: false, edit: false, delete: false };
+    return changes ? actions : { ...actions, react: false, edit: false, delete: false, restore: false };
   }
 
   /** Runs an action on those of the messages that are on this device or in the outbox. */
@@ -69,6 +76,14 @@ export class Changes {
 
   async delete(ids: readonly MessageId[]): Promise<void> {
     await this.withTargets(ids, (actions, targets) => actions.delete(targets));
+  }
+
+  restorableText(id: MessageId): Promise<string | undefined> {
+    return this.withTargets([id], (actions, [target]) => actions.restorableText(target));
+  }
+
+  async restore(id: MessageId): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.restore(target));
   }
 
   async deleteForMe(id: MessageId): Promise<void> {

@@ -220,6 +220,14 @@ export class ChatView implements Chat {
     return this.changes.delete(ids);
   }
 
+  restorableText(id: MessageId): Promise<string | undefined> {
+    return this.changes.restorableText(id);
+  }
+
+  restore(id: MessageId): Promise<void> {
+    return this.changes.restore(id);
+  }
+
   deleteForMe(id: MessageId): Promise<void> {
     return this.changes.deleteForMe(id);
   }

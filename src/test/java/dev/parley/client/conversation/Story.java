@@ -318,7 +318,10 @@ record Story(JsonNode json) {
       case REACTION -> Content.Reaction.of(target, text);
       case VOTE -> response(target, message);
       case EDIT -> Content.Edit.of(target, text, markup);
-      case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
+      case DELETE ->
+          new Content.Delete(
+              map(message.get("targets"), one -> id(one.asInt())), message.has("copy"));
+      case RESTORE -> new Content.Restore(map(message.get("targets"), one -> id(one.asInt())));
       case TIMER -> new Content.Timer(timer);
       default ->
           (message.has("poll")

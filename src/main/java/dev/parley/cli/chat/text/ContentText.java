@@ -44,7 +44,7 @@ public final class ContentText {
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case REACTION, VOTE, RESPONSE, EDIT, DELETE, UNREADABLE -> "";
+      case REACTION, VOTE, RESPONSE, EDIT, DELETE, RESTORE, UNREADABLE -> "";
     };
   }
 
@@ -118,6 +118,7 @@ public final class ContentText {
       case VOTE -> PollText.describe((Content.Vote) change);
       case RESPONSE -> "responded to a message";
       case DELETE -> "deleted " + (count == 1 ? "a message" : count + " messages");
+      case RESTORE -> "restored a message";
       case TEXT, MOVED, UNKNOWN, UNREADABLE -> "sent a message";
     };
   }

@@ -109,10 +109,11 @@ public final class Purges {
 
   private boolean isOfPurgedAuthor(SignedRecord record) {
     long signed = record.signed().originTs();
-    if (!(record instanceof Message message) || !message.directive().isAddressed()) {
+    if (!(record instanceof Message message) || message.directive().isErasable()) {
       return signed <= coveredUntil(record.author());
     }
-    // An account deletion spares addressed messages, since other people need the keys in grants.
+    // An account deletion spares addressed messages, since other people need the keys in grants. It
+    // also spares erasures, which devices that were offline have yet to apply.
     return signed <= authors.getOrDefault(record.author(), NEVER)
         || message.directive().to().stream().anyMatch(to -> signed <= coveredUntil(complement(to)));
   }

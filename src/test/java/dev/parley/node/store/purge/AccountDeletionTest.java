@@ -115,6 +115,15 @@ class AccountDeletionTest {
   }
 
   @Test
+  void a_deletion_spares_erasures_for_the_devices_that_were_offline() {
+    Message erasure = club.receive(Records.erasing(List.of(write(BEN)), club.tick()));
+
+    leave(BEN, ERASE);
+
+    assertThat(club.served(erasure)).hasSize(1);
+  }
+
+  @Test
   void an_admin_can_delete_her_own_account() {
     Message text = write(ADA);
     leave(ADA, ERASE);

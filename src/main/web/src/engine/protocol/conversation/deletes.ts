@@ -1,0 +1,35 @@
+/** Decides which deletes of a text are in force. */
+import { DELETE, RESTORE, targetsOf } from '../content';
+import { compareHlc } from '../records';
+import { type ChatFacts, isByAdmin } from './chat-facts';
+import { mayChange, type Posted } from './posted';
+
+type Deletable = Pick<Posted, 'id' | 'author' | 'hlc' | 'encrypted'>;
+
+/** Returns the deletes of a text that are authorized, and that no admin has undone. */
+export function deletesOf(text: Deletable, changes: readonly Posted[], facts: ChatFacts): Posted[] {
+  const ofType = (type: number): Posted[] =>
+    changes.filter(({ content }) => content?.type === type && targetsOf(content).includes(text.id));
+  const restores = ofType(RESTORE).filter(one => mayChange(one, text) && isByAdmin(facts, one, text));
+  return ofType(DELETE).filter(one => {
+    if (one.isErasure) return one.author === text.author;
+    if (!mayChange(one, text)) return false;
+    if (isByAuthor(facts, one, text)) return true;
+    return isByAdmin(facts, one, text) && !restores.some(({ hlc }) => isUndoneAt(hlc, one, text, facts));
+  });
+}
+
+/** Whether a delete is by the key that has written the text, or by one of its successors. */
+const isByAuthor = ({ roster }: ChatFacts, { author }: Posted, text: Deletable): boolean =>
+  author === text.author || (roster?.people.chain(text.author).includes(author) ?? false);
+
+/**
+ * Whether a restore with this HLC timestamp undoes a delete: a thief may have signed it, since its key is no longer that
+ * of an admin.
+ */
+export function isUndoneAt(hlc: string, deletion: Posted, text: Deletable, facts: ChatFacts): boolean {
+  const { author, content } = deletion;
+  if (compareHlc(deletion.hlc, hlc) >= 0 || isByAuthor(facts, deletion, text)) return false;
+  const isCopy = content?.type === DELETE && content.isCopy === true;
+  return isCopy || facts.retired?.[author] !== undefined || !isByAdmin(facts, { author, hlc }, text);
+}

@@ -1,0 +1,33 @@
+import type { JSX } from 'preact';
+import type { Chat, Message } from '../../model';
+import { Confirm } from '../components/confirm';
+import { t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
+
+const MAX_QUOTED = 300;
+
+interface Props {
+  chat: Chat;
+  message: Message;
+  onClose: () => void;
+}
+
+/** Shows an admin what a former admin has deleted, before she brings it back for everybody. */
+export function RestoreMessage({ chat, message, onClose }: Props): JSX.Element {
+  const { value: text } = useLoad(() => chat.restorableText(message.id), []);
+  return (
+    <Confirm
+      title={t('restoreMessage.title')}
+      text={t('restoreMessage.text')}
+      action={t('restoreMessage')}
+      onConfirm={() => chat.restore(message.id)}
+      onClose={onClose}
+    >
+      {text && (
+        <p class="centered clipped" dir="auto">
+          {text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text}
+        </p>
+      )}
+    </Confirm>
+  );
+}
