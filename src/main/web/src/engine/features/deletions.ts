@@ -108,7 +108,7 @@ export class Deletions {
   private async snapshotMessages(id: ChatId): Promise<Deleted> {
     const { store, api } = this.session;
     const [chat, number] = [this.chats.at(id).peek()!, this.chats.numberOf(id)!];
-    const now = Math.round(this.session.env.now() + api.clockErrorMs);
+    const now = api.nodeNow();
     const settled = orderAfter(hlcAt(now - IN_TRANSIT_MS));
     const newest = await Promise.all([
       store.db.messagesBefore(number, settled, 1),

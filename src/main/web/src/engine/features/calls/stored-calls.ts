@@ -64,8 +64,7 @@ export class StoredCalls {
 
   /** The node's time, so that a device with a wrong clock rings too. */
   now(): Time {
-    const { env, api } = this.context.session;
-    return Math.round(env.now() + api.clockErrorMs);
+    return this.context.session.api.nodeNow();
   }
 
   mayCall({ id, kind, peer, role, purged, newAccount, encryption }: Conversation): boolean {

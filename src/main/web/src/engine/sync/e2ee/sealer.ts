@@ -159,9 +159,9 @@ export class Sealer {
   }
 
   private async writer(): Promise<Writer> {
-    const { api, env, self, store } = this.session;
+    const { api, self, store } = this.session;
     const messageDays = upcomingDays(store, (await api.node()).message_days);
-    return { self, now: Math.round(env.now() + api.clockErrorMs), messageDays };
+    return { self, now: api.nodeNow(), messageDays };
   }
 
   private async find(chat: ChatAddress, isShared: Sharing): Promise<Choice | undefined> {

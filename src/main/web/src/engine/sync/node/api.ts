@@ -202,6 +202,11 @@ export class Api {
     return aheadMs < CLOCK_TOLERANCE_MS ? 0 : Math.min(aheadMs, MAX_CORRECTION_MS);
   }
 
+  /** The current time on the node's clock. */
+  nodeNow(): Time {
+    return Math.round(this.env.now() + this.clockErrorMs);
+  }
+
   /**
    * The current time for erasing messages, held back to what the node has confirmed so that a fast clock erases nothing
    * early.

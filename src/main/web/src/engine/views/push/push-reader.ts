@@ -128,7 +128,7 @@ export class PushReader {
   }
 
   get nodeTime(): Time {
-    return this.session.env.now() + this.session.api.clockErrorMs;
+    return this.session.api.nodeNow();
   }
 
   /** Replaces a subscription that the browser has ended, unless the user has turned pushes off. */
