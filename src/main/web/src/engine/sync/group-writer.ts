@@ -1,5 +1,6 @@
 /** Signs and sends the user's ops, for groups whose ops this device has. */
 import { type ChatId, Refusal } from '../../model';
+import { tolerate } from '../base/errors';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
@@ -102,9 +103,7 @@ export class GroupWriter {
     const known = await storedOps(this.session, chat);
     // Store the ops at once, so that they can be re-uploaded even if their events never arrive.
     await this.groups.arrived(chat, await sendOps(this.session.api, chat, changes, seen, { known, undo }));
-    await this.groups.refresh(chat).catch(e => {
-      // A user who has just left may not read the ops any more.
-      if (!hasCode(e, 'not_member')) throw e;
-    });
+    // The change has taken effect, so this must not fail it. A user who has just left may not even read the ops.
+    await this.groups.refresh(chat).catch(tolerate(this.session.env));
   }
 }

@@ -52,7 +52,7 @@ import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audie
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
 import type { Ingest } from './ingest';
-import { sendMentionHints } from './mention-hints';
+import { queueMentionHints, watchMentionHints } from './mention-hints';
 import { ApiError, hasCode, Unreachable } from './node/api';
 import { isRemoval, isRetryable, problemOf } from './node/problems';
 import { contentOfRecord, fieldsOf, postMessage, signMessage } from './post';
@@ -121,6 +121,7 @@ export class Outbox {
       known = ids;
     });
     end.addEventListener('abort', stop);
+    watchMentionHints(this.session, this.messages, this.board.isLive, end);
   }
 
   /** Prepares the chat key while the user is typing. */
@@ -243,12 +244,13 @@ export class Outbox {
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
-    if (await this.isStored(outgoing)) return this.finish(outgoing);
+    const delivered = await this.deliveredAttemptOf(outgoing);
+    if (delivered) return this.finish(outgoing, delivered);
     const { signed } = outgoing;
     const mayResend = signed && (await this.mayResend(chat, outgoing, signed));
     // Check before signing a change again, since a duplicate would override newer changes from another device.
     if (signed && !mayResend && outgoing.content.type !== TEXT && (await this.isAtNode(signed)))
-      return this.finish(outgoing);
+      return this.finish(outgoing, signed.id);
     let wire = mayResend && (await this.sendAgain(chat, signed));
     if (!wire) {
       if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
@@ -283,10 +285,10 @@ export class Outbox {
     if (!(await this.targetsOf(outgoing)).every(isAllowed)) throw new Refusal({ code: 'not_admin' });
   }
 
-  /** Whether the event stream has already delivered one of a text's send attempts. */
-  private async isStored({ chat, attempts = [] }: Outgoing): Promise<boolean> {
+  /** Returns the id of a text's first send attempt, if the event stream has already delivered the text. */
+  private async deliveredAttemptOf({ chat, attempts: [first] = [] }: Outgoing): Promise<MessageId | undefined> {
     const { db, tables } = this.session.store;
-    return attempts.length > 0 && (await db.message(tables.chat.numberOf(chat)!, attempts[0]!)) !== undefined;
+    return first && (await db.message(tables.chat.numberOf(chat)!, first)) ? first : undefined;
   }
 
   /**
@@ -413,11 +415,11 @@ export class Outbox {
   }
 
   /** Removes a sent message from the outbox, and rewrites later entries to reference its final id. */
-  private async finish(outgoing: Outgoing, sent = outgoing.attempts![0]!): Promise<void> {
+  private async finish(outgoing: Outgoing, sent: MessageId): Promise<void> {
     const { id: local, chat } = outgoing;
     const { db, tables } = this.session.store;
     if (outgoing.content.type === TEXT && (outgoing.content.mentions?.length || outgoing.content.replyTo))
-      await sendMentionHints(this.session, this.messages, chat, sent);
+      await queueMentionHints(this.session, chat, sent);
     this.listener.sent(outgoing);
     this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {

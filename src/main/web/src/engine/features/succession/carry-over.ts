@@ -105,7 +105,14 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
 }
 
 function handedOver(chat: Chat, standing: LockOutPlan['groups'][ChatId] | undefined): Chat {
-  const own = { ...chat, lastText: undefined, undelivered: undefined, joinLost: undefined, untold: false };
+  const own = {
+    ...chat,
+    lastText: undefined,
+    undelivered: undefined,
+    unhinted: undefined,
+    joinLost: undefined,
+    untold: false,
+  };
   if (chat.listed) return { ...own, role: undefined };
   if (standing === 'admin') return { ...own, role: 'admin', handover: 'done' };
   return standing || chat.role ? { ...own, role: undefined, handover: 'waiting' } : own;

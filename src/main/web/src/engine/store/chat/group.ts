@@ -1,9 +1,11 @@
-import type { Time } from '../../../model';
+import type { MessageId, Time } from '../../../model';
 
 /** Fields cached from a group's ops, so that the chat list need not resolve them. */
 export interface GroupFields {
   /** The receipt of the newest purge after which this device has copied the purged admins' deletes. */
   readonly deletesCopiedAt?: Time | undefined;
+  /** The user's sent texts whose mention hints are yet to be sent. */
+  readonly unhinted?: readonly MessageId[] | undefined;
   readonly title: string;
   /** The picture of a group, as a `data:` URL. */
   readonly picture?: string | undefined;
