@@ -101,7 +101,9 @@ export abstract class Replica {
     const opener = new Opener(session, keys, this.audiences);
     const reader = new Reader(session, opener, grants);
     const ingestShared = async (all: readonly Message[]) => (await this.map()).take(all);
-    const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, ingestShared));
+    const arrived = (chat: ChatId, incoming: readonly Message[]): void => this.arrived?.(chat, incoming);
+    const ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, ingestShared, arrived);
+    this.ingest = ingest;
     this.history = new History(session, groups, chats, ingest);
     this.sealer = new Sealer(session, people, this.audiences, keys, this.grantWriter, this.history);
     this.identity = new OwnIdentity(session, people);
@@ -113,17 +115,7 @@ export abstract class Replica {
       unreachable: () => this.sync.renew(),
     });
     const identity = (this.identityWatch = new IdentityWatch(session, this.identity, board, end));
-    const events = new EventHandler(
-      session,
-      people,
-      identity,
-      roster,
-      groups,
-      chats,
-      ingest,
-      reupload,
-      (chat, incoming) => this.arrived?.(chat, incoming),
-    );
+    const events = new EventHandler(session, people, identity, roster, groups, chats, ingest, reupload, arrived);
     const failover = new Failover(session, network, end);
     const signalled = (wire: WireSignal): void => this.signalled?.(wire);
     this.sync = new Sync({ session, board, events, network, failover, identity, reupload, signalled });

@@ -1,6 +1,7 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../../model';
 import { unbase64 } from '../base/bytes';
+import { DAY } from '../base/time';
 import { messageKind, MOVED, TEXT } from '../protocol/content';
 import {
   type ChatFacts,
@@ -59,8 +60,11 @@ export const isHeld = (chat: Chat | undefined, { id }: Outgoing): boolean =>
 export const isPending = (chat: Chat | undefined, outgoing: Outgoing): boolean =>
   !outgoing.problem && !isHeld(chat, outgoing);
 
-export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
-  compareHlc(hlc, joined) < 0;
+/** When the user's membership began, but no later than this device learned of it. */
+export const membershipStart = ({ joined = '0', joinReceived }: Chat): string => joinReceived ?? joined;
+
+export const isBeforeJoining = (chat: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
+  compareHlc(hlc, membershipStart(chat)) < 0;
 
 /** Whether the user's message, op or read mark with this HLC timestamp implies that the user has accepted the chat. */
 export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compareHlc(hlc, rejoined) >= 0;
@@ -70,8 +74,8 @@ export const isUndecryptableForNewcomer = (chat: Chat, message: Pick<Message, 'h
   message.closed !== undefined && isBeforeJoining(chat, message);
 
 /** The HLC timestamp after which messages can be unread. */
-export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =>
-  [position, joined, deleted?.upTo ?? '0'].reduce(laterHlc);
+export const unreadAfter = (chat: Chat): string =>
+  [chat.position, membershipStart(chat), chat.deleted?.upTo ?? '0'].reduce(laterHlc);
 
 export const isUnread = (chat: Chat, message: Timestamped & Pick<Message, 'type'>, self: Address): boolean =>
   message.author !== self &&
@@ -107,6 +111,16 @@ export const isLate = (chat: Chat, message: Message, self: Address): boolean =>
   !isBeforeJoining(chat, message) &&
   compareHlc(message.hlc, chat.shown.from) > 0 &&
   compareHlc(message.hlc, chat.shown.upTo) < 0;
+
+/** How long a read receipt waits for the key of a text that the user could not read. */
+export const RECEIPT_HOLD_MS = DAY;
+
+/** The read position that others may learn: it stops before the first text that the user has not seen. */
+export function publishablePosition({ position, told = '0', skipped = [], late = [] }: Chat, now: Time): string {
+  return [...skipped.filter(({ since }) => now - since < RECEIPT_HOLD_MS), ...late]
+    .filter(({ hlc }) => compareHlc(hlc, told) > 0)
+    .reduce((end, { hlc }) => (compareHlc(hlc, end) <= 0 ? String(BigInt(hlc) - 1n) : end), position);
+}
 
 /** The node's unread count, unless it is stale. */
 export const listedUnreadOf = (chat: Chat): ListedUnread | undefined =>

@@ -163,7 +163,7 @@ export class ChatList {
       ...chat,
       accepted: chat.accepted || (listed.accepted && accepts(chat, position)),
       position: laterHlc(chat.position, position),
-      ...(isAhead && this.chats.sendsReadReceipts && { untold: true }),
+      ...(isAhead && this.chats.sendsReadReceipts && { untold: true, told: position }),
     };
     // The node does not know what was read or deleted on this device.
     const after = unreadAfter(next);
@@ -178,6 +178,8 @@ export class ChatList {
       chat.position !== '0' && timeOf(chat.position) >= floorOf(this.session, chat);
     const lost = [...ids].filter(id => this.chats.sendsReadReceipts && isLost(this.tables.chat.at(id).peek()!));
     if (lost.length > 0)
-      await this.tables.chat.changeAll(new Map(lost.map(id => [id, old => old && { ...old, untold: true }])));
+      await this.tables.chat.changeAll(
+        new Map(lost.map(id => [id, old => old && { ...old, untold: true, told: '0' }])),
+      );
   }
 }

@@ -1,8 +1,8 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId, Time } from '../../model';
-import { sleep } from '../base/environment';
+import { type Cancel, sleep } from '../base/environment';
 import { Queue } from '../base/queue';
-import { DAY } from '../base/time';
+import { DAY, MINUTE } from '../base/time';
 import {
   entryOf,
   type GroupState,
@@ -15,10 +15,10 @@ import {
 } from '../protocol/group';
 import { clean } from '../protocol/names';
 import { pictureOfOp, pictureUrl } from '../protocol/profile-picture';
-import { compareHlc, dialogId, isLimited, laterHlc, pathOf, readContent, timeOf } from '../protocol/records';
+import { compareHlc, dialogId, hlcAt, isLimited, laterHlc, pathOf, readContent, timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from '../protocol/wire';
-import { accepts, backInList, IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
+import { accepts, backInList, IN_TRANSIT_MS, publishablePosition, withRecheck } from '../store/chat-state';
 import type { OpCounts } from '../store/chat/group';
 import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
@@ -34,6 +34,7 @@ export const MAX_READINGS = 256;
 const MEMBERS_PAGE = 500;
 /** The minimum interval between two read receipts for a chat. */
 export const RECEIPT_INTERVAL_MS = 3_000;
+const HELD_RECEIPT_CHECK_MS = MINUTE;
 
 interface MembersPage {
   readonly members: readonly { readonly address: Address; readonly read?: WireReading }[];
@@ -96,6 +97,8 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
     ...(chat.unlisted && isNew ? backInList(chat, now) : chat),
     role,
     joined,
+    // A node with a fast clock dates an add after the texts that follow it.
+    ...(isNew && { joinReceived: timeOf(joined) > now ? hlcAt(now) : undefined }),
     addedBy,
     byLink: byLink || undefined,
     accepted: (chat.accepted && !isAgain) || addedBy === self,
@@ -154,13 +157,16 @@ export class Chats {
   private readonly sendingReceipts = new Queue();
   /** The chats whose read receipts are currently throttled. */
   private readonly paused = new Set<ChatId>();
+  private cancelRetry: Cancel | undefined;
 
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
     private readonly messages: Messages,
     private readonly end: AbortSignal,
-  ) {}
+  ) {
+    end.addEventListener('abort', () => this.cancelRetry?.());
+  }
 
   private get table() {
     return this.session.store.tables.chat;
@@ -243,7 +249,13 @@ export class Chats {
     require(isHash(id) && isHlc(position) && isHlc(hlc), 'fields');
     if (author !== this.session.self) return this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
     await this.accept(id, position);
-    await this.moveTo(id, position, false);
+    const chat = this.table.at(id).peek();
+    if (chat && compareHlc(position, chat.untold ? (chat.told ?? '0') : chat.position) > 0)
+      await this.messages.rederive(id, old => ({
+        ...old,
+        position: laterHlc(old.position, position),
+        told: laterHlc(old.told ?? '0', position),
+      }));
   }
 
   /**
@@ -288,13 +300,10 @@ export class Chats {
     return readings;
   }
 
-  /** Advances the user's read position; `untold` if this device still has to send it to the node. */
-  async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
+  /** Advances the read position, after the user has read on this device. */
+  async moveTo(id: ChatId, position: string, sendsReceipt = this.sendsReadReceipts): Promise<void> {
     const chat = this.table.at(id).peek();
-    if (!chat || compareHlc(chat.position, position) >= 0) return;
-    await this.messages.rederive(id, old =>
-      compareHlc(old.position, position) < 0 ? { ...old, position, untold: untold || old.untold } : old,
-    );
+    if (chat && compareHlc(chat.position, position) < 0) await this.messages.readUpTo(id, position, sendsReceipt);
   }
 
   get sendsReadReceipts(): boolean {
@@ -307,20 +316,29 @@ export class Chats {
   }
 
   private async sendDueReceipts(): Promise<void> {
+    const { api } = this.session;
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();
       if (!chat?.untold || !chat.accepted || this.paused.has(id) || isFormerDialog(chat, this.session)) continue;
       if (!chat.peer && (!chat.role || chat.joinLost)) continue;
-      const { position } = chat;
+      const position = publishablePosition(chat, api.confirmedNow());
+      if (position !== chat.position) this.retryHeldReceipts();
+      if (position !== chat.position && compareHlc(position, chat.told ?? '0') <= 0) continue;
       const path = `${pathOf(chat)}/messages/read`;
-      const write = await this.session.api.prepare('POST', path, { position }, 'read', readContent(id, position));
+      const write = await api.prepare('POST', path, { position }, 'read', readContent(id, position));
       // A chat that the node refuses must not hold up the others.
-      await this.session.api
-        .write(write)
-        .catch(e => (e instanceof ApiError && !isRetryable(e) ? undefined : Promise.reject(e)));
-      await this.table.change(id, old => old && { ...old, untold: old.position !== position });
+      await api.write(write).catch(e => (e instanceof ApiError && !isRetryable(e) ? undefined : Promise.reject(e)));
+      await this.table.change(id, old => old && { ...old, untold: old.position !== position, told: position });
       this.session.loop(this.pauseReceipts(id));
     }
+  }
+
+  /** Checks again later, since a hold also ends when its time is up or its text is deleted. */
+  private retryHeldReceipts(): void {
+    this.cancelRetry?.();
+    this.cancelRetry = this.session.env.after(HELD_RECEIPT_CHECK_MS, () => {
+      if (!this.end.aborted) this.session.background(this.sendReadReceipts());
+    });
   }
 
   private async pauseReceipts(id: ChatId): Promise<void> {

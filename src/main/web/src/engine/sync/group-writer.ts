@@ -1,12 +1,19 @@
 /** Signs and sends the user's ops, for groups whose ops this device has. */
 import { type ChatId, Refusal } from '../../model';
+import { sleep } from '../base/environment';
 import { tolerate } from '../base/errors';
+import { orderAfter } from '../protocol/cursors';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
+import { hlcAt, timeOf } from '../protocol/records';
 import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
 import { hasCode } from './node/api';
 import { type Change, sendOps, storedOps } from './op-sender';
 import type { Session } from './session';
+
+/** Nodes tolerate this much clock skew. */
+const MAX_WAIT_MS = 30_000;
+const MAX_TEXTS_AHEAD = 1_000;
 
 export class GroupWriter {
   constructor(
@@ -29,12 +36,31 @@ export class GroupWriter {
       const { ops } = await this.groups.refresh(chat);
       const state = this.groups.require(chat, ops);
       try {
-        return await this.send(chat, changesOf(state), namesOf(state, ops));
+        const changes = changesOf(state);
+        await this.awaitTextsOfRemoved(chat, changes);
+        return await this.send(chat, changes, namesOf(state, ops));
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
         if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
       }
     }
+  }
+
+  /**
+   * Waits until the node's clock has passed the newest text of those who are removed. Their texts after the removal are
+   * hidden, and the node dates the removal.
+   */
+  private async awaitTextsOfRemoved(chat: ChatId, changes: readonly Change[]): Promise<void> {
+    const { api, env, store } = this.session;
+    const removed = new Set(changes.flatMap(({ op, target }) => (op === 'remove' ? target : [])));
+    const number = store.tables.chat.numberOf(chat);
+    if (removed.size === 0 || number === undefined) return;
+    const now = api.nodeNow();
+    const ahead = await store.db.messagesAfter(number, orderAfter(hlcAt(now)), MAX_TEXTS_AHEAD);
+    const newest = ahead.findLast(({ author }) => removed.has(author));
+    const waitMs = newest ? timeOf(newest.hlc) - now : 0;
+    if (waitMs > MAX_WAIT_MS) throw new Refusal({ code: 'texts_ahead', ms: waitMs });
+    if (waitMs > 0) await sleep(env, waitMs);
   }
 
   /** Sets terms of a group, such as its description or its pins. */

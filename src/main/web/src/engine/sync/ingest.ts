@@ -51,7 +51,10 @@ function restrictRenewed(message: Message): Message {
 export class Ingest {
   readonly undecrypted: Undecrypted;
 
-  /** @param ingestShared gets the messages with the settings that the user's devices share */
+  /**
+   * @param ingestShared gets the messages with the settings that the user's devices share
+   * @param becameUnread gets the texts whose keys came only after the user had read past them
+   */
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
@@ -61,6 +64,7 @@ export class Ingest {
     private readonly grants: GrantReader,
     private readonly messages: Messages,
     private readonly ingestShared: (messages: readonly Message[]) => Promise<void>,
+    private readonly becameUnread: (chat: ChatId, texts: readonly Message[]) => void,
   ) {
     this.undecrypted = new Undecrypted(session);
   }
@@ -122,6 +126,14 @@ export class Ingest {
         some.filter(one => !closed.has(one.id)),
       );
     }
+    const late = new Set(
+      this.tables.chat
+        .at(id)
+        .peek()
+        ?.late?.map(one => one.id),
+    );
+    const unread = added.filter(one => late.has(one.id));
+    if (unread.length > 0) this.becameUnread(id, unread);
     return added;
   }
 

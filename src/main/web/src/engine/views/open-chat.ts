@@ -3,7 +3,7 @@ import { type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type { ChatId } from '../../model';
 import type { MessageParts } from '../features/actions/messages';
 import type { Typing } from '../features/typing';
-import { unreadOf } from '../store/chat-state';
+import { membershipStart, unreadOf } from '../store/chat-state';
 import type { Chat } from '../store/documents';
 import type { Drafts } from '../store/drafts';
 import type { Status } from '../store/status';
@@ -76,7 +76,7 @@ export class OpenChat {
     const { id, joined, rejoined } = chat;
     const { chats, session } = this.parts;
     await chats.accept(id);
-    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? joined, chats.sendsReadReceipts);
+    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? membershipStart(chat));
     session.background(chats.sendReadReceipts());
   }
 }

@@ -5,7 +5,7 @@ import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
-import { notifyIfHidden } from '../notifications/notify';
+import { notifyIfAway } from '../notifications/notify';
 import { useParley } from '../shared/context';
 import { startOver } from '../shared/route';
 import { t } from '../shared/texts';
@@ -19,7 +19,7 @@ export function Waiting({ request: { network, state } }: { request: JoinRequest 
   useEffect(() => {
     if (state !== 'approved') return;
     const joined = parley.network.peek();
-    if (joined) notifyIfHidden(parley, { network: joined });
+    if (joined) notifyIfAway(parley, { network: joined });
     void parley.listed.arrive().then(chat => startOver(chat ? { at: 'chat', chat } : { at: 'list' }));
   }, [state]);
   const logOut = (): void =>

@@ -3,6 +3,8 @@ import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { UI_FEATURES } from '../../registry/ui';
+import { openModals } from '../components/modal';
+import { hasAttention } from '../shared/attention';
 import { useParley } from '../shared/context';
 import type { Entry } from './entries';
 import { visibleRange } from './visible-rows';
@@ -31,7 +33,9 @@ export function useReading(
   const state = useRef({ shown, readId: '', readTime: 0, isLoading: false }).current;
   state.shown = shown;
   const parley = useParley();
-  const isDeferred = useComputed(() => UI_FEATURES.some(one => one.defersReading?.(parley)));
+  const isDeferred = useComputed(
+    () => !hasAttention.value || openModals.value > 0 || UI_FEATURES.some(one => one.defersReading?.(parley)),
+  );
 
   const load = (more: Promise<void>): void => {
     state.isLoading = true;
@@ -47,7 +51,7 @@ export function useReading(
     const first = Math.min(...visible.map(entry => entry.first));
     const last = visible.at(-1)?.last ?? -1;
 
-    const isReading = document.visibilityState === 'visible' && !isDeferred.peek();
+    const isReading = !isDeferred.peek();
     const read = messages.findLast((message, index) => index <= last && !isOutgoing(message));
     if (read && read.id !== state.readId && read.time >= state.readTime && isReading) {
       [state.readId, state.readTime] = [read.id, read.time];
@@ -74,7 +78,6 @@ export function useReading(
     const resizes = new ResizeObserver(() => look());
     resizes.observe(scroller.current!);
     scroller.current!.addEventListener('scroll', () => look(true), listeners);
-    document.addEventListener('visibilitychange', () => look(), listeners);
     return () => {
       listeners.abort();
       resizes.disconnect();

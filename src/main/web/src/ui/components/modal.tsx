@@ -12,6 +12,9 @@ export function useLayer(onClose: () => void): void {
   useLayoutEffect(() => addLayer(() => latest.current()), []);
 }
 
+/** The number of open modal layers. */
+export const openModals = signal(0);
+
 interface Props {
   class: string;
   label: string;
@@ -33,9 +36,11 @@ export function Modal({ class: kind, label, onClose, children }: Props): JSX.Ele
     const opener = document.activeElement;
     const heading = headingAbove(opener);
     element.showModal();
+    openModals.value++;
     if (!element.querySelector('[autofocus]')) element.focus();
     return () => {
       isShown.current = false;
+      openModals.value--;
       // Returns the focus to where it was.
       element.close();
       restoreCaret();

@@ -2,6 +2,7 @@
 import { pageBase } from '../../base-url';
 import type { JoinNotification, PushNotification } from '../../engine/views/push/push-reader';
 import type { Arrival, ChatId, MessageId, Parley } from '../../model';
+import { hasAttention } from '../shared/attention';
 import { reportUnexpected } from '../shared/errors';
 
 /** The notifications that were shown without a service worker. */
@@ -11,8 +12,8 @@ const shown = new Map<ChatId, Notification>();
 let showing: Promise<unknown> = Promise.resolve();
 
 /** Shows a notification while the tab is in the background. */
-export function notifyIfHidden(parley: Parley, about: PushNotification | JoinNotification): void {
-  if (!parley.settings.peek().notify || document.visibilityState === 'visible') return;
+export function notifyIfAway(parley: Parley, about: PushNotification | JoinNotification): void {
+  if (!parley.settings.peek().notify || hasAttention.peek()) return;
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   showing = showing
     .then(() => import('./show'))
@@ -22,7 +23,7 @@ export function notifyIfHidden(parley: Parley, about: PushNotification | JoinNot
 
 /** Notifies of a message, in a muted chat only if it mentions or answers the user. */
 export function notify(parley: Parley, { chat, message, addressesUser }: Arrival): void {
-  if (!chat.muted || addressesUser) notifyIfHidden(parley, { chat, message });
+  if (!chat.muted || addressesUser) notifyIfAway(parley, { chat, message });
 }
 
 /** Closes all notifications. The chat list has the same information, and is up to date. */

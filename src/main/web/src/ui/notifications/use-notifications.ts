@@ -3,11 +3,12 @@ import { useEffect } from 'preact/hooks';
 import { LANGUAGE_KEY, pageBase, pushCache } from '../../base-url';
 import type { Address, ChatId, Parley } from '../../model';
 import { showRequests } from '../network/list-rows';
+import { hasAttention } from '../shared/attention';
 import { useParley } from '../shared/context';
 import { reportUnexpected } from '../shared/errors';
 import { go, route } from '../shared/route';
 import { language } from '../shared/texts';
-import { closeAllNotifications, closeNotification, notifyIfHidden } from './notify';
+import { closeAllNotifications, closeNotification, notifyIfAway } from './notify';
 import { canPush } from './permission';
 import { tapped } from './tapped';
 
@@ -15,7 +16,7 @@ import { tapped } from './tapped';
 export function useNotifications(): void {
   const parley = useParley();
   useEffect(() => language.subscribe(storeLanguageForWorker), []);
-  useEffect(closeWhenVisible, []);
+  useEffect(closeWhenSeen, []);
   useEffect(() => closeWhenRead(parley), []);
   useEffect(() => openPressedChats(parley), []);
   useEffect(() => notifyOfRequests(parley), []);
@@ -31,14 +32,10 @@ function storeLanguageForWorker(code: string): void {
     .catch(() => undefined);
 }
 
-function closeWhenVisible(): () => void {
-  const close = (): void => {
-    if (document.visibilityState === 'visible') closeAllNotifications().catch(reportUnexpected);
-  };
-  close();
-  document.addEventListener('visibilitychange', close);
-  return () => document.removeEventListener('visibilitychange', close);
-}
+const closeWhenSeen = (): (() => void) =>
+  hasAttention.subscribe(isSeen => {
+    if (isSeen) closeAllNotifications().catch(reportUnexpected);
+  });
 
 /** Notifies an admin of each new join request, once the applicant's name is known. */
 function notifyOfRequests(parley: Parley): () => void {
@@ -47,7 +44,7 @@ function notifyOfRequests(parley: Parley): () => void {
     const network = parley.network.peek();
     const named = waiting.filter(({ name }) => name);
     const applicant = named.find(({ address }) => known?.includes(address) === false);
-    if (network && applicant) notifyIfHidden(parley, { network, request: { applicant, count: waiting.length } });
+    if (network && applicant) notifyIfAway(parley, { network, request: { applicant, count: waiting.length } });
     if (network && known?.length && waiting.length === 0) closeNotification(network.id).catch(reportUnexpected);
     known = named.map(({ address }) => address);
   });

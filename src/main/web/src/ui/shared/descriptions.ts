@@ -120,6 +120,8 @@ export function describeProblem(problem: Problem): string {
   switch (problem.code) {
     case 'clock':
       return t(problem.ms > 0 ? 'problem.clockSlow' : 'problem.clockFast', { time: duration(Math.abs(problem.ms)) });
+    case 'texts_ahead':
+      return t('problem.texts_ahead', { time: duration(problem.ms) });
     case 'busy':
       return t('problem.busy', { count: Math.max(1, Math.ceil((problem.until - Date.now()) / 1000)) });
     case 'too_long':

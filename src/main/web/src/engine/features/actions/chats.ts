@@ -1,6 +1,5 @@
 import type { ChatId, Chats as Model, Deletion, ExportWords, Time } from '../../../model';
 import { activeUser } from '../../base/errors';
-import { laterHlc } from '../../protocol/records';
 import type { Chat } from '../../store/documents';
 import type { Chats } from '../../sync/chats';
 import type { ExportParts } from '../archive/chat-export';
@@ -54,11 +53,11 @@ export class ChatActions implements Model {
   markRead(id: ChatId): void {
     const { session, chats, messages, successors } = activeUser(this.parts());
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
-    const marked = messages.rederive(id, old => {
-      const position = laterHlc(old.position, old.last?.hlc ?? '0');
-      const untold = old.untold || (position !== old.position && chats.sendsReadReceipts);
-      return { ...old, position, untold, late: undefined, listedUnread: undefined, markedUnread: false };
-    });
+    const marked = chats
+      .moveTo(id, session.store.tables.chat.at(id).peek()?.last?.hlc ?? '0')
+      .then(() =>
+        messages.rederive(id, old => ({ ...old, late: undefined, listedUnread: undefined, markedUnread: false })),
+      );
     session.background(marked.then(() => chats.sendReadReceipts()));
   }
 

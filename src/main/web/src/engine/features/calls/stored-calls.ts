@@ -205,7 +205,7 @@ export class StoredCalls {
     const { chats, session } = this.context;
     const stored = call.chat.unread === 1 && (await this.find(call));
     if (!stored) return;
-    await chats.moveTo(call.chat.id, stored.hlc, chats.sendsReadReceipts);
+    await chats.moveTo(call.chat.id, stored.hlc);
     session.background(chats.sendReadReceipts());
   }
 }

@@ -20,6 +20,8 @@ export interface MembershipFields {
   readonly byLink?: boolean | undefined;
   /** The HLC timestamp at which the user last joined the group. */
   readonly joined?: string | undefined;
+  /** If `joined` was in the future when this device learned of it: that time, as an HLC timestamp. */
+  readonly joinReceived?: string | undefined;
   /** Whether the node has lost the user's membership, which the local ops prove. */
   readonly joinLost?: boolean | undefined;
 }

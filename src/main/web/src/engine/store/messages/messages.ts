@@ -131,6 +131,11 @@ export class Messages {
     return unconfirmed;
   }
 
+  /** See {@link Update.readUpTo}. */
+  async readUpTo(chat: ChatId, position: string, sendsReceipt: boolean): Promise<void> {
+    await this.update(chat, update => update.readUpTo(position, sendsReceipt));
+  }
+
   /** Changes a chat's document, and derives its preview and its counts from the stored messages again. */
   async rederive(chat: ChatId, edit: (old: Chat) => Chat = old => old): Promise<void> {
     await this.update(chat, async update => {

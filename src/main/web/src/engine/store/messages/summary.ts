@@ -20,7 +20,7 @@ export const MAX_UNREAD = 1_000;
 
 /** How many mentions and timers the document of a chat keeps, and how many late texts. */
 const KEPT = 16;
-const KEPT_LATE = 200;
+export const KEPT_LATE = 200;
 
 /** A message that a transaction has written. */
 export interface Saved {
@@ -43,6 +43,7 @@ export class Summary {
     for (const one of saved) {
       if (!one.before || !isShown(one.before)) this.noteNew(one.after);
       this.count(one);
+      this.noteDecrypted(one);
       this.noteMention(one);
       this.noteTimer(one);
     }
@@ -89,6 +90,19 @@ export class Summary {
     this.change({ unread: Math.max(0, unread + Number(this.isUnread(after)) - Number(this.isUnread(before))) });
     if (late?.some(({ id }) => id === after.id) && (after.erased || !this.isVisible(after)))
       this.change({ late: late.filter(({ id }) => id !== after.id) });
+  }
+
+  /** A text that the user has read past while it was waiting for its key becomes unread. */
+  private noteDecrypted({ after }: Saved): void {
+    const { id, hlc, closed, erased } = after;
+    const { skipped, late = [] } = this.chat;
+    if (closed === 'waiting' || !skipped?.some(one => one.id === id)) return;
+    this.change({ skipped: skipped.filter(one => one.id !== id) });
+    if (closed || erased || !this.isVisible(after)) return;
+    this.change({
+      ...backInList(this.chat, this.now),
+      late: [...late.filter(one => one.id !== id), { id, hlc }].slice(-KEPT_LATE),
+    });
   }
 
   private async recount(): Promise<void> {

@@ -17,9 +17,10 @@ import { type ChatFacts, isAfterRetirement } from '../../protocol/conversation/c
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
 import { areDuplicates, firstAttemptOf, MAX_ATTEMPTS } from '../../protocol/conversation/repeats';
+import { orderAfter } from '../../protocol/cursors';
 import { questionOf } from '../../protocol/extensions';
 import { compareHlc } from '../../protocol/records';
-import { isDeleted, isShown, unreadAfter } from '../chat-state';
+import { isDeleted, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
 import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
@@ -36,7 +37,7 @@ import {
   tombstoneOf,
   viewOf,
 } from './stored';
-import { type Saved, Summary } from './summary';
+import { KEPT_LATE, MAX_UNREAD, type Saved, Summary } from './summary';
 
 /** How many messages of a chat can wait for the device to fetch their files. */
 const MAX_UNFETCHED = 200;
@@ -87,6 +88,25 @@ export class Update {
   /** Derives the preview and the counts from all messages again. */
   rederive(): void {
     this.isStale = true;
+  }
+
+  /** Advances the read position, and remembers which of the texts up to it the user could not read yet. */
+  async readUpTo(position: string, sendsReceipt: boolean): Promise<void> {
+    const { chat, facts, now } = this;
+    if (compareHlc(position, chat.position) <= 0) return;
+    const unread = (await this.rows.hasUndecrypted())
+      ? await this.rows.after(orderAfter(unreadAfter(chat)), MAX_UNREAD)
+      : [];
+    const waiting = unread
+      .filter(one => one.closed === 'waiting' && compareHlc(one.hlc, position) <= 0)
+      .filter(one => isUnread(chat, one, facts.self) && isVisible(chat, facts, one))
+      .map(({ id, hlc }) => ({ id, hlc, since: now }));
+    this.chat = {
+      ...chat,
+      position,
+      ...(sendsReceipt && !chat.untold && { untold: true, told: chat.position }),
+      ...(waiting.length > 0 && { skipped: [...(chat.skipped ?? []), ...waiting].slice(-KEPT_LATE) }),
+    };
   }
 
   /** Stores messages. A stored message is replaced only by its decrypted version, and an erased one never. */

@@ -81,18 +81,14 @@ export class ReadPosition {
     if (seen.length === 0) return;
     const shown = (old: StoredChat): StoredChat => withShown(session, old, seen.at(-1)!.hlc);
     if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
-    session.background(
-      chats
-        .moveTo(this.scope.id, message?.hlc ?? position, chats.sendsReadReceipts)
-        .then(() => chats.sendReadReceipts()),
-    );
+    session.background(chats.moveTo(this.scope.id, message?.hlc ?? position).then(() => chats.sendReadReceipts()));
     this.markSeen([id]);
   }
 
   markSeen(ids: readonly MessageId[]): void {
     if (!this.unseen.peek().some(id => ids.includes(id))) return;
-    this.parts.session.background(
-      this.scope.change(old => ({ ...old, late: old.late?.filter(({ id }) => !ids.includes(id)) })),
-    );
+    const { session, chats } = this.parts;
+    const marked = this.scope.change(old => ({ ...old, late: old.late?.filter(({ id }) => !ids.includes(id)) }));
+    session.background(marked.then(() => chats.sendReadReceipts()));
   }
 }
