@@ -35,6 +35,8 @@ async function runSeed(seed: number, isTimeUp: () => boolean): Promise<void> {
     count('histories passed', 1);
     count('steps executed', result.executed);
     count('steps skipped', result.skipped.length);
+    count('requests hit by a fault', result.requestsHit);
+    result.interruptions.forEach((times, action) => count(`interruptions of "${action}"`, times));
     count('texts', result.texts);
     count('edits, reactions and deletes', result.changes);
     count('votes', result.votes);

@@ -28,18 +28,31 @@ const textsIn = ({ record }: World, room: Room): Text[] =>
 
 /** Chooses for a running device, and a chat in which it lets its user write. */
 export const inChat =
-  (choose: (device: Device, room: Room, rng: SeededRandom, newText: () => string) => Choice): Chooser =>
+  (
+    choose: (device: Device, room: Room, rng: SeededRandom, newText: () => string) => Choice,
+    fits: (device: Device, room: Room) => unknown = () => true,
+  ): Chooser =>
   (world, rng, newText) => {
     const mayWrite = (device: Device, room: Room) =>
       room.admin ? device.rowOf(room)?.role : world.record.wasIn(room, device.person);
     const devices = world.devices.filter(device => device.isRunning && !device.person.isOut);
     const writer = rng.pick(
       devices.flatMap(device =>
-        world.record.rooms.filter(room => mayWrite(device, room)).map(room => ({ device, room })),
+        world.record.rooms.filter(room => mayWrite(device, room) && fits(device, room)).map(room => ({ device, room })),
       ),
     );
     return writer && choose(writer.device, writer.room, rng, newText);
   };
+
+const isPage = ({ kind }: Device): boolean => kind === 'page';
+
+const isSeniorPage = (device: Device, room: Room): boolean => isPage(device) && device.person === room.admin;
+
+const isNetworkAdminPage = (device: Device): boolean =>
+  isPage(device) && device.person === device.world.record.people[0];
+
+const isJuniorAdmin = (device: Device, room: Room): boolean =>
+  device.person !== room.admin && device.rowOf(room)?.role === 'admin';
 
 const write = (action: 'text' | 'file' | 'poll'): Chooser =>
   inChat((device, room, _, newText) => ({ action, device: device.name, chat: room.name, name: newText() }));
@@ -67,7 +80,7 @@ const asAdmin =
     return device && choose(device, room, members, rng);
   };
 
-/** Chooses for a connected device of somebody who is not the admin of a group. */
+/** Chooses for a connected device of somebody who has not created the group. */
 const asColleague =
   (action: 'leave' | 'join'): Chooser =>
   (world, rng) => {
@@ -88,6 +101,37 @@ export const ACTIONS: Table<Chooser> = {
     }),
   ],
   file: [6, write('file')],
+  mention: [
+    6,
+    inChat((device, room, rng, newText) => {
+      const person = rng.pick(device.world.colleagues.filter(one => one !== device.person));
+      return (
+        person && { action: 'mention', device: device.name, chat: room.name, name: newText(), person: person.name }
+      );
+    }, isPage),
+  ],
+  event: [
+    4,
+    inChat(
+      (device, room, _, newText) => ({ action: 'event', device: device.name, chat: room.name, name: newText() }),
+      (device, room) => isPage(device) && room.admin,
+    ),
+  ],
+  cancellation: [
+    6,
+    inChat((device, room, rng, newText) => {
+      const event = rng.pick(textsIn(device.world, room).filter(one => one.isEvent && one.cancellations.length === 0));
+      return event && { action: 'cancellation', device: device.name, text: event.name, name: newText() };
+    }, isSeniorPage),
+  ],
+  read: [10, inChat((device, room) => ({ action: 'read', device: device.name, chat: room.name }), isPage)],
+  mute: [
+    2,
+    inChat(
+      (device, room, rng) => ({ action: 'mute', device: device.name, chat: room.name, undo: rng.oneIn(3) }),
+      isPage,
+    ),
+  ],
   reply: [12, onText((names, _, newText) => ({ action: 'reply', ...names, name: newText() }))],
   edit: [14, onText(names => ({ action: 'edit', ...names }), true)],
   reaction: [14, onText((names, rng) => ({ action: 'reaction', ...names, undo: rng.oneIn(3) }))],
@@ -102,6 +146,52 @@ export const ACTIONS: Table<Chooser> = {
   ],
   delete: [8, onText(names => ({ action: 'delete', ...names }), true)],
   "admin's delete": [10, onText(names => ({ action: 'delete', ...names }), false)],
+  "junior admin's delete": [
+    8,
+    inChat((device, room, rng) => {
+      const text = rng.pick(
+        textsIn(device.world, room)
+          .filter(one => one.device.person !== device.person)
+          .slice(-6),
+      );
+      return text && { action: 'delete', device: device.name, text: text.name };
+    }, isJuniorAdmin),
+  ],
+  'restore text': [
+    4,
+    inChat((device, room, rng) => {
+      const isByJunior = ({ deletes: [first], device: { person } }: Text) =>
+        first && ![person, room.admin].includes(first.device.person);
+      const text = rng.pick(
+        [...device.world.record.texts.values()].filter(one => one.room === room && isByJunior(one)),
+      );
+      return text && { action: 'restore text', device: device.name, text: text.name };
+    }, isSeniorPage),
+  ],
+  purge: [
+    3,
+    inChat(
+      (device, room, rng) => {
+        const text = rng.pick(
+          textsIn(device.world, room)
+            .filter(one => one.device.person !== device.person)
+            .slice(-6),
+        );
+        return text && { action: 'purge', device: device.name, text: text.name };
+      },
+      (device, room) => isNetworkAdminPage(device) && room.admin,
+    ),
+  ],
+  'undo purge': [
+    2,
+    ({ record }) => {
+      const purges = [...record.texts.values()].flatMap(text =>
+        text.deletes.flatMap(({ isPurge, device, time }) => (isPurge ? { text, device, time } : [])),
+      );
+      const latest = purges.sort((a, b) => a.time - b.time).at(-1);
+      return latest && { action: 'undo purge', device: latest.device.name, text: latest.text.name };
+    },
+  ],
   timer: [2, inChat((device, room) => ({ action: 'timer', device: device.name, chat: room.name }))],
   rename: [3, asAdmin((device, room) => ({ action: 'rename', device: device.name, chat: room.name }))],
   pin: [
@@ -120,6 +210,18 @@ export const ACTIONS: Table<Chooser> = {
       const action = rng.oneIn(4) ? 'backdated add' : 'add';
       return person && { action, device: device.name, chat: room.name, person: person.name };
     }),
+  ],
+  role: [
+    6,
+    asAdmin((device, room, members, rng) => {
+      const person = rng.pick(members);
+      const role = person?.devices.some(one => one.isRunning && isJuniorAdmin(one, room)) ? 'member' : 'admin';
+      return person && { action: 'role', device: device.name, chat: room.name, person: person.name, role };
+    }),
+  ],
+  "junior admin's leave": [
+    2,
+    inChat((device, room) => ({ action: 'leave', device: device.name, chat: room.name }), isJuniorAdmin),
   ],
   remove: [
     3,

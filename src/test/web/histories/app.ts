@@ -1,7 +1,7 @@
 /** A program that runs on a device: a tab with the page, or the Java client. Actions, faults and views use only this. */
 import type { Poll } from 'engine/features/polls/format';
 import type { Op } from 'engine/protocol/group';
-import type { Address, ChatId, Conversation, Message, MessageId, Problem } from 'model';
+import type { Address, ChatId, Conversation, Message, MessageId, Problem, Role } from 'model';
 import type { Device } from './device';
 
 const never = () => new Promise<never>(() => undefined);
@@ -10,13 +10,18 @@ const never = () => new Promise<never>(() => undefined);
 export interface Shown extends Omit<Message, 'author' | 'encrypted' | 'responses'> {
   readonly author: { readonly address: Address };
   readonly votes?: { readonly own: readonly number[] };
+  /** Whether it is a cancelled event. Only a `WholeChat` of the page says so. */
+  readonly isCancelled?: boolean | undefined;
   /** For each option of a poll. Only a `WholeChat` has them. */
   readonly voters?: readonly (readonly Address[])[] | undefined;
 }
 
+/** Skips the symbol with which an event or the preview of a poll begins. */
+export const firstWordOf = (text: string): string | undefined => /\w+/.exec(text)?.[0];
+
 /** The name of the text that a message shows. */
 export const nameIn = ({ content }: Pick<Message, 'content'>): string | undefined =>
-  content.type === 'text' ? content.text.split(' ')[0] : undefined;
+  content.type === 'text' ? firstWordOf(content.text) : undefined;
 
 export const isSent = ({ delivery }: { delivery?: { state: string; change?: string } }): boolean =>
   delivery?.change !== undefined || !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
@@ -97,6 +102,7 @@ export abstract class App {
   abstract joinListed(group: ChatId): Promise<unknown>;
   abstract rename(group: ChatId, title: string): Promise<unknown>;
   abstract add(group: ChatId, person: Address): Promise<unknown>;
+  abstract setRole(group: ChatId, person: Address, role: Role): Promise<unknown>;
   abstract remove(group: ChatId, person: Address): Promise<unknown>;
   abstract leave(group: ChatId): Promise<unknown>;
 

@@ -5,6 +5,7 @@ import type { Node } from '../nodes.mjs';
 import type { App, Row, Shown } from './app';
 import { JavaClient } from './java-client';
 import type { Person, Room } from './record';
+import type { Action } from './steps';
 import { Tab } from './tab';
 import { type Filter, type Request, send } from './wire';
 import type { World } from './world';
@@ -34,6 +35,8 @@ export class Device {
   clockErrorMs = 0;
   /** It is killed when it begins so many more writes to its disk; 0 for never. */
   writesToLive = 0;
+  /** What its user has done last, until that was interrupted or the device has recovered. */
+  latestAction: Action | undefined;
   /** What stands between it and the nodes. */
   filters: Filter[] = [];
 
@@ -80,6 +83,7 @@ export class Device {
 
   kill(): void {
     this.writesToLive = 0;
+    this.interrupt();
     this.world.trace(`${this.name} is dead`);
     this.apps.forEach(app => app.kill());
   }
@@ -107,13 +111,26 @@ export class Device {
     this.setClockError(0);
     this.killAtWrite(0);
     this.filters = [];
+    this.latestAction = undefined;
     if (!this.isOnline) this.setOnline(true);
     if (!this.isRunning) await this.start();
   }
 
   /** Lets `filter` take the next `count` requests that match, such as `POST /join`. */
   trap(matching: RegExp, count: number, filter: Filter): void {
-    this.filters.push((request, pass) => (matching.test(request.line) && count-- > 0 ? filter(request, pass) : pass()));
+    this.filters.push((request, pass) => {
+      if (!matching.test(request.line) || count-- <= 0) return pass();
+      this.world.requestsHit++;
+      this.interrupt();
+      return filter(request, pass);
+    });
+  }
+
+  /** Counts its user's latest action as interrupted by a fault, once. */
+  interrupt(): void {
+    const { interruptions } = this.world;
+    if (this.latestAction) interruptions.set(this.latestAction, (interruptions.get(this.latestAction) ?? 0) + 1);
+    this.latestAction = undefined;
   }
 
   fetch(app: App, url: string, init: RequestInit): Promise<Response> {

@@ -10,9 +10,11 @@ import * as userActions from './user-actions';
 import type { Device } from './device';
 import { endRound } from './oracle';
 import { passMonths } from './months';
+import * as pageActions from './page-actions';
 import type { Person, Room, Text } from './record';
 import type { Action, Step } from './steps';
-import { badGateway, killBeforeResponse, loseResponse, MESSAGE, WRITE } from './wire';
+import { Tab } from './tab';
+import { badGateway, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
 import type { World } from './world';
 
 const REQUESTS = { requests: /./, writes: WRITE, messages: MESSAGE };
@@ -23,6 +25,9 @@ class Skipped extends Error {}
 export async function execute<A extends Action>(world: World, step: Step<A>): Promise<boolean> {
   let wasExecuted = true;
   try {
+    const actor =
+      'device' in step && USER_ACTIONS.has(step.action) && world.devices.find(one => one.name === step.device);
+    if (actor) actor.latestAction = step.action;
     await EXECUTORS[step.action](world, step);
   } catch (error) {
     if (!(error instanceof Skipped)) throw error;
@@ -95,10 +100,33 @@ async function add(world: World, step: Step<'add' | 'backdated add'>): Promise<v
 
 const tell = (device: Device, what: string) => device.world.tell(`${device.name} ${what}`, { device });
 
-const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void> | void } = {
+type Executors = { [A in Action]: (world: World, step: Step<A>) => Promise<void> | void };
+
+/** Returns a connected device of the network's admin. */
+function networkAdmin(world: World, step: { device: string }): Device {
+  const device = runningDevice(world, step);
+  skipUnless(device.isLive && device.person === world.record.people[0]);
+  return device;
+}
+
+const USER_EXECUTORS = {
   text: write,
   file: write,
   poll: write,
+  async mention(world, step) {
+    skipUnless(!world.record.texts.has(step.name));
+    const person = named(world.record.people, step.person);
+    skipUnless(await pageActions.mention(writer(world, step), roomOf(world, step), step.name, person));
+  },
+  async event(world, step) {
+    skipUnless(!world.record.texts.has(step.name));
+    skipUnless(await pageActions.planEvent(writer(world, step), named(world.groups, step.chat), step.name));
+  },
+  async cancellation(world, step) {
+    const [device, event] = [writer(world, step), textOf(world, step)];
+    skipUnless(event.isEvent && device.person === event.room.admin && !world.record.texts.has(step.name));
+    skipUnless(await pageActions.cancelEvent(device, event, step.name));
+  },
   async reply(world, step) {
     skipUnless(!world.record.texts.has(step.name));
     const device = writer(world, step);
@@ -108,6 +136,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     skipUnless(await userActions.write(device, replyTo.room, { name: step.name, replyTo }));
   },
   async edit(world, step) {
+    skipUnless(!textOf(world, step).isEvent);
     skipUnless(await userActions.edit(writer(world, step), textOf(world, step)));
   },
   async reaction(world, step) {
@@ -127,6 +156,25 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
   async delete(world, step) {
     skipUnless(await userActions.erase(writer(world, step), textOf(world, step)));
   },
+  async 'restore text'(world, step) {
+    const [device, text] = [writer(world, step), textOf(world, step)];
+    skipUnless(device.person === text.room.admin);
+    skipUnless(await pageActions.restoreText(device, text));
+  },
+  async purge(world, step) {
+    const text = textOf(world, step);
+    skipUnless(text.room.admin);
+    skipUnless(await pageActions.purge(networkAdmin(world, step), text));
+  },
+  async 'undo purge'(world, step) {
+    skipUnless(await pageActions.undoPurge(networkAdmin(world, step), textOf(world, step)));
+  },
+  async read(world, step) {
+    skipUnless(await pageActions.read(writer(world, step), roomOf(world, step)));
+  },
+  async mute(world, step) {
+    skipUnless(await pageActions.mute(writer(world, step), roomOf(world, step), !step.undo));
+  },
   async timer(world, step) {
     const device = writer(world, step);
     const room = roomOf(world, step);
@@ -139,6 +187,10 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
   },
   add,
   'backdated add': add,
+  async role(world, step) {
+    const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
+    await userActions.setRole(device, room, named(members, step.person), step.role);
+  },
   async remove(world, step) {
     const { device, room, members } = await asAdmin(world, step, roomOf(world, step));
     skipUnless(members.length > 1);
@@ -163,9 +215,8 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     );
   },
   async 'removal from the network'(world, step) {
-    const device = runningDevice(world, step);
-    skipUnless(device.isLive && device.person === world.record.people[0] && world.nonAdmins.length > 1);
-    await userActions.expel(device, named(world.nonAdmins, step.person));
+    skipUnless(world.nonAdmins.length > 1);
+    await userActions.expel(networkAdmin(world, step), named(world.nonAdmins, step.person));
   },
   async 'another device'(world, step) {
     const { devices } = named(world.colleagues, step.person);
@@ -179,6 +230,12 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     const others = step.members.map(name => named(members, name));
     await userActions.createGroup(device, step.name, others, step.hasHistory);
   },
+} satisfies Partial<Executors>;
+
+const USER_ACTIONS: ReadonlySet<string> = new Set(Object.keys(USER_EXECUTORS));
+
+const EXECUTORS: Executors = {
+  ...USER_EXECUTORS,
 
   offline(world, step) {
     const device = runningDevice(world, step);
@@ -209,6 +266,18 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
     const device = runningDevice(world, step);
     tell(device, `will get 502 for its next ${step.count} requests`);
     device.trap(REQUESTS.requests, step.count, badGateway);
+  },
+  'rate limit'(world, step) {
+    const device = runningDevice(world, step);
+    tell(device, `will get 429 for its next ${step.count} ${step.to}`);
+    device.trap(REQUESTS[step.to], step.count, rateLimited);
+  },
+  'lost database'(world, step) {
+    const device = runningDevice(world, step);
+    skipUnless(device.app instanceof Tab);
+    tell(device, 'loses the connection to its database');
+    device.interrupt();
+    device.app.loseDatabase();
   },
   'wrong clock'(world, step) {
     const device = runningDevice(world, step);
@@ -247,6 +316,7 @@ const EXECUTORS: { [A in Action]: (world: World, step: Step<A>) => Promise<void>
 
   backup: (world, step) => world.servers.backUp(nodeOf(world, step)),
   restore: (world, step) => world.servers.restore(nodeOf(world, step)),
+  'node restart': (world, step) => world.servers.restart(nodeOf(world, step)),
   'node clock': (world, step) => world.servers.setClockError(nodeOf(world, step), step.seconds * SECOND),
   split: (world, step) => world.servers.isolate(nodeOf(world, step)),
   async failover(world, step) {

@@ -37,6 +37,11 @@ export const DEVICE_FAULTS: Table<Chooser> = {
     })),
   ],
   'bad gateway': [2, ofDevice(({ name }, rng) => ({ action: 'bad gateway', device: name, count: 1 + rng.below(5) }))],
+  'rate limit': [
+    2,
+    ofDevice(({ name }, rng) => ({ action: 'rate limit', device: name, to: 'requests', count: 1 + rng.below(5) })),
+  ],
+  'lost database': [2, ofDevice(({ name }) => ({ action: 'lost database', device: name }))],
   'wrong clock': [
     2,
     ofDevice(({ name }, rng) => ({ action: 'wrong clock', device: name, seconds: rng.pick(CLOCK_ERROR_SECONDS)! })),
@@ -66,12 +71,13 @@ export const DEVICE_FAULTS: Table<Chooser> = {
 };
 
 const ofNode =
-  (action: 'backup' | 'restore' | 'split' | 'failover' | 'lost disk'): Chooser =>
+  (action: 'backup' | 'restore' | 'node restart' | 'split' | 'failover' | 'lost disk'): Chooser =>
   ({ servers }, rng) => ({ action, node: rng.pick(servers.nodes)!.name });
 
 export const NODE_FAULTS: Table<Chooser> = {
   backup: [1, ofNode('backup')],
   restore: [2, ofNode('restore')],
+  'node restart': [1, ofNode('node restart')],
   'node clock': [
     2,
     ({ servers }, rng) => {
@@ -91,6 +97,34 @@ export const NETWORK_FAULTS: Table<Chooser> = {
     ({ servers }, rng) => {
       const node = rng.pick([...servers.isolated]);
       return node && { action: 'reunion', node: node.name };
+    },
+  ],
+  'a text waits for its key': [
+    4,
+    (world, rng, newText) => {
+      const room = rng.pick(world.groups.filter(({ hasHistory }) => hasHistory));
+      const live = world.devices.filter(device => device.isLive && !device.person.removal);
+      const admin = live.find(({ person }) => person === room?.admin);
+      if (!room || !admin) return undefined;
+      const writer = rng.pick(live.filter(one => one.node !== admin.node && one.rowOf(room)?.role));
+      const reader = rng.pick(
+        live.filter(
+          one => one.kind === 'page' && one !== admin && one.person !== writer?.person && one.person !== room.admin,
+        ),
+      );
+      if (!writer || !reader) return undefined;
+      const member = { device: admin.name, chat: room.name, person: reader.person.name };
+      // The writer does not know of the reader, and is gone when the text reaches her.
+      return [
+        { action: 'remove', ...member, wait: 'settle' },
+        { action: 'split', node: writer.node.name },
+        { action: 'add', ...member, wait: 'quiet' },
+        { action: 'text', device: writer.name, chat: room.name, name: newText(), wait: 'quiet' },
+        ...live.filter(one => one !== reader).map((one): Step => ({ action: 'offline', device: one.name })),
+        { action: 'reunion', node: writer.node.name, wait: 'settle' },
+        { action: 'read', device: reader.name, chat: room.name, wait: 'quiet' },
+        ...live.filter(one => one !== reader).map((one): Step => ({ action: 'recovery', device: one.name })),
+      ];
     },
   ],
   'a node takes a text away unanswered': [

@@ -16,6 +16,8 @@ export type Exemption =
   | 'it has disappeared'
   | 'it had expired before the device could fetch it'
   | 'its author was no member'
+  | 'its author was no admin'
+  | 'an admin has undone it'
   | 'the nodes have lost it, and its author is out'
   | 'the nodes have lost its file, and Java keeps no copy'
   | 'the nodes have lost its first attempt'
@@ -104,11 +106,31 @@ export class Guarantees {
   /** The same for an edit, a reaction, a vote or a delete of a text. */
   exemptionOfChange(change: UserAction, text: Text, reader: Person): Exemption | undefined {
     if (!change.done) return 'it was never shown as sent';
+    const deletion = text.deletes.find(one => one === change);
+    if (deletion?.isPurge) return deletion.undo ? 'an admin has undone it' : undefined;
     if (this.isPermanentlyLost(change)) return 'the nodes have lost it, and its author is out';
     // An author's delete is not encrypted.
-    const isPlain = text.deletes.includes(change) && change.device.person === text.device.person;
+    const isPlain = deletion && change.device.person === text.device.person;
     const notCounted = isPlain ? undefined : this.notCounted(change, text, reader);
-    return notCounted ?? (this.wasAllowed(change) ? undefined : 'its author was no member');
+    if (notCounted) return notCounted;
+    if (deletion && !isPlain && this.isByJuniorAdmin(change)) {
+      if (text.restores.length > 0) return 'an admin has undone it';
+      // Deleted stays deleted, whatever happens to the deleter later.
+      if (text.wasDeleted) return undefined;
+      if (this.mayHaveLostRole(change)) return 'its author was no admin';
+    }
+    return this.wasAllowed(change) ? undefined : 'its author was no member';
+  }
+
+  private isByJuniorAdmin({ device }: UserAction): boolean {
+    return device.person !== this.room.admin;
+  }
+
+  /** Whether the role of an action's author has changed in the same round, perhaps before a node took the action. */
+  mayHaveLostRole(action: UserAction): boolean {
+    return (
+      this.isByJuniorAdmin(action) && this.record.changesOf(this.room, action.device.person, action.round).length > 0
+    );
   }
 
   private notCounted(action: UserAction, text: Text, reader: Person): Exemption | undefined {

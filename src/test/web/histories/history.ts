@@ -41,6 +41,8 @@ export const runHistory = (name: string, setup: Setup, stepsIn: (world: World) =
       ...verdict,
       exemptions: world.exemptions,
       repeatedVerdicts: world.repeatedVerdicts,
+      requestsHit: world.requestsHit,
+      interruptions: world.interruptions,
       executed,
       skipped,
       texts: texts.length,

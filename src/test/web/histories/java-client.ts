@@ -1,6 +1,6 @@
 /** The Java library as a bot uses it. `SteeredDevice.java` is the other side. */
 import type { Op } from 'engine/protocol/group';
-import { type Address, type ChatId, type Problem, Refusal } from 'model';
+import { type Address, type ChatId, type Problem, Refusal, type Role } from 'model';
 import { App, nameIn, type OpenChat, type Row, type Shown, type WholeChat } from './app';
 import type { Device } from './device';
 
@@ -122,6 +122,8 @@ export class JavaClient extends App {
   rename = (chat: ChatId, title: string) => this.ask('rename', { chat, title });
 
   add = (chat: ChatId, person: Address) => this.ask('add', { chat, person });
+
+  setRole = (chat: ChatId, person: Address, role: Role) => this.ask('setRole', { chat, person, role });
 
   remove = (chat: ChatId, person: Address) => this.ask('remove', { chat, person });
 

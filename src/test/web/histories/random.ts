@@ -7,6 +7,7 @@ import type { World } from './world';
 
 const ROUNDS = 4;
 const CHOICES_PER_ROUND = 100;
+const AIMED_CHOICES_PER_ROUND = 70;
 
 /** Every third seed has a lone node. */
 const NODES = [3, 1, 2] as const;
@@ -15,6 +16,12 @@ const NODES = [3, 1, 2] as const;
 const STORMY = {
   ...{ text: 30, burst: 2, restore: 5, backup: 2, 'lost disk': 2 },
   ...{ add: 12, remove: 7, leave: 6, join: 8, newcomer: 4, 'another device': 3, 'removal from the network': 2 },
+};
+
+/** The weights for aimed faults: no bursts, and no action much more often than the others. */
+const FLAT = {
+  ...{ burst: 0, text: 14, reply: 4, edit: 8, reaction: 5, vote: 6, delete: 4, "admin's delete": 4 },
+  ...{ add: 12, remove: 5, leave: 4, join: 8, rename: 3, role: 10 },
 };
 
 /** The first devices in even and in odd seeds. */
@@ -34,22 +41,68 @@ const pauseBefore = (round: number, seed: number): Step =>
     ? { action: 'months pass', days: new SeededRandom(`${seed} ${round}`).pick(PAUSE_DAYS)! }
     : { action: 'end round' };
 
+/** Chooses an action or a fault, independently of each other. Its bursts and long faults test paging and absences. */
+function independent(world: World, rng: SeededRandom, newText: () => string, seed: number): Step[] {
+  const table = rng.below(5) < 2 ? faultsIn(world) : ACTIONS;
+  return withWait([rng.pickFrom(table, seed % 4 === 0 ? STORMY : {})(world, rng, newText) ?? []].flat(), rng);
+}
+
+/** Chooses an action first, and then faults for its own device and node. Every fifth choice is any fault. */
+function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
+  if (rng.oneIn(5)) return withWait([rng.pickFrom(faultsIn(world))(world, rng, newText) ?? []].flat(), rng);
+  const [step] = [rng.pickFrom(ACTIONS, FLAT)(world, rng, newText) ?? []].flat();
+  const actor = step && 'device' in step && world.devices.find(({ name }) => name === step.device);
+  if (!actor || !actor.isRunning) return step ? [step] : [];
+  const [device, node] = [actor.name, actor.node.name];
+  const isSplit = world.servers.nodes.length > 1 && !world.servers.isolated.has(actor.node) && rng.oneIn(2);
+  const isRestored = rng.oneIn(15);
+  const fault = rng.pick<Step>([
+    { action: 'lost answers', device, to: 'writes', count: 1 + rng.below(2) },
+    { action: 'bad gateway', device, count: 1 },
+    { action: 'rate limit', device, to: 'writes', count: 1 + rng.below(2) },
+    { action: 'killed before an answer', device, to: 'writes' },
+    { action: 'killed before an answer', device, to: 'writes' },
+    { action: 'killed while it stores', device, atWrite: 1 + rng.below(4) },
+  ]);
+  const steps: (Step | false | undefined)[] = [
+    isRestored && { action: 'backup', node },
+    isSplit && { action: 'split', node },
+    rng.oneIn(3) && { action: 'wrong clock', device, seconds: rng.oneIn(2) ? -15 : 15 },
+    fault,
+    step,
+    rng.oneIn(6) && { action: 'lost database', device },
+    { action: 'time passes', seconds: 0 },
+    isRestored ? { action: 'restore', node } : rng.oneIn(30) && { action: 'node restart', node },
+    // A device that stays away meanwhile must send again with another key.
+    !rng.oneIn(4) && { action: 'recovery', device },
+    isSplit && { action: 'reunion', node },
+    rng.oneIn(3) && { action: 'time passes', seconds: 3, wait: 'quiet' },
+  ];
+  return steps.flatMap(one => one || []);
+}
+
+const faultsIn = ({ servers }: World) => ({
+  ...DEVICE_FAULTS,
+  ...NODE_FAULTS,
+  ...(servers.nodes.length > 1 && NETWORK_FAULTS),
+});
+
+/** In half of the cases, the next choice waits until the devices are idle. */
+const withWait = (steps: Step[], rng: SeededRandom): Step[] =>
+  rng.oneIn(2) ? steps.map((step, index) => (index === steps.length - 1 ? { ...step, wait: 'quiet' } : step)) : steps;
+
 /** Each choice depends on the state of the world, so the caller must execute a step before it takes the next. */
 export function* randomSteps(world: World, seed: number, isTimeUp: () => boolean): Generator<Step> {
-  const faults = { ...DEVICE_FAULTS, ...NODE_FAULTS, ...(world.servers.nodes.length > 1 && NETWORK_FAULTS) };
+  const isAimed = seed % 5 !== 0;
   let texts = 0;
   const newText = () => `t${++texts}`;
   for (let round = 1; round <= ROUNDS; round++) {
     if (round > 1) yield pauseBefore(round, seed);
-    for (let choice = 0; choice < CHOICES_PER_ROUND; choice++) {
+    for (let choice = 0; choice < (isAimed ? AIMED_CHOICES_PER_ROUND : CHOICES_PER_ROUND); choice++) {
       if (isTimeUp()) return;
       // Each choice has its own dice, so another timing changes no later choice.
       const rng = new SeededRandom(`${seed} ${round} ${choice}`);
-      const choose = rng.pickFrom(rng.below(5) < 2 ? faults : ACTIONS, seed % 4 === 0 ? STORMY : {});
-      const steps = [choose(world, rng, newText) ?? []].flat();
-      const last = steps.pop();
-      yield* steps;
-      if (last) yield rng.oneIn(2) ? { ...last, wait: 'quiet' } : last;
+      yield* isAimed ? aimed(world, rng, newText) : independent(world, rng, newText, seed);
     }
   }
 }

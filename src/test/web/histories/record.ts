@@ -1,5 +1,5 @@
 /** The oracle's own record of what people did, and of what the nodes have lost. Times are those of the world's clock. */
-import type { Address, ChatId, Time } from 'model';
+import type { Address, ChatId, Role, Time } from 'model';
 import type { Node } from '../nodes.mjs';
 import type { Device } from './device';
 
@@ -39,6 +39,8 @@ export interface Change extends UserAction {
   readonly person: Person;
   readonly isIn: boolean;
   readonly isBackdated?: boolean;
+  /** The role that a promotion or demotion gives. */
+  readonly role?: Role;
 }
 
 /** A new value of something that has one value at a time: the words of a text, a person's reaction or vote, a title. */
@@ -48,12 +50,37 @@ export interface Update extends UserAction {
   readonly replaces: string;
 }
 
+export interface Delete extends UserAction {
+  /** Whether an admin of the network has purged the text. */
+  readonly isPurge?: boolean;
+  /** Set once an admin has tried to undo the purge. */
+  undo?: UserAction;
+}
+
+/** A user has read a chat to its end. */
+export interface Reading extends UserAction {
+  readonly room: Room;
+  /** The names of the texts that the device showed then. */
+  readonly seen: ReadonlySet<string>;
+  /** The timestamps of the texts that were waiting for their keys. */
+  readonly waiting: readonly Time[];
+}
+
+/** A read position that a node has accepted. */
+export interface ReadReceipt extends Moment {
+  readonly device: Device;
+  /** The id of the group, or the address of the other person. */
+  readonly chat: string;
+  readonly position: Time;
+}
+
 export interface Text extends UserAction {
   readonly room: Room;
   /** Its first word, which no other text has. Its edits begin with it too. */
   readonly name: string;
   readonly words: string;
   readonly isPoll: boolean;
+  readonly isEvent: boolean;
   readonly replyTo: Text | undefined;
   readonly file: string | undefined;
   /** Whether the device showed a timer for the chat. */
@@ -61,12 +88,17 @@ export interface Text extends UserAction {
   readonly edits: Update[];
   readonly reactions: Update[];
   readonly votes: Update[];
-  readonly deletes: UserAction[];
+  readonly deletes: Delete[];
+  readonly restores: UserAction[];
+  /** Of an event. */
+  readonly cancellations: UserAction[];
   readonly pins: (UserAction & { readonly isPinned: boolean })[];
   /** The times that devices show for it. A text that was sent twice has two. */
   readonly timestamps: Set<Time>;
   /** When devices say that it disappears; `Infinity` for never. Absent until a verdict has seen it. */
   disappears?: Time;
+  /** Set once a verdict has found it deleted on all devices of the members. */
+  wasDeleted?: boolean;
   /** Set once it has expired on the nodes: the devices that showed it then. */
   keptBy?: ReadonlySet<Device>;
 }
@@ -75,7 +107,7 @@ export interface Text extends UserAction {
 export interface Room {
   readonly id: ChatId;
   readonly name: string;
-  /** Only a group has one, who never leaves it. */
+  /** The creator of a group, who stays its senior admin and never leaves it. Other admins come and go. */
   readonly admin?: Person;
   readonly hasHistory: boolean;
   readonly isListed?: boolean;
@@ -109,6 +141,8 @@ export class HistoryLog {
   readonly rooms: Room[] = [];
   readonly texts = new Map<string, Text>();
   readonly losses: Loss[] = [];
+  readonly readings: Reading[] = [];
+  readonly readReceipts: ReadReceipt[] = [];
   private readonly receipts = new Map<string, Receipt>();
 
   /** Notes that a node has taken a message. */

@@ -125,6 +125,14 @@ export class Servers {
     });
   }
 
+  /** Its connections end, and what it had only in memory is gone. */
+  async restart(node: Node): Promise<void> {
+    this.world.tell(`node ${node.name} restarts`);
+    await node.stop();
+    await node.start();
+    await this.link(node);
+  }
+
   /** The node keeps its key, and starts without any record. */
   loseDisk(node: Node): Promise<void> {
     // Each later start reports the same loss, until a peer has had equal records.

@@ -1,10 +1,12 @@
 /** The setup of hand-written histories: three people in one group. */
 import { test } from 'node:test';
+import type { Parley } from 'model';
 import type { Node } from '../nodes.mjs';
 import * as userActions from './user-actions';
 import { type Device, type Kind, KINDS } from './device';
 import { endRound, inWorld } from './oracle';
 import type { Room } from './record';
+import type { Tab } from './tab';
 import type { Verdict } from './verdict';
 import type { World } from './world';
 
@@ -43,6 +45,9 @@ export function story(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<
 export function storyOfBoth(name: string, nodes: 1 | 2, tell: (cast: Cast) => Promise<unknown>): void {
   for (const kind of KINDS) story(name, nodes, tell, kind);
 }
+
+/** The engine of a device that runs the page. */
+export const pageOf = ({ app }: Device): Parley => (app as Tab).parley;
 
 /** Writes a text, and lets it get as far as it can. */
 export async function say(...args: Parameters<typeof userActions.write>) {

@@ -2,19 +2,24 @@
 import type { Environment } from 'engine/base/environment';
 import { pollFormat, voteFor } from 'engine/features/polls/format';
 import type { Database } from 'engine/store/database';
-import type { Address, ChatId, Conversation, MessageId, Parley } from 'model';
+import type { Address, ChatId, Conversation, MessageId, Parley, Role } from 'model';
 import { random } from '../environment';
 import { votesIn } from '../votes';
 import { until } from '../wait.mjs';
 import { App, type OpenChat, type Shown, type WholeChat } from './app';
 import { engineWith } from './engine';
+import { encodeChange } from 'engine/features/events/format';
 
 const MAX_PAGES = 200;
+
+const CANCELLATION = encodeChange({ type: 'cancel', isCancelled: true, index: 0, andFollowing: false });
 
 export class Tab extends App {
   parley!: Parley;
   /** The oracle's own connection, which leaves the engine's caches alone. */
   private database: Database | undefined;
+  /** The engine's connections to its database. */
+  private readonly connections = new Set<IDBDatabase>();
   private readonly onOnline: (() => void)[] = [];
   private readonly channels = new Set<{ name: string; onmessage?: (event: object) => void }>();
 
@@ -46,6 +51,12 @@ export class Tab extends App {
   }
 
   wentOnline = () => this.onOnline.forEach(listener => listener());
+
+  /** Closes the connections to the database without an event, as iOS does. */
+  loseDatabase(): void {
+    this.connections.forEach(db => db.close());
+    this.connections.clear();
+  }
 
   async account() {
     const { phase, me, account } = this.parley;
@@ -79,6 +90,8 @@ export class Tab extends App {
   rename = (group: ChatId, title: string) => this.parley.groups.rename(group, title);
 
   add = (group: ChatId, person: Address) => this.parley.groups.add(group, [person]);
+
+  setRole = (group: ChatId, person: Address, role: Role) => this.parley.groups.setRole(group, person, role);
 
   remove = (group: ChatId, person: Address) => this.parley.groups.remove(group, person);
 
@@ -149,7 +162,12 @@ export class Tab extends App {
       const shown: Shown[] = [];
       for (const message of chat.messages.value) {
         const voters = votesIn(message) && (await this.finish(chat.features.polls.voters(message.id)));
-        shown.push({ ...message, voters: voters?.value.map(people => people.map(({ address }) => address)) });
+        const isCancelled = message.responses?.some(({ kind }) => kind === CANCELLATION.kind) ?? false;
+        shown.push({
+          ...message,
+          isCancelled,
+          voters: voters?.value.map(people => people.map(({ address }) => address)),
+        });
       }
       const window = new Set(shown.map(({ id }) => id));
       messages = [...shown, ...messages.filter(({ id }) => !window.has(id))];
@@ -214,6 +232,7 @@ export class Tab extends App {
     const request = this.device.disk.open(name, version);
     request.addEventListener('success', () => {
       const db = request.result as IDBDatabase & { _rawDatabase: { transactions: unknown[] } };
+      this.connections.add(db);
       const begin = db.transaction.bind(db);
       db.transaction = (...args) => {
         const transaction = begin(...args);

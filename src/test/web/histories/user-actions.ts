@@ -1,6 +1,6 @@
 /** What people do with their devices. Each action goes into the record and the story. */
 import { optionsIn, pollText } from 'engine/features/polls/format';
-import type { Address } from 'model';
+import type { Address, Role } from 'model';
 import type { Node } from '../nodes.mjs';
 import { type App, isSent, nameIn, type OpenChat, type Shown } from './app';
 import { MINUTE } from './clock';
@@ -23,7 +23,7 @@ export const voteIn = ({ voters = [] }: Shown, { address }: Person): string =>
   voters.flatMap((people, option) => (people.includes(address) ? option : [])).join();
 
 /** Logs an action and performs it. It counts as not done if the program refuses it, or is killed first. */
-async function attempt(action: UserAction, what: string, about: About, work: (app: App) => Promise<unknown>) {
+export async function attempt(action: UserAction, what: string, about: About, work: (app: App) => Promise<unknown>) {
   const { device } = action;
   const { world, app } = device;
   if (!app) return false;
@@ -38,7 +38,7 @@ async function attempt(action: UserAction, what: string, about: About, work: (ap
   return action.done !== undefined;
 }
 
-const actionOf = (device: Device, shown: readonly Address[] = []): UserAction => ({
+export const actionOf = (device: Device, shown: readonly Address[] = []): UserAction => ({
   device,
   ...device.world.moment,
   shown: new Set(shown),
@@ -46,7 +46,7 @@ const actionOf = (device: Device, shown: readonly Address[] = []): UserAction =>
 
 const peopleIn = (dialog: Room): Person[] => [...dialog.members.get(0)!];
 
-const actionIn = (device: Device, room: Room, chat: OpenChat): UserAction =>
+export const actionIn = (device: Device, room: Room, chat: OpenChat): UserAction =>
   actionOf(device, room.admin ? chat.members : peopleIn(room).map(({ address }) => address));
 
 /** Opens a chat. The result is undefined if the user cannot write there. */
@@ -60,8 +60,26 @@ export async function enter(device: Device, room: Room): Promise<OpenChat | unde
   return app.open(room.id);
 }
 
-const messageIn = (chat: OpenChat | undefined, text: Text | undefined): Shown | undefined =>
+export const messageIn = (chat: OpenChat | undefined, text: Text | undefined): Shown | undefined =>
   text && chat?.messages.find(message => nameIn(message) === text.name);
+
+/** Adds a text to the record, before it is sent. */
+export function recordText(
+  device: Device,
+  room: Room,
+  chat: OpenChat,
+  about: Pick<Text, 'name' | 'words'> & Partial<Text>,
+) {
+  const text: Text = {
+    ...actionIn(device, room, chat),
+    ...{ edits: [], reactions: [], votes: [], deletes: [], restores: [], cancellations: [], pins: [] },
+    ...{ room, timestamps: new Set(), hadTimer: chat.hasTimer },
+    ...{ isPoll: false, isEvent: false, replyTo: undefined, file: undefined },
+    ...about,
+  };
+  device.world.record.texts.set(text.name, text);
+  return text;
+}
 
 export async function write(
   device: Device,
@@ -75,16 +93,13 @@ export async function write(
   const original = messageIn(chat, more.replyTo);
   const quoted = original && chat.offers('reply', original.id) ? original : undefined;
   const poll = more.isPoll && { question: `${name} poll`, options: [...'abcdef'], several: true };
-  const text: Text = {
-    ...actionIn(device, room, chat),
-    ...{ room, name, edits: [], reactions: [], votes: [], deletes: [], pins: [], timestamps: new Set() },
+  const text = recordText(device, room, chat, {
+    name,
     words: poll ? pollText(poll) : name,
     isPoll: Boolean(poll),
     replyTo: quoted && more.replyTo,
     file: more.hasFile ? `the file of ${name}` : undefined,
-    hadTimer: chat.hasTimer,
-  };
-  texts.set(name, text);
+  });
   const how = `${poll ? ' as a poll' : ''}${text.file ? ' with a file' : ''}${quoted ? ` in reply to ${more.replyTo!.name}` : ''}`;
   await attempt(text, `writes ${name} in ${room.name}${how}`, { room, text }, () =>
     poll ? chat.sendPoll(poll) : chat.send(name, quoted?.id, text.file),
@@ -199,6 +214,14 @@ export const add = (device: Device, room: Room, person: Person) =>
 export const remove = (device: Device, room: Room, person: Person) =>
   attempt(change(device, room, person, false), `removes ${person.name} from ${room.name}`, { room }, app =>
     app.remove(room.id, person.address),
+  );
+
+export const setRole = (device: Device, room: Room, person: Person, role: Role) =>
+  attempt(
+    Object.assign(change(device, room, person, true), { role }),
+    `gives ${person.name} the role ${role} in ${room.name}`,
+    { room },
+    app => app.setRole(room.id, person.address, role),
   );
 
 export const leave = (device: Device, room: Room) =>

@@ -1,17 +1,19 @@
 /** Compares what each device shows with what was promised. */
 import { inspect } from 'node:util';
-import { isSent, nameIn, type Shown } from './app';
+import { DAY } from 'engine/base/time';
+import { firstWordOf, isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
 import type { KeyVerdict } from './key-oracle';
 import { type Exemption, possibleValues, Guarantees } from './guarantees';
-import type { UserAction, Person, Room, Text } from './record';
+import type { Delete, Person, Reading, ReadReceipt, Room, Text, UserAction } from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
 export interface Finding extends About {
-  readonly kind: 'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'key' | 'stuck' | 'list' | 'error';
+  readonly kind:
+    'lost' | 'doubled' | 'unreadable' | 'different' | 'leaked' | 'key' | 'stuck' | 'list' | 'read' | 'error';
   readonly what: string;
 }
 
@@ -54,8 +56,19 @@ function checkMembership(device: Device, { findings }: Verdict): void {
   findings.push({ kind: 'stuck', device, what: person.isOut ? `its user was removed, but ${what}` : what });
 }
 
-/** In previews and quotes, the page shows a poll with a symbol, and without its options. */
-const questionOrText = (text: string): string => text.replace(/^📊 |\s1\. .*/gsu, '');
+/** The largest error of a node's clock in a history, and a margin. */
+const MAX_CLOCK_ERROR_MS = 6 * MINUTE;
+
+/** In previews, the page shows a poll without its options, an event by its title, and a mention by the reader's name. */
+const asPreviewed = (text: string): string | undefined =>
+  /📅|@|\ufffc/u.test(text) ? firstWordOf(text) : text.replace(/^📊 |\s1\. .*/gsu, '');
+
+/** These exemptions leave open whether a change counts, but all devices must come to the same result. */
+const SAME_EVERYWHERE: readonly Exemption[] = [
+  'it was never shown as sent',
+  'its author was no member',
+  'its author was no admin',
+];
 
 class RoomVerdict {
   private readonly views: View[];
@@ -105,11 +118,19 @@ class RoomVerdict {
       for (const view of holders) this.checkText(text, view);
       this.checkAgreement(text, holders);
       this.checkPin(text, ofMembers);
+      const isGone = ofMembers.every(view => !view.texts.has(text.name));
+      if (isGone && ofMembers.some(view => view.messages.some(one => this.isPlaceholderOf(text, one))))
+        text.wasDeleted = true;
     }
     for (const view of ofMembers) {
       this.checkPlaceholders(view);
       this.checkRow(view);
+      this.checkReadings(view);
     }
+  }
+
+  private isPlaceholderOf(text: Text, { content, time }: Shown): boolean {
+    return content.type === 'deleted' && text.timestamps.has(time);
   }
 
   private checkGroup(admins: View): void {
@@ -149,7 +170,7 @@ class RoomVerdict {
     const { person } = view.device;
     const [message] = view.texts.get(text.name) ?? [];
     if (!message) {
-      if (text.deletes.length > 0) return;
+      if (text.deletes.length > 0 && !this.isRestored(text, person)) return;
       const exemption = guarantees.exemption(text, person);
       if (exemption) return this.exempt(exemption, text);
       const isClosed = view.messages.some(
@@ -178,9 +199,10 @@ class RoomVerdict {
       const votes = text.votes.filter(({ device }) => isMember && device.person === other);
       if (!possibleValues('', votes, mustCount).includes(vote)) differs(`has the vote "${vote}" of ${other.name}`);
     }
+    if (message.isCancelled === false && text.cancellations.some(mustCount)) differs('is not cancelled');
     if (text.isPoll !== Boolean(message.voters?.length)) differs(text.isPoll ? 'is no poll' : 'is a poll');
     const isQuoted = text.replyTo && view.texts.get(text.replyTo.name)?.some(isSent);
-    const quotedName = quote && questionOrText(quote.text).split(' ')[0];
+    const quotedName = quote && firstWordOf(quote.text);
     if (Boolean(quote) !== Boolean(text.replyTo) || (isQuoted && quotedName !== text.replyTo!.name))
       differs(`quotes ${JSON.stringify(quote)}`);
     const end = message.disappears ?? Infinity;
@@ -195,6 +217,17 @@ class RoomVerdict {
       else if (guarantees.mayLackFile(text)) this.exempt('the nodes have lost its file, and Java keeps no copy', text);
       else this.find('unreadable', view, `the file of ${text.name} is ${view.files.get(text.name)}`, text);
     }
+  }
+
+  /** Whether the senior admin has restored a text that only one former admin had deleted. */
+  private isRestored(text: Text, reader: Person): boolean {
+    const [first] = text.deletes;
+    const restore = text.restores.find(one => !this.guarantees.exemptionOfChange(one, text, reader));
+    const isUndone = (one: Delete) => one.device.person === first?.device.person && one.time < restore!.time;
+    const mayBeAdminAgain = this.room.changes.some(
+      one => one.person === first?.device.person && one.role === 'admin' && one.time > first.time,
+    );
+    return restore !== undefined && !mayBeAdminAgain && text.deletes.every(isUndone);
   }
 
   private isStuck(text: Text, { delivery }: Shown): boolean {
@@ -227,7 +260,7 @@ class RoomVerdict {
       const exemption = [...text.edits, ...text.reactions, ...text.votes, ...text.deletes]
         .map(change => guarantees.exemptionOfChange(change, text, person))
         .concat(text.timestamps.size > 1 ? guarantees.exemption(text, person) : undefined)
-        .find(one => one && one !== 'it was never shown as sent' && one !== 'its author was no member');
+        .find(one => one && !SAME_EVERYWHERE.includes(one));
       return { view, exemption, face: message ? faceOf(message) : 'deleted' };
     });
     const model = faces.find(({ exemption }) => !exemption) ?? faces[0];
@@ -271,6 +304,37 @@ class RoomVerdict {
     }
   }
 
+  private readingsOf(person: Person): Reading[] {
+    const { readings, round } = this.world.record;
+    return readings.filter(one => one.room === this.room && one.round === round && one.device.person === person);
+  }
+
+  /** A text that the user has passed while it waited for its key is not reported as read, and becomes unread. */
+  private checkReadings(view: View): void {
+    const { device, row } = view;
+    const { record } = this.world;
+    const readings = this.readingsOf(device.person);
+    if (!readings.every(one => one.device === device && one.done) || !row) return;
+    const chat = this.room.admin ? this.room.id : [...this.members].find(one => one !== device.person)?.address;
+    const receipts = record.readReceipts.filter(one => one.device === device && one.chat === chat);
+    const missed = this.texts.filter(text => {
+      const skip = readings.find(({ waiting }) => waiting.some(time => text.timestamps.has(time)));
+      if (!skip || readings.some(({ seen }) => seen.has(text.name))) return false;
+      const [earlier, later] = [
+        receipts.filter(one => one.time < skip.time),
+        receipts.filter(one => one.time >= skip.time),
+      ];
+      const covers = ({ position }: ReadReceipt) => position > Math.max(...text.timestamps);
+      // It has arrived behind a position that was already sent.
+      if (earlier.some(covers)) return false;
+      if (later.some(one => covers(one) && one.time < skip.time + DAY))
+        this.find('read', view, `it has reported ${text.name} as read, which was waiting for its key`, text);
+      return view.texts.has(text.name);
+    });
+    if (row.unread < missed.length)
+      this.find('read', view, `it counts ${row.unread} unread texts, but decrypted ${missed.length} late`, missed[0]);
+  }
+
   /** The row in the list agrees with the chat. Everybody has read everything when the round began. */
   private checkRow(view: View): void {
     const { row, messages, device } = view;
@@ -289,7 +353,7 @@ class RoomVerdict {
     const last = messages.findLast(({ content }) => ['text', 'deleted', 'closed'].includes(content.type));
     const lastText = last && record.texts.get(nameIn(last) ?? '');
     const [shown, previewed] = [last, row.last].map(
-      one => one?.content.type === 'text' && questionOrText(one.content.text),
+      one => one?.content.type === 'text' && asPreviewed(one.content.text),
     );
     const mustBePreviewed = lastText && isAfterJoin(lastText) && row.last?.content.type !== 'timer';
     if (shown !== previewed && !(lastText && this.guarantees.hasDisappeared(lastText))) {
@@ -299,7 +363,10 @@ class RoomVerdict {
     }
 
     const news = this.texts.filter(text => text.round === record.round && text.device.person !== device.person);
-    const unread = news.filter(text => view.texts.has(text.name) && isAfterJoin(text));
+    const readings = this.readingsOf(device.person);
+    // A text that arrives behind a read position counts as read on other devices.
+    const isAfterReading = (text: Text) => readings.every(({ time }) => time <= text.time - MAX_CLOCK_ERROR_MS);
+    const unread = news.filter(text => view.texts.has(text.name) && isAfterJoin(text) && isAfterReading(text));
     const lines = messages.filter(({ own, content }) => !own && ['text', 'deleted', 'closed'].includes(content.type));
     // A line of an earlier round is new too, if the nodes list it only since its author is back.
     const most = lines.filter(({ id }) => !device.read.has(id)).length;

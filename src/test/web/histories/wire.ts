@@ -19,6 +19,8 @@ export type Filter = (request: Request, pass: () => Promise<Response>) => Promis
 export const WRITE = /^(PUT|DELETE|POST) (?!\/compare|\/records\/missing|\/identities|.*\/typing)/;
 export const MESSAGE = /^POST .*\/messages$/;
 
+const READ_RECEIPT = /^POST \/\w+\/(\w+)\/messages\/read$/;
+
 export const jsonIn = ({ body }: RequestInit) => JSON.parse(Buffer.from(body as string).toString());
 
 export const loseResponse: Filter = async (_, pass) => {
@@ -29,6 +31,12 @@ export const loseResponse: Filter = async (_, pass) => {
 export const killBeforeResponse: Filter = ({ app }, pass) => pass().finally(() => app.device.kill());
 
 export const badGateway: Filter = async () => new Response('Bad Gateway', { status: 502 });
+
+export const rateLimited: Filter = async () =>
+  Response.json(
+    { code: 'rate_limited', detail: 'too many requests' },
+    { status: 429, headers: { 'Retry-After': '2' } },
+  );
 
 const agent = new Agent({ keepAlive: true, timeout: 10_000 });
 
@@ -58,6 +66,11 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
           ? timeOf(hlc)
           : Math.max(sent, Math.min(timeOf(hlc) - world.servers.clockErrorOf(node), world.clock.now()));
       world.record.stamped(person, timeOf(hlc), { node, time, hadConditions: 'if' in jsonIn(init) });
+    }
+    const [, readChat] = READ_RECEIPT.exec(line) ?? [];
+    if (readChat && head.status < 300) {
+      const position = timeOf(jsonIn(init).position);
+      world.record.readReceipts.push({ ...world.moment, device: app.device, chat: readChat, position });
     }
     return new Response(body.length > 0 ? (body as BodyInit) : null, head);
   } catch (cause) {

@@ -6,6 +6,7 @@ import { KeyOracle } from './key-oracle';
 import type { Exemption } from './guarantees';
 import { HistoryLog, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
+import type { Action } from './steps';
 import type { Filter } from './wire';
 
 /** What a line of the story concerns. A line about nothing concerns everybody. */
@@ -36,6 +37,10 @@ export class World {
   readonly exemptions = new Map<Exemption, Set<string>>();
   /** How often the oracle had findings, and looked again after a pause. */
   repeatedVerdicts = 0;
+  /** How many requests a fault has hit. */
+  requestsHit = 0;
+  /** How many actions of each kind a fault has interrupted. */
+  readonly interruptions = new Map<Action, number>();
   networkLink = '';
   private readonly began = this.clock.now();
 
@@ -52,7 +57,7 @@ export class World {
     return this.record.people.filter(person => !person.removal);
   }
 
-  /** The colleagues who are not the admin of any group. */
+  /** The colleagues who have created no group. */
   get nonAdmins(): Person[] {
     return this.colleagues.filter(person => !this.groups.some(({ admin }) => admin === person));
   }

@@ -235,6 +235,10 @@ final class SteeredDevice implements Outbox.Listener {
       case "expel" -> await(client.network().removeAlone(person));
       case "rename" -> await(client.groups().setTitle(chat, command.getString("title")));
       case "add" -> await(client.groups().add(chat, person, Role.MEMBER));
+      case "setRole" -> {
+        Role role = command.getString("role").equals("admin") ? Role.ADMIN : Role.MEMBER;
+        await(client.groups().add(chat, person, role));
+      }
       case "remove" -> await(client.groups().remove(chat, person));
       case "pin" ->
           await(client.pin(chat, Hash.parse(command.getString("id"))).recover(SteeredDevice::gone));

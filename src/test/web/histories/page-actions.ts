@@ -1,0 +1,141 @@
+/** The actions that only the page offers. Each returns false if the device does not offer it now. */
+import { DAY } from 'engine/base/time';
+import { eventFormat, withText } from 'engine/features/events/format';
+import { isSent, nameIn } from './app';
+import type { Device } from './device';
+import type { Person, Room, Text } from './record';
+import { Tab } from './tab';
+import { actionIn, actionOf, attempt, enter, messageIn, recordText } from './user-actions';
+
+/** Opens a chat in the page. `view` is the engine's own interface to it. */
+async function enterInPage(device: Device, room: Room) {
+  const { app } = device;
+  const chat = app instanceof Tab && (await enter(device, room));
+  const view = chat && app.parley.opened.value;
+  return view ? { chat, view, parley: app.parley } : undefined;
+}
+
+export async function mention(device: Device, room: Room, name: string, person: Person): Promise<boolean> {
+  const opened = await enterInPage(device, room);
+  if (!opened) return false;
+  const words = `${name} @${person.name}`;
+  const text = recordText(device, room, opened.chat, { name, words });
+  const mentions = [{ start: name.length + 1, end: words.length, address: person.address }];
+  await attempt(text, `writes ${words} in ${room.name}`, { room, text }, () =>
+    opened.view.send({ text: words, mentions }),
+  );
+  return true;
+}
+
+export async function planEvent(device: Device, room: Room, name: string): Promise<boolean> {
+  const opened = await enterInPage(device, room);
+  if (!opened) return false;
+  const start = Math.floor(device.world.clock.now() / DAY + 3) * DAY;
+  const event = withText({ title: name, start, minutes: 90, place: '', count: 1, zone: 'UTC' }, 'in three days');
+  const text = recordText(device, room, opened.chat, { name, words: event.text, isEvent: true });
+  await attempt(text, `plans the event ${name} in ${room.name}`, { room, text }, () =>
+    opened.view.send(eventFormat.encode(event)),
+  );
+  return true;
+}
+
+/** Cancels an event as an admin. The notice is a text of its own. */
+export async function cancelEvent(device: Device, event: Text, name: string): Promise<boolean> {
+  const { app } = device;
+  const { room } = event;
+  const opened = await enterInPage(device, room);
+  const message = messageIn(opened?.chat, event);
+  const events = opened && message && (await app.finish(opened.parley.features.events()));
+  const view = events && (await app.finish(events.watch(room.id, message.id)))?.value;
+  if (!view?.isOrganizer) return false;
+  const notice = recordText(device, room, opened!.chat, { name, words: `${name}\n@all`, replyTo: event });
+  event.cancellations.push(notice);
+  await attempt(notice, `cancels ${event.name} with the notice ${name}`, { room }, () =>
+    events!.change(view, [{ type: 'cancel', isCancelled: true, index: 0, andFollowing: false }], name),
+  );
+  return true;
+}
+
+/** Restores a text whose placeholder offers that. */
+export async function restoreText(device: Device, text: Text): Promise<boolean> {
+  const { room } = text;
+  const opened = await enterInPage(device, room);
+  for (const message of opened?.view.messages.value.filter(one => opened.view.can(one).restore) ?? []) {
+    const words = await device.app?.finish(opened!.view.restorableText(message.id));
+    if (!words || nameIn({ content: { type: 'text', text: words } }) !== text.name) continue;
+    const action = actionIn(device, room, opened!.chat);
+    text.restores.push(action);
+    await attempt(action, `restores ${text.name}`, { room, text }, () => opened!.view.restore(message.id));
+    return true;
+  }
+  return false;
+}
+
+/** Deletes a text from the nodes, as an admin of the network. */
+export async function purge(device: Device, text: Text): Promise<boolean> {
+  const opened = await enterInPage(device, text.room);
+  const message = messageIn(opened?.chat, text);
+  if (!opened || !message || message.own || !isSent(message)) return false;
+  const action = { ...actionOf(device), isPurge: true };
+  text.deletes.push(action);
+  await attempt(action, `purges ${text.name}`, { room: text.room, text }, async () =>
+    (await opened.parley.admin()).purge({ messages: [message.id] }),
+  );
+  return true;
+}
+
+/** Undoes the purge of a text, if it is the latest one that anybody has tried. */
+export async function undoPurge(device: Device, text: Text): Promise<boolean> {
+  const { app, world } = device;
+  const purges = [...world.record.texts.values()].flatMap(one => one.deletes.filter(({ isPurge }) => isPurge));
+  const latest = purges.sort((a, b) => a.time - b.time).at(-1);
+  if (!(app instanceof Tab) || !latest?.done || latest.undo || latest.device !== device) return false;
+  if (!text.deletes.includes(latest) || world.clock.now() - latest.time > DAY) return false;
+  latest.undo = actionOf(device);
+  await attempt(latest.undo, `undoes the purge of ${text.name}`, { room: text.room, text }, async () => {
+    const admin = await app.parley.admin();
+    const [newest] = (await admin.overview()).recentPurges;
+    if (newest) await admin.undoPurge(newest);
+  });
+  return true;
+}
+
+/** Reads a chat to its end, and closes it. */
+export async function read(device: Device, room: Room): Promise<boolean> {
+  const opened = await enterInPage(device, room);
+  if (opened?.view.later.value) await device.app.finish(opened.view.showNewest());
+  if (!opened || !device.isRunning) return false;
+  const { view, parley } = opened;
+  const messages = view.messages.value.filter(isSent);
+  const last = messages.at(-1);
+  if (!last) return false;
+  const reading = {
+    ...actionOf(device),
+    room,
+    seen: new Set(messages.flatMap(message => nameIn(message) ?? [])),
+    waiting: messages.flatMap(({ content, own, time }) =>
+      content.type === 'closed' && content.reason === 'waiting' && !own ? time : [],
+    ),
+  };
+  device.world.record.readings.push(reading);
+  await attempt(
+    reading,
+    `reads ${room.name}, where ${reading.waiting.length} texts wait for keys`,
+    { room },
+    async () => {
+      view.markRead(last.id);
+      view.markSeen(messages.map(({ id }) => id));
+      parley.close();
+    },
+  );
+  return true;
+}
+
+export async function mute(device: Device, room: Room, isMuted: boolean): Promise<boolean> {
+  const { app } = device;
+  if (!(app instanceof Tab) || !device.rowOf(room)) return false;
+  await attempt(actionOf(device), `${isMuted ? 'mutes' : 'unmutes'} ${room.name}`, { room }, async () =>
+    app.parley.chats.mute(room.id, isMuted ? Infinity : 0),
+  );
+  return true;
+}

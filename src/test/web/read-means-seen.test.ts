@@ -1,0 +1,103 @@
+/** A text that could not be read is not reported as read, and a change of members hides no text. */
+import assert from 'node:assert/strict';
+import { DAY } from 'engine/base/time';
+import { MINUTE } from './histories/clock';
+import { endRound, runOracle } from './histories/oracle';
+import { read } from './histories/page-actions';
+import type { Room, Text } from './histories/record';
+import { type Cast, pageOf, say, shown, story } from './histories/story';
+import * as userActions from './histories/user-actions';
+
+/** Cem reads past a text of Ben, whose key nobody who is online has. */
+async function skippedByCem({ world, b, ada, ben, cem }: Cast): Promise<Text> {
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
+  await endRound(world);
+  await world.servers.isolate(b);
+  await userActions.add(ada, team, cem.person);
+  await world.settle();
+  await world.clock.finish(pageOf(cem).people.accept(team.id));
+  const text = await say(ben, team);
+  for (const device of [ada, ben]) device.kill();
+  await world.servers.bringBack(b);
+  await world.settle();
+  assert.ok(await read(cem, team));
+  assert.equal(world.record.readings.at(-1)!.waiting.length, 1);
+  await world.settle();
+  return text;
+}
+
+/** The names of those who have read Ben's last text, as his device shows them. */
+async function readersOf({ world, ben }: Cast, room: Room): Promise<string[]> {
+  await ben.app.open(room.id);
+  const chat = pageOf(ben).opened.value!;
+  const { id } = chat.messages.value.findLast(({ content }) => content.type === 'text')!;
+  const stop = chat.watchReaders(id);
+  await world.settle();
+  const names = chat.readersOf(id)!.read.map(({ name }) => name);
+  stop();
+  return names;
+}
+
+story('a text that is decrypted late becomes unread, notifies, and is confirmed once it was seen', 2, async cast => {
+  const { world, cem } = cast;
+  const { room, name } = await skippedByCem(cast);
+  const notified: unknown[] = [];
+  pageOf(cem).onArrival(({ message: { content } }) => notified.push(content.type === 'text' && content.text));
+
+  await world.heal();
+  await world.settle(3 * MINUTE);
+
+  assert.deepEqual([cem.rowOf(room)!.unread, notified, await readersOf(cast, room)], [1, [name], []]);
+  await read(cem, room);
+  await world.settle();
+  assert.deepEqual([cem.rowOf(room)!.unread, await readersOf(cast, room)], [0, ['Cem']]);
+});
+
+story('a read receipt waits for a key for a day, also across a restart', 2, async cast => {
+  const { world, cem } = cast;
+  const { room } = await skippedByCem(cast);
+  const time = world.record.readings.at(-1)!.waiting[0]!;
+  const isConfirmed = () =>
+    world.record.readReceipts.some(one => one.device === cem && one.chat === room.id && one.position >= time);
+  cem.kill();
+  await cem.start();
+
+  const confirmed = [];
+  for (const ms of [DAY - 10 * MINUTE, 10 * MINUTE]) {
+    await world.clock.skip(ms);
+    await world.settle();
+    confirmed.push(isConfirmed());
+  }
+
+  assert.deepEqual(confirmed, [false, true]);
+});
+
+story('a slow clock of a node and an admin’s phone hides no text of a removed member', 1, async cast => {
+  const { world, a, ada, ben, cem, club } = cast;
+  await world.clock.skip(20 * MINUTE);
+  await world.settle();
+  const text = await say(cem, club);
+  await world.servers.setClockError(a, -5 * MINUTE);
+  ada.setClockError(-5 * MINUTE);
+
+  await userActions.remove(ada, club, cem.person);
+
+  const verdict = await runOracle(world);
+  for (const device of [ada, ben]) assert.deepEqual(shown(verdict, device, club), [text.name]);
+});
+
+story('an add that is dated an hour ahead suppresses no unread count', 1, async cast => {
+  const { world, a, ada, ben, cem } = cast;
+  const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
+  await endRound(world);
+  await world.servers.setClockError(a, 60 * MINUTE);
+  ada.setClockError(60 * MINUTE);
+  assert.ok(await userActions.add(ada, team, cem.person));
+  await world.servers.setClockError(a, 0);
+  ada.setClockError(0);
+  await world.settle();
+
+  await say(ben, team);
+
+  assert.equal(cem.rowOf(team)!.unread, 1);
+});
