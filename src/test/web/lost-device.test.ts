@@ -354,13 +354,19 @@ test('replacing an admin undoes what the thief did, and keeps what the owner did
   await admin.lostAccount(old);
   const undoSince = Date.now() + 1;
   await joinQuietly(await thief.links.forNode(), 'node');
-  await stolen.setRole(await joinQuietly(await thief.links.forNetwork()), 'admin');
+  const accomplice = await joinQuietly(await thief.links.forNetwork());
+  await stolen.setRole(accomplice, 'admin');
   await stolen.remove(victim);
   await stolen.configure({ quota: 1 });
   await lockOut(thief);
 
+  const { back, gone } = await admin.previewUndo(old, undoSince);
   await admin.replace(old, { undoSince });
 
+  assert.deepEqual(
+    [back, gone].map(people => people.map(({ address }) => address)),
+    [[victim], [accomplice]],
+  );
   assert.deepEqual(await roster(), { ...before, people: before.people.filter(one => one !== old) });
   assert.ok((await admin.lostAccount(old)).wasAdmin);
 });

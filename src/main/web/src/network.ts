@@ -1,7 +1,7 @@
 /** The interface between the UI and the engine for links and private networks. See `model/`. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
-import type { LostAccount, ReplaceOptions } from './succession';
+import type { LostAccount, ReplaceOptions, UndoPreview } from './succession';
 
 /** A private network's retention and size limits. 0 means unlimited. Sizes are in bytes. */
 export interface NetworkSettings {
@@ -313,6 +313,8 @@ export interface Admin {
   remove(person: Address, options?: RemoveOptions): Promise<readonly string[]>;
   removeNode(node: Address, options?: RemoveOptions): Promise<readonly string[]>;
   lostAccount(person: Address): Promise<LostAccount>;
+  /** Describes what `replace` would revert with this `undoSince`. */
+  previewUndo(person: Address, since: Time): Promise<UndoPreview>;
   /** Removes a lost account and all that claim to succeed it. Resolves to a replacement link for its owner. */
   replace(person: Address, options?: ReplaceOptions): Promise<Link>;
   /** Deletes records on all nodes, and in groups also on all devices. `authors` includes their earlier accounts. */

@@ -56,6 +56,14 @@ export interface LostAccount {
   readonly invitees: readonly { readonly person: Person; readonly since: Time }[];
 }
 
+/** What an undo of a lost account's ops would change in the network. */
+export interface UndoPreview {
+  /** The people whose removal it reverts. */
+  readonly back: readonly Person[];
+  /** The people whose admission it reverts. */
+  readonly gone: readonly Person[];
+}
+
 export interface ReplaceOptions {
   /** Those of `LostAccount.invitees` who are removed too. */
   readonly remove?: readonly Address[];

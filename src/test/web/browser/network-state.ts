@@ -275,6 +275,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       };
       return [];
     },
+    previewUndo: async address => ({ back: [], gone: invitedBy(address) }),
     lostAccount: async address => ({
       earlier: [],
       wasAdmin: true,

@@ -18,6 +18,7 @@ import { ErrorMessage } from '../shared/action';
 import { someNames } from '../shared/descriptions';
 import { Name, nameOf } from '../shared/person';
 import { clock, date, todayValue } from '../shared/time';
+import { UndoCard } from '../shared/undo-card';
 import { useLoad } from '../shared/use-load';
 import { markChanged } from './changes';
 
@@ -49,6 +50,10 @@ function ReplaceAccount({
   const [undoes, setUndoes] = useState(false);
   const [day, setDay] = useState(todayValue);
   const undoSince = undoes && value?.wasAdmin ? new Date(`${day}T00:00`).getTime() : undefined;
+  const { value: undo, problem: undoProblem } = useLoad(
+    async () => (lost && undoSince && undoSince > 0 ? admin.previewUndo(lost.address, undoSince) : undefined),
+    [lost, undoSince],
+  );
   const { confirmed, attempt } = useManyJoins();
   const name = nameOf(lost ?? person);
   const isLocked = lost?.replaced === true && value?.followers.length === 0 && remove.length === 0 && !undoes;
@@ -84,7 +89,7 @@ function ReplaceAccount({
       text={t('replace.text', { name })}
       action={t(isLocked ? 'replace.createLink' : 'replace.action')}
       danger={!isLocked}
-      disabled={!lost || !value || (undoSince !== undefined && !(undoSince > 0))}
+      disabled={!lost || !value || (undoSince !== undefined && !undo)}
       onConfirm={replace}
       onClose={onClose}
     >
@@ -107,6 +112,7 @@ function ReplaceAccount({
       {undoSince !== undefined && (
         <Field type="date" label={t('replace.undo.since')} max={todayValue()} value={day} onInput={setDay} />
       )}
+      <div role="status">{undoSince !== undefined && undo && <UndoCard {...undo} />}</div>
       {lost && value && value.invitees.length > 0 && (
         <Card label={t('replace.letIn')} hint={t('replace.letIn.hint')}>
           {value.invitees.map(({ person: one, since }) => (
@@ -120,7 +126,7 @@ function ReplaceAccount({
           ))}
         </Card>
       )}
-      <ErrorMessage of={problem} />
+      <ErrorMessage of={problem ?? undoProblem} />
     </Confirm>
   );
 }

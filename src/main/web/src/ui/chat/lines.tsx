@@ -111,9 +111,9 @@ export function FeatureLine({ chat, message }: { chat: Chat; message: Message })
 
 /** One line for a run of joins and leaves. */
 export function ComingsLine({ id, messages }: { id: string; messages: readonly Message[] }): JSX.Element {
-  const sentence = (change: 'joined' | 'left'): ComponentChildren => {
+  const sentence = (change: 'joined' | 'left' | 'lost_access'): ComponentChildren => {
     const authors = messages.flatMap(({ author, content }) =>
-      content.type === 'member' && (content.change === 'joined') === (change === 'joined') ? author : [],
+      content.type === 'member' && content.change === change ? author : [],
     );
     const people = [...new Map(authors.map(person => [person.address, person])).values()];
     const text = t(`comings.${change}`, { names: ELEMENT, count: people.length });
@@ -122,7 +122,7 @@ export function ComingsLine({ id, messages }: { id: string; messages: readonly M
   return (
     <li id={id} class="event-line">
       <p>
-        {sentence('joined')} {sentence('left')}
+        {sentence('joined')} {sentence('left')} {sentence('lost_access')}
       </p>
     </li>
   );

@@ -3,26 +3,15 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Address, Chat, Person, Problem, Undo } from '../../model';
 import { Confirm } from '../components/confirm';
 import { Field } from '../components/field';
-import { Card, Row } from '../components/row';
+import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
-import { names } from '../shared/descriptions';
 import { problemOf, reportUnexpected } from '../shared/errors';
 import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { todayValue } from '../shared/time';
-
-/** The maximum number of people that the preview lists by name. */
-const MAX_NAMES = 30;
-
-function listed(people: readonly Person[]): string {
-  if (people.length <= MAX_NAMES) return names(people) || t('revert.nobody');
-  return t('revert.more', {
-    names: people.slice(0, MAX_NAMES).map(nameOf).join(', '),
-    count: people.length - MAX_NAMES,
-  });
-}
+import { UndoCard } from '../shared/undo-card';
 
 interface Props {
   chat: Chat;
@@ -59,14 +48,7 @@ export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
       onClose={onClose}
     >
       <Field type="date" label={t('revert.since')} max={todayValue()} value={day} onInput={setDay} />
-      <div role="status">
-        {undo && (
-          <Card>
-            <Row icon="addPerson" label={t('revert.back')} detail={listed(undo.back)} />
-            <Row icon="ban" label={t('revert.gone')} detail={listed(undo.gone)} />
-          </Card>
-        )}
-      </div>
+      <div role="status">{undo && <UndoCard {...undo} />}</div>
       {undo && undo.staying.length > 0 && (
         <Card label={t('revert.staying')} hint={t('revert.staying.hint')}>
           {undo.staying.map(one => (

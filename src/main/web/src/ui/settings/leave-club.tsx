@@ -5,7 +5,8 @@ import { Card, Row } from '../components/row';
 import { Strip } from '../components/strip';
 import { hasLeftClub } from '../network/membership';
 import { useParley } from '../shared/context';
-import { t } from '../shared/texts';
+import { language, t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
 
 export function LeaveClubCard(): JSX.Element | null {
   if (!useParley().network.value) return null;
@@ -18,7 +19,9 @@ export function LeaveClubCard(): JSX.Element | null {
 
 /** Leaves the private network, and deletes the user's data on its nodes and on this device. */
 function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
-  const { account, colleagues, network } = useParley();
+  const parley = useParley();
+  const { account, colleagues, network } = parley;
+  const { value: orphaned = [] } = useLoad(async () => (await parley.admin()).soleAdminGroups(), []);
   const leave = async (): Promise<void> => {
     await colleagues.deleteAccount();
     hasLeftClub.value = true;
@@ -37,6 +40,13 @@ function LeaveClub({ onClose }: { onClose: () => void }): JSX.Element {
         <Row label={<small>{t('leaveClub.stays')}</small>} />
       </Card>
       {network.value?.role === 'admin' && <Strip>{t('leaveClub.admin')}</Strip>}
+      {orphaned.length > 0 && (
+        <Strip>
+          {t('leaveClub.groups', {
+            groups: new Intl.ListFormat(language.value).format(orphaned.map(({ title }) => title)),
+          })}
+        </Strip>
+      )}
     </Confirm>
   );
 }

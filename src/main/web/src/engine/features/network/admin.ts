@@ -1,5 +1,5 @@
 /** The admin actions of a private network. The node checks the permissions. */
-import { type Address, type ChatId, type MessageId, Refusal, type Role } from '../../../model';
+import { type Address, type ChatId, type MessageId, Refusal, type Role, type Time } from '../../../model';
 import type {
   Admin,
   Leftovers,
@@ -31,7 +31,7 @@ import { GroupActions, type GroupParts } from '../actions/groups';
 import { listedGroups } from '../listed/listing';
 import { purgeTerms } from '../moderation/purge-terms';
 import { recentPurges } from '../moderation/recent-purges';
-import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
+import { describeLost, type LostAccountParts, previewUndoLost, undoLost } from '../succession/lost-account';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
 import {
@@ -350,6 +350,10 @@ export class AdminActions implements Admin {
       ...(await describeLost(this.parts, person)),
       hasLiveLink: (await this.findLeftovers(person)).usedLinks.length > 0,
     }));
+  }
+
+  previewUndo(person: Address, since: Time): ReturnType<Admin['previewUndo']> {
+    return explained(this.session.env, () => previewUndoLost(this.parts, person, since));
   }
 
   /** Replaces a lost account. The lost key stays in its groups, so that their admins can substitute the new one. */

@@ -1,7 +1,9 @@
 /** Summarizes a lost account for the admin who replaces it, and reverts a thief's ops. */
 import type { Address, Time } from '../../../model';
-import type { LostAccount } from '../../../succession';
+import type { LostAccount, UndoPreview } from '../../../succession';
 import { tolerate } from '../../base/errors';
+import { membersOf } from '../../protocol/group';
+import type { KeyChanges } from '../../protocol/rules/key-changes';
 import type { Groups } from '../../sync/groups';
 import { sendAndStoreOps } from '../../sync/op-sender';
 import type { People } from '../../sync/people';
@@ -42,12 +44,36 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
   };
 }
 
+const formerAdminKeys = (changes: KeyChanges, key: Address, self: Address): Address[] =>
+  [key, ...changes.followersOf(key, self)].filter(one => changes.wasAdmin(one));
+
+/** Describes what `undoLost` would change. */
+export async function previewUndoLost(parts: LostAccountParts, key: Address, since: Time): Promise<UndoPreview> {
+  const { session, groups, people } = parts;
+  const changes = await parts.roster.verify();
+  const id = parts.roster.id ?? '';
+  const roster = await groups.fetchOps(id);
+  const state = groups.require(id, roster.ops);
+  const admins = formerAdminKeys(changes, key, session.self);
+  const results = admins.flatMap(admin => {
+    const plan = planUndo(roster, state, session.self, admin, since, session.env.now());
+    return plan ? membersOf(plan.after) : [];
+  });
+  const before = membersOf(state);
+  const back = new Set(results.flatMap(after => [...after.keys()].filter(one => !before.has(one))));
+  const gone = [...before.keys()].filter(one => results.some(after => !after.has(one)));
+  await people.askAll([...back, ...gone].slice(0, MAX_NAMES)).catch(tolerate(session.env));
+  const others = (keys: readonly Address[]) =>
+    keys.filter(one => !admins.includes(one)).map(one => people.at(one).peek());
+  return { back: others([...back]), gone: others(gone) };
+}
+
 /** Invalidates the ops that a key and its successors have signed as network admins. They must be removed already. */
 export async function undoLost(parts: LostAccountParts, key: Address, since: Time): Promise<void> {
   const { session, groups } = parts;
   const { id } = parts.network.roster!;
   const changes = await parts.roster.verify();
-  for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
+  for (const admin of formerAdminKeys(changes, key, session.self)) {
     const roster = await groups.fetchOps(id);
     const plan = planUndo(roster, groups.require(id, roster.ops), session.self, admin, since, session.env.now());
     if (plan) await sendAndStoreOps(session, id, [plan.removal], plan.seen, { undo: true });
