@@ -81,6 +81,7 @@ final class LineChat implements Outbox.Listener {
   private @Nullable ChatPage page;
 
   private Future<?> downloads = Future.succeededFuture();
+  private volatile Future<?> receipts = Future.succeededFuture();
   private boolean isOffline;
   private volatile boolean hasFailed;
 
@@ -118,7 +119,7 @@ final class LineChat implements Outbox.Listener {
    * of its lines has failed.
    */
   private int finish(int exitCode) {
-    Future<?> transfers = Future.join(outbox.flush(), downloads);
+    Future<?> transfers = Future.join(outbox.flush(), downloads, receipts);
     await(
         (console.isInteractive()
                 ? transfers.timeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -333,10 +334,14 @@ final class LineChat implements Outbox.Listener {
     }
   }
 
-  /** Sends a read receipt. A failed one is not retried, since the next supersedes it. */
+  /**
+   * Sends a read receipt in the background, so that a hanging node does not block the input. A
+   * failed one is not retried, since the next supersedes it.
+   */
   private void markRead(long position) {
     if (position > 0 && sendsReceipts.getAsBoolean()) {
-      await(client.markRead(requireNonNull(openChat), position).otherwiseEmpty());
+      Recipient chat = requireNonNull(openChat);
+      receipts = receipts.transform(previous -> client.markRead(chat, position)).otherwiseEmpty();
     }
   }
 

@@ -74,10 +74,11 @@ final class HousekeepingSchedule {
       return;
     }
 
+    boolean hasReuploaded = false;
     for (Hash chat : chats()) {
       GroupState known = client.knownGroupState(chat);
       if (known == null || Housekeeping.isResponsible(client.plain().address(), known)) {
-        run(chat);
+        hasReuploaded |= run(chat, !hasReuploaded);
       }
     }
     // Stores the time only on success, so that the next process repeats a round that could not
@@ -112,23 +113,33 @@ final class HousekeepingSchedule {
     return new ByteWriter().u64(timeMs).toBytes();
   }
 
-  private void run(Hash chat) {
+  /**
+   * Runs a chat's housekeeping. Returns whether it was due and has succeeded.
+   *
+   * @param reuploads whether to re-upload first what the node has lost, which covers all chats
+   */
+  private boolean run(Hash chat, boolean reuploads) {
     try {
       Housekeeping housekeeping =
           new Housekeeping(client.plain(), chat, client.knownKeyChanges()::isOut);
-      if (housekeeping.isDue()) {
-        reader.sync.reupload();
-        housekeeping.run();
+      if (!housekeeping.isDue()) {
+        return false;
       }
+      if (reuploads) {
+        reader.sync.reupload();
+      }
+      housekeeping.run();
+      return true;
     } catch (ApiException | UntrustedResponseException | RefusedException | ManyJoinsException e) {
       if (ApiException.hasCode(e, "not_member")) {
-        return;
+        return false;
       }
       LoggerFactory.getLogger(HousekeepingSchedule.class)
           .warn(
               "Ended links and former admins of {} were not revoked: {}. If this lasts, revoke the links by hand.",
               chat,
               e.getMessage());
+      return false;
     }
   }
 }

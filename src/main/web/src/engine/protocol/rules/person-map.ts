@@ -1,5 +1,6 @@
 /** Maps keys to people: the keys of one chain of successions are one person. */
 import type { Address } from '../../../model';
+import { append } from '../../base/lists';
 
 /** The maximum number of successions that are followed from one key. */
 const MAX_STEPS = 400;
@@ -16,6 +17,8 @@ export interface Successor {
 export class PersonMap {
   /** The keys that were replaced. */
   readonly replaced: readonly Address[];
+  /** The index of `earlierKeys`, built on first use. */
+  private predecessors: Map<Address, Address[]> | undefined;
 
   constructor(private readonly successors: ReadonlyMap<Address, Successor>) {
     this.replaced = [...successors.keys()];
@@ -38,7 +41,12 @@ export class PersonMap {
   }
 
   /** Returns the keys that a key has succeeded. */
-  earlierKeys(key: Address): Address[] {
-    return this.replaced.filter(old => old !== key && this.chain(old).includes(key));
+  earlierKeys(key: Address): readonly Address[] {
+    if (!this.predecessors) {
+      this.predecessors = new Map();
+      for (const old of this.replaced)
+        for (const next of this.chain(old).slice(1)) append(this.predecessors, next, old);
+    }
+    return this.predecessors.get(key) ?? [];
   }
 }

@@ -46,14 +46,21 @@ export function purgesIn(state: GroupState, ops: readonly Op[], changes: KeyChan
     .sort((a, b) => a.until - b.until || (a.id < b.id ? -1 : 1));
 }
 
-const adminPurge = (op: Op): VerifiedPurge => ({
-  id: op.op_id,
-  by: op.author,
-  until: op.ts,
-  records: listIn(op, Term.records, ID_BYTES),
-  chats: listIn(op, Term.chats, ID_BYTES),
-  authors: listIn(op, Term.authors, ADDRESS_BYTES).map(address => `0x${address}`),
-});
+/** The roster is derived again for each new op, so the terms of a purge are parsed only once. */
+const parsed = new WeakMap<Op, VerifiedPurge>();
+
+function adminPurge(op: Op): VerifiedPurge {
+  const purge = parsed.get(op) ?? {
+    id: op.op_id,
+    by: op.author,
+    until: op.ts,
+    records: listIn(op, Term.records, ID_BYTES),
+    chats: listIn(op, Term.chats, ID_BYTES),
+    authors: listIn(op, Term.authors, ADDRESS_BYTES).map(address => `0x${address}`),
+  };
+  parsed.set(op, purge);
+  return purge;
+}
 
 const accountDeletion = ({ op_id, author, ts }: Op, { people }: KeyChanges): VerifiedPurge => ({
   id: op_id,
