@@ -135,6 +135,7 @@ const OPTIONAL = {
     'navigator.wakeLock',
     'PublicKeyCredential.isConditionalMediationAvailable',
     'PublicKeyCredential.signalUnknownCredential',
+    '.addRoutes',
     '.getAuthenticatorData',
     '.getDisplayMedia',
     '.hasBeenActive',

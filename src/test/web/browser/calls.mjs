@@ -131,7 +131,10 @@ export async function committee(browser, nodes, names) {
 }
 
 export const joinCall = page =>
-  page.getByRole('group', { name: 'Ongoing call' }).getByRole('button', { name: 'Join' }).click();
+  page
+    .getByRole('group', { name: 'Ongoing call' })
+    .getByRole('button', { name: /^(Join|Move call here)$/ })
+    .click();
 
 export const hasConnections = (page, count) => expect.poll(() => statistics(page)).toHaveLength(count);
 

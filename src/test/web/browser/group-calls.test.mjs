@@ -63,6 +63,9 @@ test('a closed tab leaves the call at once', async () => {
   // The leave is signed at the next tick after the join, which nothing shows.
   await ben.evaluate(() => new Promise(resolve => setTimeout(resolve, 5_000)));
   const profile = ben.context();
+  // A browser stops an idle service worker, and has no time to start it for a page that closes.
+  const devtools = await profile.newCDPSession(ben);
+  for (const command of ['enable', 'stopAllWorkers']) await devtools.send(`ServiceWorker.${command}`);
 
   await ben.goto('about:blank');
 
