@@ -8,11 +8,15 @@ import dev.parley.client.network.Club;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PipedReader;
+import java.io.PipedWriter;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,6 +187,27 @@ class ListedGroupCommandsTest {
     assertThat(session.out()).contains("Writing to \"News\"");
     await()
         .untilAsserted(() -> assertThat(run("ada", "chat read General").out()).contains("hello"));
+  }
+
+  @Test
+  void a_running_chat_joins_a_new_group_for_everyone() throws IOException {
+    arrives("mara");
+    PipedWriter keyboard = new PipedWriter();
+    Reader typing = new PipedReader(keyboard);
+    CompletableFuture<Result> session =
+        CompletableFuture.supplyAsync(
+            () -> attempt(typing, "chat", "--key", directory.resolve("mara")),
+            work -> new Thread(work).start());
+    try (keyboard) {
+      keyboard.write("/open General\nhello\n");
+      keyboard.flush();
+      await().until(() -> run("ada", "chat read General").out().contains("hello"));
+
+      run("ada", "chat group create News --listed --everyone");
+
+      await().until(() -> listed("ada", "News").getInteger("members") == 2);
+    }
+    ok(session.join());
   }
 
   @Test

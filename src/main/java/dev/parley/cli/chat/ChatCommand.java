@@ -88,7 +88,13 @@ public final class ChatCommand extends Command implements Callable<Integer> {
       autoJoin(link);
       BooleanSupplier sendsReceipts = () -> !keepUnread.get() && link.settings().readReceipts();
       try (LineConsole console = LineConsole.multiline(this, LineChat.COMMANDS)) {
-        return new LineChat(link.chat(), console, new ChatFormat(link), sendsReceipts).run();
+        return new LineChat(
+                link.chat(),
+                console,
+                new ChatFormat(link),
+                sendsReceipts,
+                link.chat().network()::autoJoin)
+            .run();
       }
     }
   }

@@ -383,6 +383,13 @@ final class ChatFormat {
     return Printable.of(receipt.status()) + ' ' + receipt.key();
   }
 
+  static boolean changesNetworkSettings(ChatEvent event) {
+    return event instanceof ChatEvent.Other it
+        && it.event() instanceof GroupChangeImpl change
+        && change.isOfNetwork()
+        && change.op().type() == OpType.CONFIGURE;
+  }
+
   static boolean isAdd(ChatEvent event) {
     return event instanceof ChatEvent.Other it
         && it.event() instanceof GroupChangeImpl change

@@ -4,6 +4,7 @@ import static dev.parley.cli.shell.Await.await;
 import static java.util.Objects.requireNonNull;
 
 import dev.parley.cli.chat.text.ContentText;
+import dev.parley.cli.chat.text.ListedGroupText;
 import dev.parley.cli.chat.text.Notices;
 import dev.parley.cli.shell.BlockingEvents;
 import dev.parley.cli.shell.Failure;
@@ -24,6 +25,7 @@ import dev.parley.client.content.Content;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
+import dev.parley.client.network.GroupListing;
 import dev.parley.node.config.FailureText;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +70,7 @@ final class LineChat implements Outbox.Listener {
   private final LineConsole console;
   private final ChatFormat format;
   private final BooleanSupplier sendsReceipts;
+  private final Supplier<Future<List<GroupListing>>> autoJoin;
   private final Outbox outbox;
 
   /** The outbox entries whose delay has been reported. */
@@ -85,8 +89,16 @@ final class LineChat implements Outbox.Listener {
   private boolean isOffline;
   private volatile boolean hasFailed;
 
+  /**
+   * @param autoJoin joins the groups for everyone that the user is not in yet
+   */
   LineChat(
-      ChatClient client, LineConsole console, ChatFormat format, BooleanSupplier sendsReceipts) {
+      ChatClient client,
+      LineConsole console,
+      ChatFormat format,
+      BooleanSupplier sendsReceipts,
+      Supplier<Future<List<GroupListing>>> autoJoin) {
+    this.autoJoin = autoJoin;
     this.client = client;
     this.console = console;
     this.format = format;
@@ -293,6 +305,11 @@ final class LineChat implements Outbox.Listener {
     } else if (event instanceof ChatEvent.Other it) {
       showConnection(it.event());
       format.groupChange(it.event(), openChat).ifPresent(this::notice);
+    }
+    if (ChatFormat.changesNetworkSettings(event)) {
+      autoJoin
+          .get()
+          .onSuccess(joined -> joined.stream().map(ListedGroupText::joined).forEach(this::notice));
     }
     // New readers are not summarized after an add, since further adds may follow and each prints
     // its own line.
