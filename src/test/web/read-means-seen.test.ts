@@ -8,19 +8,24 @@ import type { Room, Text } from './histories/record';
 import { type Cast, pageOf, say, shown, story } from './histories/story';
 import * as userActions from './histories/user-actions';
 
-/** Cem reads past a text of Ben, whose key nobody who is online has. */
-async function skippedByCem({ world, b, ada, ben, cem }: Cast): Promise<Text> {
+/** Cem has a text of Ben, whose key nobody who is online has. */
+async function waitingAtCem({ world, b, ada, ben, cem }: Cast): Promise<Text> {
   const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
   await endRound(world);
   await world.servers.isolate(b);
   await userActions.add(ada, team, cem.person);
   await world.settle();
-  await world.clock.finish(pageOf(cem).people.accept(team.id));
   const text = await say(ben, team);
   for (const device of [ada, ben]) device.kill();
   await world.servers.bringBack(b);
   await world.settle();
-  assert.ok(await read(cem, team));
+  return text;
+}
+
+async function skippedByCem(cast: Cast): Promise<Text> {
+  const { world, cem } = cast;
+  const text = await waitingAtCem(cast);
+  assert.ok(await read(cem, text.room));
   assert.equal(world.record.readings.at(-1)!.waiting.length, 1);
   await world.settle();
   return text;
@@ -52,6 +57,29 @@ story('a text that is decrypted late becomes unread, notifies, and is confirmed 
   await world.settle();
   assert.deepEqual([cem.rowOf(room)!.unread, await readersOf(cast, room)], [0, ['Cem']]);
 });
+
+story(
+  'a text that is decrypted late becomes unread, and is confirmed once it was seen',
+  2,
+  async cast => {
+    const { world, cem } = cast;
+    const { room, time } = await waitingAtCem(cast);
+    const receipts = () => world.record.readReceipts.filter(one => one.device === cem && one.chat === room.id);
+    await cem.app.markRead(room.id);
+    await world.heal();
+    await world.settle(3 * MINUTE);
+    const [text] = (await cem.app.open(room.id))!.messages.filter(
+      one => one.content.type === 'text' && one.time >= time,
+    );
+    const isConfirmed = () => receipts().some(({ position }) => position >= text!.time);
+
+    assert.deepEqual([cem.rowOf(room)!.unread, isConfirmed()], [1, false]);
+    await cem.app.markRead(room.id);
+    await world.settle();
+    assert.deepEqual([cem.rowOf(room)!.unread, isConfirmed()], [0, true]);
+  },
+  'Java',
+);
 
 story('a read receipt waits for a key for a day, also across a restart', 2, async cast => {
   const { world, cem } = cast;

@@ -252,7 +252,8 @@ public interface ChatClient {
 
   /**
    * Marks a chat as read up to an HLC timestamp, such as {@link ChatMessage#hlc}, and sends a read
-   * receipt. Messages that arrived late are marked as read too.
+   * receipt. Messages that arrived late are marked as read too. For up to a day, the receipt stops
+   * before a text that waits for its key, and that text becomes unread when it is decrypted.
    */
   Future<Receipt> markRead(Recipient chat, long position);
 

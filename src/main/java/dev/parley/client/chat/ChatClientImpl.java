@@ -38,6 +38,8 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.client.store.ChatStorage;
 import dev.parley.client.store.ChatStorageImpl;
 import dev.parley.client.store.FetchProgress;
+import dev.parley.client.store.StoredMessage;
+import dev.parley.client.sync.ReadReceipts;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -501,11 +503,15 @@ public final class ChatClientImpl implements ChatClient {
   public Future<Receipt> markRead(Recipient chat, long position) {
     return procedures.call(
         () -> {
-          Receipt receipt = await(client.plain().markRead(chat, position));
+          Hash id = chat.chat(address());
+          long after = Math.max(storage.chats().get(chat).readPosition, reader.view().joined(chat));
+          List<StoredMessage> skipped = storage.history().skippedBy(id, after, position);
+          long published = ReadReceipts.before(skipped, position, reader.nowMs());
+          Receipt receipt = await(client.plain().markRead(chat, published));
           ChatReader.tryToFetch(
               () -> {
                 reader.sync.markRead(chat, position);
-                storage.history().markSeen(chat.chat(address()));
+                storage.history().markSeen(id, skipped);
               });
           return receipt;
         });

@@ -492,18 +492,37 @@ public final class History {
     return rows.needingKeys(chat, before, BATCH);
   }
 
-  /** The late texts that the user has not seen yet. */
+  /** The late texts that are readable, and that the user has not seen yet. */
   public List<FullMessage> unseen(Hash chat) {
     return database.read(
         () ->
             rows.unseen(chat, BATCH).stream()
+                .filter(row -> !row.needsKeys())
                 .map(this::load)
                 .filter(one -> one.attempts().stream().allMatch(StoredMessage::isLate))
                 .toList());
   }
 
-  public void markSeen(Hash chat) {
-    rows.markSeen(chat);
+  /**
+   * Returns the texts that wait for their keys, and that a read position passes or has passed.
+   *
+   * @param after where the unread messages began before the position has moved
+   */
+  public List<StoredMessage> skippedBy(Hash chat, long after, long position) {
+    return needingKeys(chat, new Position(position, -1).next()).stream()
+        .filter(row -> row.posted().isText() && (row.posted().hlc() > after || row.isLate()))
+        .toList();
+  }
+
+  /** Marks the late texts as seen. The skipped ones become unread when they are decrypted. */
+  public void markSeen(Hash chat, List<StoredMessage> skipped) {
+    database.change(
+        () -> {
+          rows.markSeen(chat);
+          skipped.stream()
+              .flatMap(text -> Stream.ofNullable(rows.get(chat, text.id())))
+              .forEach(rows::markUnseen);
+        });
   }
 
   /** Whether the node has lost one of the user's messages, and rejects its re-upload. */

@@ -168,10 +168,17 @@ final class MessageTable {
         "INDEXED BY unseen WHERE chat = ? AND unseen IS NOT NULL LIMIT ?", cipher.tag(chat), limit);
   }
 
+  void markUnseen(StoredMessage text) {
+    put(text.asLate());
+    database.update("UPDATE messages SET unseen = 1 WHERE id = ?", tag(text));
+  }
+
+  /** Marks the late texts as seen, except those that still wait for their keys. */
   void markSeen(Hash chat) {
     if (!unseen(chat, 1).isEmpty()) {
       database.update(
-          "UPDATE messages INDEXED BY unseen SET unseen = NULL WHERE chat = ? AND unseen IS NOT NULL",
+          "UPDATE messages INDEXED BY unseen SET unseen = NULL"
+              + " WHERE chat = ? AND unseen IS NOT NULL AND needs_keys IS NULL",
           cipher.tag(chat));
     }
   }

@@ -56,10 +56,7 @@ public final class Listing {
       List<Conversation> behind =
           storage.write(() -> page.rows().conversations().stream().filter(this::store).toList());
       for (Conversation row : behind) {
-        await(
-            plain
-                .markRead(row.recipient(), storage.chats().get(row.recipient()).readPosition)
-                .otherwiseEmpty());
+        resendReadPosition(row);
       }
       after = page.rows().next();
       if (after == null) {
@@ -67,6 +64,14 @@ public final class Listing {
       }
     }
     return false;
+  }
+
+  private void resendReadPosition(Conversation row) {
+    long stored = storage.chats().get(row.recipient()).readPosition;
+    long position = ReadReceipts.toResend(storage.history(), row.chat(), stored, plain.nowMs());
+    if (position > row.readPosition()) {
+      await(plain.markRead(row.recipient(), position).otherwiseEmpty());
+    }
   }
 
   /**

@@ -376,6 +376,7 @@ final class SteeredDevice implements Outbox.Listener {
         .ifPresent(
             newest ->
                 await(client.markRead(chat, newest).onFailure(this::failed).otherwiseEmpty()));
+    relist();
   }
 
   private Future<Outbox.Entry> enqueue(Recipient chat, String name, JsonObject command)
