@@ -1,5 +1,6 @@
 // The author of a group message sees who is missing, across two nodes.
 import { test } from 'node:test';
+import { expect } from './expect.mjs';
 import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import { chatRow, copyInviteLink, linkAt, openPage, openRequest, press, start, write } from './user.mjs';
 
@@ -32,4 +33,39 @@ test('a message shows how many have read it, names the others, and gets two tick
   await ada.getByRole('dialog').getByText('Read by 2 of 2').waitFor();
   await ada.keyboard.press('Escape');
   await news.getByRole('img', { name: 'Read' }).waitFor();
+});
+
+test('a text is not read while a sheet covers its chat, or while the window lacks the focus', async () => {
+  const eva = await openPage(browser, node);
+  await start(eva, 'Eva');
+  const finn = await openPage(browser, await copyInviteLink(eva));
+  await start(finn, 'Finn');
+  await write(finn, 'Hello');
+  await openRequest(eva, 'Hello');
+  await press(eva, 'Accept');
+  const setFocus = hasFocus =>
+    eva.evaluate(hasFocus => {
+      document.hasFocus = () => hasFocus;
+      dispatchEvent(new Event(hasFocus ? 'focus' : 'blur'));
+    }, hasFocus);
+  const distractions = [
+    [
+      'The boat leaks',
+      () => eva.locator('.message').first().click({ button: 'right' }),
+      () => eva.keyboard.press('Escape'),
+    ],
+    ['Do not launch', () => setFocus(false), () => setFocus(true)],
+  ];
+
+  for (const [text, lookAway, lookBack] of distractions) {
+    await lookAway();
+    // A chat that is being read would have no unread text when the second one arrives.
+    for (const line of [text, 'Really']) await write(finn, line);
+    await expect(eva.locator('.message').last()).toContainText('Really');
+    await expect(eva.locator('.chat-row .badge')).toContainText('2');
+
+    await lookBack();
+    await finn.locator('.message', { hasText: text }).getByRole('img', { name: 'Read' }).waitFor();
+    await expect(eva.locator('.chat-row .badge')).toHaveCount(0);
+  }
 });

@@ -1,6 +1,6 @@
 /**
  * Chooses what people do in a random history. A new feature adds a row here, in `steps.ts` and in `executor.ts`, and
- * its check in `verdict.ts`.
+ * its check in `verdict.ts`. `coverage.ts` lists the actions that have no step.
  */
 import { type Device, KINDS } from './device';
 import type { SeededRandom, Table } from './seeded-random';

@@ -14,6 +14,23 @@ const focused = (page, name) => page.locator(`[aria-label="${name}"]:focus`).wai
 const composerHas = (page, text) =>
   page.waitForFunction(text => document.getElementById('composer').value === text, text);
 
+test('an admin sees what a former admin has deleted before she restores it', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Harbour crew')(page);
+    await page.evaluate(() => {
+      const { parley, people } = window;
+      for (const isRestorable of [undefined, true])
+        parley.arrive(people.ada, parley.opened.value.id, { type: 'deleted', admin: people.ken, isRestorable });
+    });
+
+    await button(page, 'Restore').tap();
+    await page.getByRole('dialog').getByText('The regatta starts at nine').waitFor();
+    await button(page.getByRole('dialog'), 'Restore').tap();
+
+    await expect.poll(() => callsOf(page, 'restore')).toHaveLength(1);
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  }));
+
 test('a finger reacts from the sheet, and a tap on a reaction shows who has reacted before it changes anything', () =>
   visit('', { phone: true }, async page => {
     await chat('Rowing club')(page);

@@ -15,7 +15,9 @@ test('a run of joins and leaves is one line, and the details of a listed group h
     await chat('Rowing club')(page);
     await comings(page);
     await see('left the group')(page);
-    await expect(page.locator('.event-line').last()).toHaveText(/and .?1.? more.? joined\. .* left the group\./);
+    await expect(page.locator('.event-line').last()).toHaveText(
+      /and .?1.? more.? joined\. .* left the group\. .* no longer has access/,
+    );
 
     await details('Rowing club')(page);
     const link = page.getByRole('button', { name: 'Invite with a link' });
@@ -122,4 +124,13 @@ test('the creator of a group is not warned about her own lost account', () =>
     await setDeparted(true);
 
     await warning.waitFor({ state: 'detached' });
+  }));
+
+test('leaving the club names the groups that would have no admin', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await goTo({ at: 'settings' })(page);
+    await press(/^Leave/)(page);
+
+    await expect(page.getByRole('dialog')).toContainText('You’re the only admin of Committee and Family.');
   }));

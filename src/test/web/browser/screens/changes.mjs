@@ -12,7 +12,7 @@ const everyKind = page =>
     const timed = { disappears: Date.now() + 3_600_000 };
     const file = { name: 'Safety briefing.pdf', size: 1_200_000, width: 0, height: 0 };
     write(ken, { type: 'deleted' });
-    write(ada, { type: 'deleted', admin: long });
+    write(ada, { type: 'deleted', admin: long, isRestorable: true });
     await open.setTimer(28 * 86_400);
     write(ada, { type: 'text', text: '', files: [file], forwarded: true }, { ...timed, edited: Date.now() });
     write(mara, 'Count me in', { ...timed, edited: Date.now(), reactions: reactions(['👍', '😂']) });

@@ -26,13 +26,13 @@ export const listed = page =>
 export const comings = page =>
   page.evaluate(() => {
     const { messages, members } = window.parley.opened.value;
-    const lines = members.value.slice(1, 8).map(({ person }, i) => ({
+    const lines = members.value.slice(1, 9).map(({ person }, i) => ({
       id: `coming-${i}`,
       author: person,
       own: false,
       time: messages.value.at(-1).time,
       encrypted: false,
-      content: { type: 'member', change: i < 6 ? 'joined' : 'left' },
+      content: { type: 'member', change: i < 6 ? 'joined' : i === 6 ? 'left' : 'lost_access' },
     }));
     messages.value = [...messages.value, ...lines];
   });

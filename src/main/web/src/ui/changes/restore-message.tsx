@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Chat, Message } from '../../model';
 import { Confirm } from '../components/confirm';
+import { Card, Row } from '../components/row';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
@@ -24,9 +25,9 @@ export function RestoreMessage({ chat, message, onClose }: Props): JSX.Element {
       onClose={onClose}
     >
       {text && (
-        <p class="centered clipped" dir="auto">
-          {text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text}
-        </p>
+        <Card>
+          <Row label={<bdi class="clipped">{text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text}</bdi>} />
+        </Card>
       )}
     </Confirm>
   );

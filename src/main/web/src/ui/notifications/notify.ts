@@ -2,7 +2,7 @@
 import { pageBase } from '../../base-url';
 import type { JoinNotification, PushNotification } from '../../engine/views/push/push-reader';
 import type { Arrival, ChatId, MessageId, Parley } from '../../model';
-import { hasAttention } from '../shared/attention';
+import { isInFront } from '../shared/attention';
 import { reportUnexpected } from '../shared/errors';
 
 /** The notifications that were shown without a service worker. */
@@ -13,7 +13,7 @@ let showing: Promise<unknown> = Promise.resolve();
 
 /** Shows a notification while the tab is in the background. */
 export function notifyIfAway(parley: Parley, about: PushNotification | JoinNotification): void {
-  if (!parley.settings.peek().notify || hasAttention.peek()) return;
+  if (!parley.settings.peek().notify || isInFront()) return;
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
   showing = showing
     .then(() => import('./show'))
