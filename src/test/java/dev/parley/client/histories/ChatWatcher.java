@@ -67,7 +67,9 @@ final class ChatWatcher {
   private synchronized void handle(ChatEvent event) {
     if (event instanceof ChatEvent.Received it && !isListed(it.message().chat())) {
       refresh();
-    } else if (event instanceof ChatEvent.Received || event instanceof ChatEvent.Changed) {
+    } else if (event instanceof ChatEvent.Received
+        || event instanceof ChatEvent.Changed
+        || event instanceof ChatEvent.Decrypted) {
       listInBackground();
     } else if (event instanceof ChatEvent.Failed it) {
       failureListener.accept(it.cause());
