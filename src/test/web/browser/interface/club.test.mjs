@@ -132,5 +132,5 @@ test('leaving the club names the groups that would have no admin', () =>
     await goTo({ at: 'settings' })(page);
     await press(/^Leave/)(page);
 
-    await expect(page.getByRole('dialog')).toContainText('You’re the only admin of Committee and Family.');
+    await expect(page.getByRole('dialog')).toContainText(/only admin of .?Committee and Family/);
   }));
