@@ -207,7 +207,7 @@ describe('changing messages', () => {
     assert.ok(find(atAda, 'for an hour')!.disappears);
   });
 
-  test("an admin's delete hides a message only while he is an admin", async () => {
+  test("an admin's delete hides a message and names him, also after his demotion", async () => {
     const { ada, ben, atAda, atBen, id } = await club();
     await say(atAda, 'rules');
     const rules = await idOf(atBen, 'rules');
@@ -224,7 +224,8 @@ describe('changing messages', () => {
     assert.equal(await hits(ada, 'rules'), 0);
 
     await ada.groups.setRole(id, addressOf(ben), 'member');
-    await until(() => find(atAda, 'rules') && previewIn(ada, id) === 'rules', 'that it is back');
+    await until(() => atAda.messages.value.some(message => atAda.can(message).restore), 'the offer to restore it');
+    assert.deepEqual([find(atAda, 'rules'), previewIn(ada, id)], [undefined, 'deleted']);
   });
 
   test('a mention rings in a muted group, and marks it until it is deleted', async () => {
