@@ -7,6 +7,7 @@ const GATE = [
   'call-rules',
   'compatibility',
   'content',
+  'drafts',
   'encryption',
   'event-rules',
   'file-format',

@@ -41,11 +41,12 @@ export class Drafts {
     this.unsaved.value = new Map(this.unsaved.peek()).set(chat, draft);
     if (this.queued.has(chat)) return;
     this.queued.add(chat);
-    let written = draft;
+    let written: Written | undefined;
     const write = (old: Chat | undefined): Chat | undefined => {
       this.queued.delete(chat);
-      written = this.unsaved.peek().get(chat) ?? written;
-      return withDraft(old, written);
+      // An earlier write may have stored the latest draft already.
+      written = this.unsaved.peek().get(chat);
+      return written ? withDraft(old, written) : old;
     };
     await this.store.tables.chat.change(chat, write).finally(() => this.queued.delete(chat));
     this.unsaved.value = new Map([...this.unsaved.peek()].filter(([id, one]) => id !== chat || one !== written));
