@@ -11,6 +11,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.content.Content;
+import dev.parley.client.content.Draft;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
@@ -142,7 +143,7 @@ class ErasingTest {
   }
 
   @Test
-  void a_delete_of_an_admin_hides_and_erases_after_seven_days_unless_the_admin_is_removed() {
+  void a_delete_of_an_admin_hides_and_erases_after_seven_days_unless_it_is_undone() {
     User hostile = chatters.user();
     Recipient crew = alice.createsGroup(bob);
     Hash group = crew.chat(alice.address);
@@ -159,6 +160,8 @@ class ErasingTest {
     assertThat(bob.files()).contains("secret spam", "good words");
 
     await(alice.chat.groups().remove(group, hostile.address));
+    Draft restore = new Content.Restore(List.of(good)).toDraft();
+    await(alice.chat.encrypted().send(crew, restore, WriteConcern.COMMITTED));
     chatters.clock.advance(Duration.ofDays(7).plusMinutes(1));
     bob.inbox();
 

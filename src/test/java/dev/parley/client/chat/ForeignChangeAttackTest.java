@@ -66,7 +66,7 @@ class ForeignChangeAttackTest {
   }
 
   @Test
-  void what_an_admin_deleted_returns_when_the_admin_is_removed() {
+  void a_former_admins_delete_stays_in_force_but_she_deletes_nothing_more() {
     Recipient crew = alice.createsGroup(mallory);
     Hash chat = crew.chat(alice.address);
     await(alice.chat.groups().add(chat, mallory.address, Role.ADMIN));
@@ -78,9 +78,12 @@ class ForeignChangeAttackTest {
 
     await(alice.chat.groups().remove(chat, mallory.address));
     await(alice.chat.groups().add(chat, mallory.address, Role.MEMBER));
-    sends(crew, new Content.Delete(List.of(id)).toDraft());
+    Hash later = alice.says(crew, "I still agree");
+    sends(crew, new Content.Delete(List.of(later)).toDraft());
 
-    assertThat(alice.reads(crew)).extracting(ChatMessage::text).containsExactly("I agree");
+    assertThat(alice.reads(crew))
+        .extracting(ChatMessage::text)
+        .containsExactly("I still agree", "");
   }
 
   private void sends(Recipient to, Draft draft) {

@@ -29,7 +29,7 @@ class HostileChangeAttackTest {
   /** Ada is an admin, Ben and Cy are members, and Dan was an admin until {@link #DEMOTED_AT}. */
   private final Story group =
       Story.all().stream()
-          .filter(story -> story.toString().equals("a former admin backdates a delete"))
+          .filter(story -> story.toString().startsWith("a former admin deletes nothing"))
           .findFirst()
           .orElseThrow();
 
@@ -53,11 +53,12 @@ class HostileChangeAttackTest {
   }
 
   @Test
-  void a_former_admin_deletes_nothing_with_any_timestamp() {
+  void a_former_admin_deletes_no_text_from_after_his_term_with_any_timestamp() {
+    Posted later = posted(1, user("ben"), DEMOTED_AT + 1, Content.Text.of("I agree"));
     for (long ts : new long[] {5, DEMOTED_AT - 1, DEMOTED_AT, YEAR_LATER}) {
-      Posted delete = posted(2, user("dan"), ts, new Content.Delete(List.of(text.id())));
+      Posted delete = posted(2, user("dan"), ts, new Content.Delete(List.of(later.id())));
 
-      assertThat(view(text, List.of(delete))).isEqualTo(view(text, List.of()));
+      assertThat(view(later, List.of(delete))).isEqualTo(view(later, List.of()));
     }
   }
 
