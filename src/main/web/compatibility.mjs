@@ -135,7 +135,6 @@ const OPTIONAL = {
     'navigator.wakeLock',
     'PublicKeyCredential.isConditionalMediationAvailable',
     'PublicKeyCredential.signalUnknownCredential',
-    '.addRoutes',
     '.getAuthenticatorData',
     '.getDisplayMedia',
     '.hasBeenActive',

@@ -48,7 +48,6 @@ interface WorkerEvent extends MessageEvent {
   readonly request: Request;
   readonly clientId: string;
   readonly lastChance: boolean;
-  addRoutes?(rule: object): Promise<void>;
   respondWith(response: Promise<Response>): void;
   waitUntil(work: Promise<unknown>): void;
 }
@@ -165,11 +164,7 @@ async function install(): Promise<void> {
   }
 }
 
-scope.addEventListener('install', event => {
-  // The API's writes bypass this worker. A closing tab's last request would otherwise be lost while the worker starts.
-  event.addRoutes?.({ condition: { requestMethod: 'POST', requestMode: 'cors' }, source: 'network' }).catch(report);
-  event.waitUntil(install());
-});
+scope.addEventListener('install', event => event.waitUntil(install()));
 
 // Deletes the files of earlier versions: no page that needs them is open any more.
 scope.addEventListener('activate', event =>

@@ -60,12 +60,15 @@ test('a reload leaves the call', async () => {
 test('a closed tab leaves the call at once', async () => {
   const bar = cem.getByRole('group', { name: 'Ongoing call' });
   await expect(bar).toContainText('Ben');
-  // The leave is signed at the next tick after the join, which nothing shows.
-  await ben.evaluate(() => new Promise(resolve => setTimeout(resolve, 5_000)));
   const profile = ben.context();
   // A browser stops an idle service worker, and has no time to start it for a page that closes.
   const devtools = await profile.newCDPSession(ben);
   for (const command of ['enable', 'stopAllWorkers']) await devtools.send(`ServiceWorker.${command}`);
+  let isRunning = false;
+  devtools.on('ServiceWorker.workerVersionUpdated', ({ versions }) => {
+    isRunning ||= versions.some(({ runningStatus }) => runningStatus === 'running');
+  });
+  await expect.poll(() => isRunning, { timeout: 20_000 }).toBe(true);
 
   await ben.goto('about:blank');
 

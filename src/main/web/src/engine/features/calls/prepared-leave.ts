@@ -4,7 +4,7 @@ import type { Session } from '../../sync/session';
 import { encodePresence } from './call-state';
 import type { CallHandle, StoredCalls } from './stored-calls';
 
-/** Nodes accept a signature for 30 seconds. */
+/** Nodes accept a signature for 30 seconds, and browsers stop a service worker that is idle for as long. */
 const RENEW_MS = 10_000;
 
 /** Keeps a signed leave ready. A closing tab can neither sign nor write to the outbox, but it can start one request. */
@@ -26,6 +26,8 @@ export class PreparedLeave {
     if (!handle || !own) return void (this.post = this.prepared = undefined);
     if (this.prepared?.after === own.updatedAt && env.monotonic() - this.prepared.at < RENEW_MS) return;
     const prepared = (this.prepared = { at: env.monotonic(), after: own.updatedAt });
+    // Every request passes the service worker, and a closing tab cannot wait for it to start.
+    globalThis.navigator?.serviceWorker?.controller?.postMessage('keep alive');
     handle
       .presign(encodePresence({ ...own, state: 'left', updatedAt: this.stored.now() }))
       .then(post => prepared === this.prepared && (this.post = post), tolerate(env));
