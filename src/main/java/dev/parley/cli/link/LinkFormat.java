@@ -59,7 +59,9 @@ public final class LinkFormat {
    */
   public static List<String> lines(
       Link link, @Nullable JoinLink secret, Map<Address, String> names) {
-    String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
+    // Each side of a partition, or a restored node, can accept the last use.
+    String limit = link.used() > link.uses() ? " times despite its limit of " : " of ";
+    String uses = link.uses() == Link.NO_LIMIT ? "" : limit + link.uses();
     String until =
         link.expires() == Link.NO_LIMIT || link.needsApproval()
             ? ""
