@@ -32,6 +32,31 @@ test('the texts of the user’s former key are not unread', async () => {
   assert.equal(dora.conversations.value.find(({ peer }) => peer?.name === 'Eva')?.unread, 0);
 });
 
+test('a device that awaits its link still knows the club’s name', async () => {
+  const gus = await member('Gus');
+  const { name } = gus.network.value!;
+
+  await gus.lostDevice.lockOut();
+
+  await until(() => !gus.network.value, 'that the device is outside');
+  assert.equal(gus.networkName.value, name);
+});
+
+test('a listed group carries on after a key change, with its preview and its unread texts', async () => {
+  const hal = await member('Hal');
+  const id = await ada.listed.create('group', 'Juniors', true);
+  await hal.listed.join(id);
+  await ada.open(id);
+  await say(ada.opened.value!, 'Training at six');
+  await until(() => rowOf(hal, id)?.unread === 1, 'the text');
+
+  await lockOutAndReturn(hal);
+
+  await until(() => rowOf(hal, id)?.role, 'the new key’s join');
+  await idle(hal);
+  assert.deepEqual([rowOf(hal, id)!.last!.content.type, rowOf(hal, id)!.unread], ['text', 1]);
+});
+
 test('a key that awaits its link is not reported as a member who cannot read', async () => {
   const [finn, gus] = [await member('Finn'), await member('Gus')];
   const old = addressOf(finn);

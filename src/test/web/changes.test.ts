@@ -244,6 +244,21 @@ describe('changing messages', () => {
     await until(() => !rowOf(ben, id)!.mentioned, 'that the mark goes');
   });
 
+  test('a reply marks a muted group for the author whom it answers, as a mention does', async () => {
+    const { ben, atAda, atBen, id } = await club();
+    await say(atBen, 'Who has the key?');
+    await say(atAda, 'Mine');
+    await until(() => find(atAda, 'Who has the key?') && find(atBen, 'Mine'), 'both texts');
+    ben.close();
+    await atAda.send({ text: 'To myself', replyTo: find(atAda, 'Mine')!.id });
+    await until(() => previewIn(ben, id) === 'To myself', 'the other reply');
+    assert.equal(rowOf(ben, id)!.mentioned, false);
+
+    await atAda.send({ text: 'I do', replyTo: find(atAda, 'Who has the key?')!.id });
+
+    await until(() => rowOf(ben, id)!.mentioned, 'the mark');
+  });
+
   test('the list, quotes, search and forwarding show neither markers nor the words under a mention', async () => {
     const { ben, atAda, id } = await club();
     ben.close();

@@ -47,12 +47,13 @@ test('the link is recognized, with its owner, although the node omits what it re
   assert.deepEqual([listed.leadsTo, listed.replaces?.name], ['replacement', 'Ben']);
 });
 
-test('a visitor without an account is told that the link replaces one', async () => {
+test('a visitor without an account is told whose account the link replaces', async () => {
   const visitor = await browser(node);
   const replacement = await visitor.joining.look(codeOf(await admin.replace(ben)));
   const invitation = await visitor.joining.look(codeOf(await ada.links.forNetwork()));
 
   assert.deepEqual([replacement.leadsTo, invitation.leadsTo], ['replacement', 'network']);
+  assert.equal(replacement.replaces?.name, 'Ben');
 });
 
 test('a node cannot make a member give up her key by calling an invitation her replacement', async ({ mock }) => {

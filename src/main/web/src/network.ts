@@ -37,7 +37,7 @@ export interface LinkPreview {
   readonly chat?: ChatId;
   readonly inviter?: Person;
   /** The lost account whose owner the link is for. */
-  readonly replaces?: Address;
+  readonly replaces?: Person;
   /** An admin has made the link for the user, whose account on this device was lost. Joining makes a new one. */
   readonly replacesAccount?: true;
   /** The user is a former member. Joining makes a new account, if the link is a new personal one. */
@@ -57,7 +57,7 @@ export interface JoinRequest {
 export interface JoinOptions {
   /** Given by a network's first admin. It is set as soon as the node has made the user an admin, even after a reload. */
   readonly networkName?: string | undefined;
-  /** `LinkPreview.replaces`, which the user must have seen: the new account consents to succeed that one. */
+  /** The address of `LinkPreview.replaces`, which the user must have seen: the new account consents to succeed that one. */
   readonly replaces?: Address | undefined;
 }
 

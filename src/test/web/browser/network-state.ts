@@ -1,5 +1,5 @@
 /** Links and a private network, for the sample engine. */
-import { type Signal, signal } from '@preact/signals';
+import { computed, type Signal, signal } from '@preact/signals';
 import { type Access, type Parley, type Person, type Problem, Refusal } from 'model';
 import type {
   Admin,
@@ -53,7 +53,7 @@ const CODES: Record<string, LinkPreview | Problem> = {
 
 export interface SampleNetwork extends Pick<
   Parley,
-  'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
+  'networkName' | 'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
 > {
   readonly access: Signal<Access | undefined>;
   readonly newUrl: Signal<string | undefined>;
@@ -297,6 +297,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     access,
     newUrl: signal<string | undefined>(undefined),
     network,
+    networkName: computed(() => network.value?.name),
     roster,
     admin: async () => admin,
     lostDevice: {

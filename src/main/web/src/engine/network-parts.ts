@@ -9,7 +9,16 @@ const ASK_AGAIN_MS = 3_000;
 
 type NetworkParts = Pick<
   Parley,
-  'access' | 'newUrl' | 'network' | 'joining' | 'links' | 'listed' | 'colleagues' | 'lostDevice' | 'admin'
+  | 'access'
+  | 'newUrl'
+  | 'network'
+  | 'networkName'
+  | 'joining'
+  | 'links'
+  | 'listed'
+  | 'colleagues'
+  | 'lostDevice'
+  | 'admin'
 >;
 
 export function networkParts(device: Device, link: PendingLink): NetworkParts {
@@ -43,6 +52,7 @@ export function networkParts(device: Device, link: PendingLink): NetworkParts {
     access: computed(() => stored.get('current')?.access ?? answered.value),
     newUrl,
     network: computed(() => (device.user.value?.isOutside.value ? undefined : stored.get('current')?.roster)),
+    networkName: computed(() => stored.get('current')?.roster?.name),
     joining: {
       pending: link.code,
       request: computed(() => {

@@ -40,7 +40,7 @@ export interface Conversation {
   readonly unreadCapped: boolean;
   /** Whether the user has marked the chat as unread, and has not opened it since. */
   readonly markedUnread?: boolean;
-  /** An unread message mentions the user. */
+  /** An unread message mentions the user, or replies to one of their messages in a group. */
   readonly mentioned: boolean;
   /** After how many seconds new messages disappear; 0 if they stay. */
   readonly timer: number;

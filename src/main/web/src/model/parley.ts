@@ -32,6 +32,8 @@ export interface Parley {
   readonly newUrl: ReadonlySignal<string | undefined>;
   /** The private network that the user is a member of. Cached on the device. */
   readonly network: ReadonlySignal<Network | undefined>;
+  /** The name of this device's private network, also while the user is locked out or removed. */
+  readonly networkName: ReadonlySignal<string | undefined>;
   /** The chat list without archived chats: pinned ones in pinning order, then the others by latest activity. */
   readonly conversations: ReadonlySignal<readonly Conversation[]>;
   /** True after signing in, until the server's list of chats has arrived. An empty list means nothing then. */

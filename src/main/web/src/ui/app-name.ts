@@ -11,7 +11,7 @@ export const invitedTo = signal<string | undefined>(undefined);
 /** The prefix of the tab's title. */
 export const titlePrefix = signal('');
 
-export const appName = ({ network }: Parley): string => network.value?.name || invitedTo.value || 'Parley';
+export const appName = ({ networkName }: Parley): string => networkName.value || invitedTo.value || 'Parley';
 
 /**
  * Links the web app manifest, and keeps the app's name current. Call it once the URL is the one that an installed app
@@ -24,14 +24,14 @@ export function followAppName(parley: Parley): void {
   const workers: ServiceWorkerContainer | undefined = navigator.serviceWorker;
   const hasWorker = signal(Boolean(workers?.controller));
   workers?.addEventListener('controllerchange', () => (hasWorker.value = true));
-  effect(() => void (clubName.value = parley.network.value?.name || invitedTo.value));
+  effect(() => void (clubName.value = parley.networkName.value || invitedTo.value));
   effect(() => {
     title.content = appName(parley);
     document.title = titlePrefix.value + appName(parley);
   });
   effect(() => {
     // The node does not reveal the network's name to strangers, so the service worker injects it into the manifest.
-    const name = parley.network.value?.name;
+    const name = parley.networkName.value;
     if (name) enableOfflineCache();
     const query = name && hasWorker.value ? `?${new URLSearchParams({ name })}` : '';
     const href = isIphone() ? 'client/iphone.webmanifest' : `client/manifest.webmanifest${query}`;

@@ -67,6 +67,25 @@ test('a founder turns notifications on before anybody has written', async () => 
   deliver = await pusher(ada.page);
 });
 
+test('a test notification blames the connection or the server, not the browser, if they are down', async () => {
+  const test = () => press(ada.page, /^Send a test notification/);
+  await press(ada.page, 'Settings');
+  await ada.page.route('**/push', route => route.fulfill({ status: 503, json: { code: 'unavailable' } }));
+  await test();
+  await ada.page.getByText('The server has a problem right now').waitFor();
+  await ada.page.unroute('**/push');
+
+  await test();
+  await ada.page.getByText('has accepted it').waitFor();
+  await ada.context.setOffline(true);
+  await ada.page.getByText('but this device is offline').waitFor();
+  await test();
+  await ada.page.getByText('Check your connection and try again').waitFor();
+
+  await ada.context.setOffline(false);
+  await chatRow(ada.page, 'Welcome').click();
+});
+
 test('a test notification goes all the way, and says how far it is', async () => {
   await press(ada.page, 'Settings');
   await press(ada.page, /^Send a test notification/);

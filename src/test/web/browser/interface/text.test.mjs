@@ -99,7 +99,7 @@ test('an unread mention has a badge in the list, and a button that leads to it',
     await mentionMara(page);
     await page
       .locator('.chat-row', { hasText: 'Rowing club' })
-      .getByRole('img', { name: 'You were mentioned' })
+      .getByRole('img', { name: 'Someone mentioned or replied to you' })
       .waitFor();
 
     await jumpButton(page).click();

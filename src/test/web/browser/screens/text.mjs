@@ -31,7 +31,7 @@ export const mentionMara = page =>
     parley.arrive(people.ada, chatNamed('Rowing club'), { type: 'text', text: '@you can you cox?', mentions });
   });
 
-export const jumpButton = page => page.getByRole('button', { name: 'Go to the unread mention' });
+export const jumpButton = page => page.getByRole('button', { name: 'Go to the unread mention or reply' });
 
 /** The sample counts everything as read whenever a message is, so this turns reading off. */
 export const scrollUp = page =>

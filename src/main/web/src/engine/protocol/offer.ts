@@ -27,6 +27,8 @@ export interface Offer {
   readonly inviter?: Inviter | undefined;
   /** The lost key whose owner the link is for. */
   readonly replaces?: Address | undefined;
+  /** The identity of that key, which the client has verified. */
+  readonly replaced_identity?: WireIdentity | null | undefined;
   /** The removed key whose owner may use the link with a new key, according to the node's response to its join. */
   readonly returning?: Address | undefined;
 }

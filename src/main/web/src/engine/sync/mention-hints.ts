@@ -1,13 +1,12 @@
 /** Mention hints ask nodes to push a text to the people whom it mentions or answers, even if they have muted the group. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Address, ChatId, MessageId } from '../../model';
+import type { ChatId, MessageId } from '../../model';
 import { reportIfUnexpected } from '../base/errors';
 import { chunks } from '../base/lists';
 import { computedFor, computedList } from '../base/signals';
 import { DAY } from '../base/time';
 import { TEXT } from '../protocol/content';
 import { personOf } from '../protocol/conversation/chat-facts';
-import type { MessageView } from '../protocol/conversation/message-view';
 import { ALL } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { Messages } from '../store/messages/messages';
@@ -15,26 +14,10 @@ import { viewOf } from '../store/messages/stored';
 import { ChatJobs } from './chat-jobs';
 import { isTemporary } from './node/problems';
 import { postMessage, signMessage } from './post';
-import { isOwn, type Session } from './session';
+import type { Session } from './session';
 
 /** The number of a chat's texts whose hints can wait. Older ones are dropped. */
 const MAX_QUEUED = 100;
-
-async function authorAnsweredBy(
-  { store }: Session,
-  chat: ChatId,
-  content: MessageView['content'],
-): Promise<Address | undefined> {
-  const id = content?.type === TEXT && content.replyTo;
-  return id ? (await store.db.message(store.tables.chat.numberOf(chat)!, id))?.author : undefined;
-}
-
-/** Whether somebody else's text in a group passes a mute: it mentions the user, or replies to one of their messages. */
-export async function addressesUser(session: Session, chat: ChatId, view: MessageView): Promise<boolean> {
-  if (view.mentionsUser) return true;
-  const answered = await authorAnsweredBy(session, chat, view.content);
-  return answered !== undefined && isOwn(session, answered);
-}
 
 /** Notes that a sent text needs its hints. They have a queue of their own, so that they hold up no other text. */
 export async function queueMentionHints({ store }: Session, chat: ChatId, id: MessageId): Promise<void> {
@@ -72,16 +55,18 @@ export function watchMentionHints(
 async function sendMentionHints(session: Session, messages: Messages, chatId: ChatId, id: MessageId): Promise<void> {
   const { env, self, store } = session;
   const chat = store.tables.chat.at(chatId).peek();
-  if (!chat || chat.peer) return;
-  const text = await store.db.message(store.tables.chat.numberOf(chatId)!, id);
+  const number = store.tables.chat.numberOf(chatId);
+  if (!chat || chat.peer || number === undefined) return;
+  const find = (one: MessageId) => store.db.message(number, one);
+  const text = await find(id);
   if (!text) return;
   const facts = await messages.loadFacts(chatId);
   const { content, disappearsAt = Infinity } = viewOf(text, facts, env.now());
   const until = Math.min(text.ts + DAY, disappearsAt);
   if (content?.type !== TEXT || until <= env.now()) return;
   const users = new Set(content.mentions?.map(({ user }) => personOf(facts, user)));
-  const answered = await authorAnsweredBy(session, chatId, content);
-  if (answered) users.add(personOf(facts, answered));
+  const answered = content.replyTo && (await find(content.replyTo));
+  if (answered) users.add(personOf(facts, answered.author));
   users.delete(self);
   try {
     for (const to of chunks(users.has(ALL) ? [ALL] : [...users].sort(), MAX_NAMED)) {

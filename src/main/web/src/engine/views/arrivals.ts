@@ -1,11 +1,11 @@
 /** Notifies the user of new messages once, however many tabs are open. */
-import type { Arrival, ChatId } from '../../model';
+import type { Arrival, ChatId, MessageId } from '../../model';
 import { DAY } from '../base/time';
 import { messageKind } from '../protocol/content';
 import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { addressesUser } from '../sync/mention-hints';
+import { addressesUser } from '../store/messages/stored';
 import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
 import type { Contents } from './contents';
@@ -66,14 +66,16 @@ export class Arrivals {
   private async show(id: ChatId, messages: readonly Message[]): Promise<void> {
     const { db, tables } = this.session.store;
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
-    if (!chat) return;
+    const number = tables.chat.numberOf(id);
+    if (!chat || number === undefined) return;
+    const find = (message: MessageId) => db.message(number, message);
     const facts = await this.messages.loadFacts(id);
     // The thief of a retired key can backdate his texts.
     for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author) && !facts.retired?.[author])) {
       // Reread the message, which may have been deleted meanwhile.
-      const message = (await db.message(tables.chat.numberOf(id)!, arrived.id)) ?? arrived;
+      const message = (await find(arrived.id)) ?? arrived;
       const view = this.contents.view(id, message);
-      const isAddressed = !chat.peer && (await addressesUser(this.session, id, view));
+      const isAddressed = !chat.peer && (await addressesUser(view, facts, find));
       const isHeard = !chat.muted || this.isOpen(id) || isAddressed;
       if (isHeard && view.state === 'shown' && isVisible(tables.chat.at(id).peek()!, facts, message))
         this.tell({ chat, message: this.contents.message(id, message, view), addressesUser: isAddressed });

@@ -154,7 +154,7 @@ export class Conversations {
       ...(role && { role }),
       ...(purged && { purged }),
       ...(chat.listed && { listed: true }),
-      ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
+      ...(chat.handover === 'waiting' && !chat.listed && { awaitsAdmin: true }),
       ...(chat.joinLost && { joinLost: true }),
       ...(newAccount && { newAccount }),
       ...(continuedIn && { continuedIn }),

@@ -26,7 +26,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
   const isFirst = isForFirstAdmin(preview);
-  const newcomer = useNewcomer(preview.leadsTo === 'replacement');
+  const newcomer = useNewcomer(preview.replaces);
   const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
   // Ask a former member for their name, which a new device could not download.
   const [needsName] = useState(preview.isReturn && !parley.me.value?.name);
@@ -43,7 +43,7 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
       const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
       const chat = await parley.joining.join(link.code, name || undefined, {
         networkName: renamed,
-        replaces: preview.replaces,
+        replaces: preview.replaces?.address,
       });
       closeLink(parley);
       // The chats appear before a slow join has finished, and the user may have opened one.

@@ -89,8 +89,14 @@ function describeLink(
   if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (preview.isReturn) return { picture: logo, title: t('join.return', { title }), text: t('join.return.text'), body };
   if (preview.replacesAccount) return { picture: logo, title: t('join.replace'), text: t('join.replace.text'), body };
-  if (leadsTo === 'replacement')
-    return { picture: logo, title: t('join.replace'), text: t('join.replace.owner'), body };
+  if (preview.replaces) {
+    return {
+      picture: <PersonFlag person={preview.replaces} size={size} />,
+      title: t('join.replace'),
+      text: t('join.replace.owner', { name: nameOf(preview.replaces) }),
+      body,
+    };
+  }
   if (leadsTo === 'person' && inviter) {
     return {
       picture: <PersonFlag person={inviter} size={size} />,

@@ -12,6 +12,9 @@ import { expectTestPush, takeTestMarker } from './test-push';
 
 const ARRIVAL_MS = 20_000;
 
+/** A text to show, or the wait for a push that the service at `host` has accepted. */
+type Progress = string | { readonly step: 'accepted' | 'late'; readonly host: string };
+
 function describeFailure({ host, result, status, reason }: PushTest): string {
   if (result === 'unreachable') return t('notifications.test.unreachable', { host });
   return t('notifications.test.refused', { host, reason: result === 'gone' ? '410' : `${status} ${reason}`.trim() });
@@ -20,14 +23,14 @@ function describeFailure({ host, result, status, reason }: PushTest): string {
 /** Sends a push from the server to this device, and says how far it got. */
 export function TestRow(): JSX.Element {
   const parley = useParley();
-  const [progress, setProgress] = useState<string>();
+  const [progress, setProgress] = useState<Progress>();
   const running = useRef<AbortController>(undefined);
   useEffect(() => () => running.current?.abort(), []);
 
   const test = async (): Promise<void> => {
     running.current?.abort();
     const end = (running.current = new AbortController());
-    const say = (text: string): void => void (end.signal.aborted || setProgress(text));
+    const say = (next: Progress): void => void (end.signal.aborted || setProgress(next));
     const fail = async (text: string): Promise<void> => {
       say(text);
       await takeTestMarker(pageBase(), pageEnvironment.now());
@@ -40,18 +43,23 @@ export function TestRow(): JSX.Element {
       });
       const answer = await parley.testPush();
       if (answer.result !== 'sent') return await fail(describeFailure(answer));
-      say(t('notifications.test.accepted', { host: answer.host }));
+      say({ step: 'accepted', host: answer.host });
       await sleep(pageEnvironment, ARRIVAL_MS, end.signal);
-      say(t('notifications.test.late', { host: answer.host }));
+      say({ step: 'late', host: answer.host });
     } catch (error) {
       await fail(describeProblem(problemOf(error)));
     }
   };
+  const isOffline = parley.connection.value.state === 'offline';
+  const detail =
+    typeof progress === 'object'
+      ? t(`notifications.test.${isOffline ? 'offline' : progress.step}`, { host: progress.host })
+      : progress;
   return (
     <Row
       icon="send"
       label={t('notifications.test')}
-      detail={<span role="status">{progress}</span>}
+      detail={<span role="status">{detail}</span>}
       onClick={() => void test()}
     />
   );

@@ -5,7 +5,7 @@ import { IconButton } from '../components/button';
 import { messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 
-/** Leads to the first unread message that mentions the user. */
+/** Leads to the first unread message that mentions or answers the user. */
 export function MentionJump({ chat, log }: { chat: Chat; log: RefObject<HTMLElement | null> }): JSX.Element | null {
   if (!useComputed(() => chat.conversation.value.mentioned).value) return null;
   const jump = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 /** The form fields for a new account: a name and an optional photo. */
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { UnlockedPasskey } from '../../model';
+import type { Person, UnlockedPasskey } from '../../model';
 import { appName } from '../app-name';
 import { Button } from '../components/button';
 import { Field } from '../components/field';
@@ -26,10 +26,10 @@ interface Newcomer {
   prepare(): Promise<void>;
 }
 
-/** @param isReplacement whether the account replaces a lost one, whose thief could receive a passkey that is made now */
-export function useNewcomer(isReplacement = false): Newcomer {
+/** @param replaced the lost account that the new one replaces, whose thief could receive a passkey that is made now */
+export function useNewcomer(replaced?: Person): Newcomer {
   const parley = useParley();
-  const [name, setName] = useState('');
+  const [name, setName] = useState(replaced?.name ?? '');
   const [photo, setPhoto] = useState<Blob>();
   /** Set once the keys are chosen, so that another attempt makes no second passkey. */
   const passkey = useRef<Promise<UnlockedPasskey | undefined> | null>(null);
@@ -48,7 +48,7 @@ export function useNewcomer(isReplacement = false): Newcomer {
       </div>
     ),
     async prepare() {
-      const made = isReplacement ? undefined : await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
+      const made = replaced ? undefined : await (passkey.current ??= createPasskey(name.trim(), appName(parley)));
       await parley.account.prepare(made, photo && new Uint8Array(await photo.arrayBuffer()));
     },
   };

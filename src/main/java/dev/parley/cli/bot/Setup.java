@@ -71,9 +71,18 @@ final class Setup {
     for (String title : groups) {
       once("group " + title, "of " + linkId, () -> joinListed(title));
     }
-    if (replaces && groups.isEmpty()) {
-      err.println("A new key starts in no group. Add --group for each listed group of the bot.");
-      err.flush();
+    if (replaces) {
+      once("former groups", "of " + linkId, this::rejoinListed);
+    }
+  }
+
+  /** Joins the listed groups that the bot was in when it lost its key. */
+  private void rejoinListed() {
+    for (GroupListing group : await(client.network().listedGroups())) {
+      if (group.wasMember() && group.state() == GroupListing.State.DUE) {
+        secrets.noteChosen(new Recipient.Group(group.chat()));
+        await(client.network().tryToJoinListed(group.chat()));
+      }
     }
   }
 

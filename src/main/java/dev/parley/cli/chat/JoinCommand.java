@@ -165,7 +165,7 @@ final class JoinCommand extends Command implements Runnable {
       err()
           .println(
               "This link replaces the account "
-                  + preview.replaces()
+                  + Printable.of(preview.replaces().toString())
                   + ": it is only for its owner.");
     }
     if (chat.json()) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the number of members, including admins
  * @param creator the member who asked for the group, if a member did
  * @param forEveryone whether new members of the network join it automatically
+ * @param wasMember whether the user has ever been in it, with this key or an earlier one
  */
 public record GroupListing(
     Hash chat,
@@ -23,6 +24,7 @@ public record GroupListing(
     int admins,
     @Nullable Address creator,
     boolean forEveryone,
+    boolean wasMember,
     State state) {
 
   /** The user's relation to a listed group. */

@@ -97,7 +97,7 @@ final class Joining {
         network,
         group,
         inviter,
-        NetworkResponses.replaces(json),
+        NetworkResponses.lostAccount(json),
         forNodes,
         forNodes ? NetworkResponses.nodes(json) : List.of());
   }
@@ -124,12 +124,13 @@ final class Joining {
    */
   LinkPreview join(Role role, Predicate<Hash> wantsGroup, Predicate<Address> succeeds) {
     LinkPreview preview = look();
-    Address old = preview.replaces();
+    LinkPreview.LostAccount lost = preview.replaces();
+    Address old = lost == null ? null : lost.address();
     if (newcomer.key().address().equals(old)) {
       throw new LinkRefusedException(Reason.NEEDS_NEW_KEY, preview.inviter());
     }
-    if (old != null && !succeeds.test(old)) {
-      throw new LinkRefusedException(Reason.REPLACES_KEY, preview.inviter());
+    if (lost != null && !succeeds.test(lost.address())) {
+      throw new LinkRefusedException(Reason.REPLACES_KEY, preview.inviter(), lost);
     }
     if (preview.forNodes() != (role == Role.NODE)) {
       Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param network the private network that the link admits to
  * @param group the group or channel that the link admits to
  * @param inviter the link's creator, unless that is the root key
- * @param replaces the lost key whose owner the link is for
+ * @param replaces the account whose owner the link is for
  * @param forNodes whether the link admits nodes instead of people
  * @param nodes the network's nodes; empty unless the link is for nodes
  */
@@ -21,7 +21,7 @@ public record LinkPreview(
     @Nullable Destination network,
     @Nullable Destination group,
     @Nullable Inviter inviter,
-    @Nullable Address replaces,
+    @Nullable LostAccount replaces,
     boolean forNodes,
     List<NetworkNode> nodes) {
 
@@ -34,6 +34,20 @@ public record LinkPreview(
    */
   public record Destination(
       Hash chat, ChatKind kind, String title, int members, Hash add, boolean needsApproval) {}
+
+  /**
+   * The account that a link replaces.
+   *
+   * @param name from the account's verified identity; empty if there is none
+   */
+  public record LostAccount(Address address, String name) {
+
+    /** The name with the address, since anybody can choose any name. */
+    @Override
+    public String toString() {
+      return name.isEmpty() ? address.toString() : name + " (" + address + ")";
+    }
+  }
 
   public LinkPreview {
     nodes = List.copyOf(nodes);

@@ -32,7 +32,7 @@ public final class LinkRefusedException extends RuntimeException {
     FOR_PEOPLE("This link is for a person, not for a node. Ask %s for a link for nodes."),
     /** The link replaces a lost key, and the user has not asked to succeed that key. */
     REPLACES_KEY(
-        "This link replaces a lost account, and makes you its owner. If it was yours, join with --replace. Otherwise ask %s for an ordinary link."),
+        "This link replaces the lost account %2$s, and makes you its owner. If it was yours, join with --replace. Otherwise ask %1$s for an ordinary link."),
     /** The link replaces the very key with which the user tries to join. */
     NEEDS_NEW_KEY("This link from %s replaces this key. Join with a new key file."),
     /** The node gave a reason that this client does not know. */
@@ -50,7 +50,13 @@ public final class LinkRefusedException extends RuntimeException {
   private final Reason reason;
 
   LinkRefusedException(Reason reason, @Nullable Inviter inviter) {
-    super(String.format(Locale.ROOT, reason.text, inviter != null ? inviter : unnamed(reason)));
+    this(reason, inviter, null);
+  }
+
+  LinkRefusedException(
+      Reason reason, @Nullable Inviter inviter, LinkPreview.@Nullable LostAccount lost) {
+    super(
+        String.format(Locale.ROOT, reason.text, inviter != null ? inviter : unnamed(reason), lost));
     this.reason = reason;
   }
 

@@ -68,6 +68,7 @@ final class ListedGroupCalls {
         made.admins(),
         made.creator(),
         forEveryone,
+        made.wasMember(),
         made.state());
   }
 

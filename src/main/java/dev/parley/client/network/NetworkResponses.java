@@ -48,9 +48,20 @@ final class NetworkResponses {
       return null;
     }
     Address address = address(json, "address");
-    JsonObject identity = json.getJsonObject("identity");
-    return new Inviter(
-        address, name(identity == null ? null : ResponseReader.identity(identity, address)));
+    return new Inviter(address, verifiedName(json.getJsonObject("identity"), address));
+  }
+
+  /** The lost account that a link's preview names, with a verified name. */
+  static LinkPreview.@Nullable LostAccount lostAccount(JsonObject answer) {
+    Address address = replaces(answer);
+    return address == null
+        ? null
+        : new LinkPreview.LostAccount(
+            address, verifiedName(answer.getJsonObject("replaced_identity"), address));
+  }
+
+  private static String verifiedName(@Nullable JsonObject identity, Address owner) {
+    return name(identity == null ? null : ResponseReader.identity(identity, owner));
   }
 
   /** The name in an identity; empty if it has none, or is null. */
@@ -145,6 +156,7 @@ final class NetworkResponses {
         RecordJson.number(json, "admins").intValue(),
         json.getValue("creator") == null ? null : Address.parse(text(json, "creator")),
         json.getBoolean("everyone", false),
+        json.getBoolean("was_member", false),
         RecordJson.constant(GroupListing.State.class, text(json, "state"), "state"));
   }
 
@@ -223,7 +235,7 @@ final class NetworkResponses {
   }
 
   /** Returns the lost key that a link replaces. */
-  static @Nullable Address replaces(JsonObject json) {
+  private static @Nullable Address replaces(JsonObject json) {
     return json.containsKey("replaces") ? address(json, "replaces") : null;
   }
 }

@@ -50,7 +50,8 @@ final class LostJoins {
 
   /** Keeps the link by which the user has joined a group or the network. */
   void remember(LinkPreview joined, JoinLink link) {
-    Optional.ofNullable(joined.replaces()).ifPresent(key -> replacedKey.update(old -> key));
+    Optional.ofNullable(joined.replaces())
+        .ifPresent(lost -> replacedKey.update(old -> lost.address()));
     Stream.of(joined.network(), joined.group())
         .filter(Objects::nonNull)
         .forEach(to -> remember(to, link));

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param creator the member for whom the node has created it
  * @param link the add of its open link
  * @param forEveryone whether the network's settings name it
+ * @param wasMember whether any key of the requesting person has ever been in it
  */
 public record ListedGroup(
     Hash chat,
@@ -29,6 +30,7 @@ public record ListedGroup(
     @Nullable Address creator,
     @Nullable Hash link,
     boolean forEveryone,
+    boolean wasMember,
     State state) {
 
   /** The requesting user's relation to a listed group. */

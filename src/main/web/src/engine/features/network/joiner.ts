@@ -86,9 +86,9 @@ export class Joiner {
     const api = this.apiOf(link);
     const known = await this.previewIfJoined(link);
     try {
-      const { network, group, inviter, replaces } = await this.offerFor(link, api);
+      const { network, group, inviter, replaces, replaced_identity: identity } = await this.offerFor(link, api);
       const to = (group ?? network)!;
-      const maker = await this.personOf(inviter);
+      const maker = inviter && (await this.personOf(inviter));
       if (!network && (await this.isOutside(api)))
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
       const isBack = await this.isBack(replaces);
@@ -104,7 +104,7 @@ export class Joiner {
         ...(group && networkName !== undefined && { network: networkName }),
         ...(maker && { inviter: maker }),
         joined: isBack || (known !== undefined && !to.for_nodes),
-        ...(replaces && { replaces }),
+        ...(replaces && { replaces: await this.personOf({ address: replaces, ...(identity && { identity }) }) }),
         ...(!isBack && this.isOwnKey(replaces) && { replacesAccount: true }),
         ...(isReturn && { isReturn }),
         ...(to.approval && { needsApproval: true }),
@@ -297,9 +297,7 @@ export class Joiner {
     return hasDialog ? { ...about, inviter: user.people.at(`0x${lead}`).peek() } : undefined;
   }
 
-  private async personOf(inviter: Inviter | undefined): Promise<Person | undefined> {
-    if (!inviter) return undefined;
-    const { address, identity } = inviter;
+  private async personOf({ address, identity }: Inviter): Promise<Person> {
     const people = this.user?.people;
     if (people && identity) await people.learn(identity);
     if (people) return people.at(address).peek();
@@ -311,7 +309,8 @@ export class Joiner {
     if (!hasEnded(e)) return new Refusal(isUnknown(e) ? { code: 'link_invalid' } : problemOf(this.device.env, e));
     const reason = ENDS.find(one => one === e.members['reason']);
     if (!reason) return new Refusal({ code: 'link_invalid' });
-    const ask = await this.personOf(checkedInviter(e.members['inviter'], link, this.device.env.now()));
+    const inviter = checkedInviter(e.members['inviter'], link, this.device.env.now());
+    const ask = inviter && (await this.personOf(inviter));
     return new Refusal({ code: 'link_ended', reason, ...(ask && { ask }) });
   }
 }

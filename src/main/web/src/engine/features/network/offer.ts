@@ -10,7 +10,7 @@ import type { GroupKind } from '../../protocol/records';
 import { consentText } from '../../protocol/rules/key-changes';
 import type { Signer } from '../../protocol/signing';
 import { writeTerms } from '../../protocol/terms';
-import { checkIdentity, isAddress, isHash } from '../../protocol/wire';
+import { checkIdentity, isAddress, isHash, type WireIdentity } from '../../protocol/wire';
 import { type Api, jsonOf } from '../../sync/node/api';
 import { postOps, signOp } from '../../sync/op-sender';
 import type { JoinLink } from './link';
@@ -31,7 +31,10 @@ export async function fetchOffer(api: Api, link: JoinLink): Promise<Offer> {
   const inviter = checkedInviter(answer.inviter, link, api.env.now());
   if (link.form === 'person') requireMatch(network && inviter);
   else requireMatch((link.form === 'group' ? group : network)?.chat_id.startsWith(link.lead));
-  return { network, group, inviter, ...(network && isAddress(answer.replaces) && { replaces: answer.replaces }) };
+  const { replaces } = answer;
+  if (!network || !isAddress(replaces)) return { network, group, inviter };
+  const identity = verifiedIdentity(answer.replaced_identity, replaces, api.env.now());
+  return { network, group, inviter, replaces, replaced_identity: identity };
 }
 
 function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Destination | undefined {
@@ -49,13 +52,22 @@ function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Des
 export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inviter | undefined {
   const { address, identity } = (claimed ?? {}) as Partial<Inviter>;
   if (!isAddress(address) || (link.form === 'person' && address !== `0x${link.lead}`)) return undefined;
+  const verified = verifiedIdentity(identity, address, now);
+  return { address, ...(verified && { identity: verified }) };
+}
+
+function verifiedIdentity(
+  identity: WireIdentity | null | undefined,
+  address: Address,
+  now: Time,
+): WireIdentity | undefined {
+  if (identity?.address !== address) return undefined;
   try {
-    if (identity?.address !== address) return { address };
     checkIdentity(identity, now);
-    return { address, identity };
+    return identity;
   } catch (e) {
     if (!isExpected(e)) throw e;
-    return { address };
+    return undefined;
   }
 }
 

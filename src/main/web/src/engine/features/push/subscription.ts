@@ -6,7 +6,7 @@ import { tolerate } from '../../base/errors';
 import { ownRegistration } from '../../browser/offline';
 import type { Account } from '../../store/documents';
 import { type Api, ApiError, hasCode } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { isRetryable, problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 
 const MAX_FORMER = 16;
@@ -74,8 +74,8 @@ function renewed(account: Account | undefined, id: string): Account | undefined 
 
 function problemWith(env: Environment, e: unknown): Problem {
   if (e instanceof DOMException) return { code: e.name === 'NotAllowedError' ? 'push_forbidden' : 'push_failed' };
-  if (!(e instanceof ApiError)) return problemOf(env, e);
-  return { code: hasCode(e, 'rate_limited', 'overloaded') ? 'push_full' : 'push_unknown' };
+  if (hasCode(e, 'rate_limited', 'overloaded')) return { code: 'push_full' };
+  return e instanceof ApiError && !isRetryable(e) ? { code: 'push_unknown' } : problemOf(env, e);
 }
 
 export async function start(session: Session): Promise<void> {

@@ -113,7 +113,6 @@ function handedOver(chat: Chat, standing: LockOutPlan['groups'][ChatId] | undefi
     joinLost: undefined,
     untold: false,
   };
-  if (chat.listed) return { ...own, role: undefined };
-  if (standing === 'admin') return { ...own, role: 'admin', handover: 'done' };
+  if (standing === 'admin' && !chat.listed) return { ...own, role: 'admin', handover: 'done' };
   return standing || chat.role ? { ...own, role: undefined, handover: 'waiting' } : own;
 }

@@ -27,7 +27,7 @@ export interface ReadingFields {
   readonly shown?: { readonly from: string; readonly upTo: string } | undefined;
   /** The late texts before the read position that the user has not seen yet. */
   readonly late?: readonly Pick<Posted, 'id' | 'hlc'>[] | undefined;
-  /** The newest messages that mentioned the user while they were unread. */
+  /** The newest messages that mentioned or answered the user while they were unread. */
   readonly mentions?: readonly Pick<Posted, 'author' | 'hlc'>[] | undefined;
 }
 

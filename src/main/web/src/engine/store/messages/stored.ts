@@ -15,7 +15,7 @@ import {
   type Text,
   withTarget,
 } from '../../protocol/content';
-import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import { type ChatFacts, personOf } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
@@ -198,4 +198,18 @@ export function previewOf(message: Message, view: MessageView): Preview {
     ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),
     ...(closed && { closed }),
   };
+}
+
+/**
+ * Whether somebody else's text in a group passes a mute: it mentions the user, or replies to one of their messages.
+ * @param find returns a stored message of the chat
+ */
+export async function addressesUser(
+  { mentionsUser, content }: MessageView,
+  facts: ChatFacts,
+  find: (id: MessageId) => Promise<Message | undefined>,
+): Promise<boolean> {
+  if (mentionsUser || facts.peer || content?.type !== TEXT || !content.replyTo) return mentionsUser;
+  const answered = await find(content.replyTo);
+  return !!answered && (personOf(facts, answered.author) === facts.self || facts.wasSelf?.(answered.author) === true);
 }

@@ -2,7 +2,7 @@
  * Derives what the document of a chat says about its messages: the preview, the unread count, mentions and timers. It
  * does not matter in which order the messages were stored, or where they came from.
  */
-import type { Time } from '../../../model';
+import type { MessageId, Time } from '../../../model';
 import { TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
@@ -13,7 +13,7 @@ import { compareHlc, timeOf } from '../../protocol/records';
 import { accepts, backInList, isBeforeJoining, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
 import type { Chat, Message } from '../documents';
 import type { Rows } from '../rows';
-import { previewOf, viewOf } from './stored';
+import { addressesUser, previewOf, viewOf } from './stored';
 
 /** The cap on the unread count. */
 export const MAX_UNREAD = 1_000;
@@ -44,7 +44,7 @@ export class Summary {
       if (!one.before || !isShown(one.before)) this.noteNew(one.after);
       this.count(one);
       this.noteDecrypted(one);
-      this.noteMention(one);
+      await this.noteMention(one);
       this.noteTimer(one);
     }
     if (isStale) await this.recount();
@@ -134,11 +134,13 @@ export class Summary {
     return viewOf(message, this.facts, this.now);
   }
 
-  private noteMention({ after, view }: Saved): void {
+  /** A reply to one of the user's messages counts as a mention. */
+  private async noteMention({ after, view }: Saved): Promise<void> {
     const { author, hlc } = after;
     const { mentions = [] } = this.chat;
     const others = mentions.filter(one => one.hlc !== hlc || one.author !== author);
-    const counts = view.mentionsUser && this.isUnread(after);
+    const find = async (id: MessageId) => this.rows.get((await this.rows.waiting(id)).storedAs ?? id);
+    const counts = this.isUnread(after) && (await addressesUser(view, this.facts, find));
     if (counts === others.length < mentions.length) return;
     const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
     this.change({ mentions: all.slice(-KEPT) });

@@ -20,7 +20,7 @@ import { isAddress, isHash, isHlc, require, type WireMessage } from '../../proto
 import { isUnread, mutedUntil } from '../../store/chat-state';
 import type { Chat } from '../../store/documents';
 import { rosterFacts } from '../../store/messages/messages';
-import { postedOf, viewOf } from '../../store/messages/stored';
+import { addressesUser, postedOf, viewOf } from '../../store/messages/stored';
 import { Store } from '../../store/store';
 import { Tabs } from '../../store/tabs';
 import { newChat, withMembership } from '../../sync/chats';
@@ -28,7 +28,6 @@ import { GrantReader } from '../../sync/e2ee/grant-reader';
 import { KeyStore } from '../../sync/e2ee/key-store';
 import { Opener } from '../../sync/e2ee/opener';
 import { Groups } from '../../sync/groups';
-import { addressesUser } from '../../sync/mention-hints';
 import { listedPerson, NetworkState } from '../../sync/network';
 import { Api } from '../../sync/node/api';
 import { People } from '../../sync/people';
@@ -267,14 +266,15 @@ export class PushReader {
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), id!);
     // The local database may have a delete that the node omits.
-    const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
+    const find = (one: string) => store.db.message(this.tables.chat.numberOf(chat.id)!, one);
+    const stored = await find(fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
     if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
     if (store.retiredKeys.peek()?.[message.author]) return undefined;
 
     require(mayWrite(facts, message.author, message.hlc), 'a member');
     const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
-    if (view.state === 'disappeared' || (isMuted && !(await addressesUser(session, chat.id, view)))) return undefined;
+    if (view.state === 'disappeared' || (isMuted && !(await addressesUser(view, facts, find)))) return undefined;
     await people.askAll([message.author]);
     return {
       id: message.id,

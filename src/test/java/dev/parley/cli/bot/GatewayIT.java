@@ -15,6 +15,7 @@ import dev.parley.client.chat.Outgoing;
 import dev.parley.client.content.Markup;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.network.Club;
+import dev.parley.client.network.GroupListing;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
@@ -126,15 +127,18 @@ class GatewayIT {
     assertThat(sameKey.log()).contains("Join with a new key file");
     RunningBot unasked = bot("new", link);
     assertThat(await(unasked.process.onExit()).exitValue()).isNotZero();
-    assertThat(unasked.log()).contains("--replace");
-    RunningBot next =
-        new RunningBot(directory.resolve("new"), "--join", link, "--replace", "--group", "alerts");
+    assertThat(unasked.log()).contains("the lost account Echo (" + old + ")", "--replace");
+    RunningBot next = new RunningBot(directory.resolve("new"), "--join", link, "--replace");
     started.add(next);
     next.call("sendMessage", "chat_id", next.chatId("Alerts"), "text", "after");
 
     Address key = seen("after").author();
     assertThat(await(ada.keyChanges().list())).containsExactly(new NewKey(old, key, ada.address()));
     assertThat(await(ada.names(List.of(key)))).containsValue("Echo");
+    assertThat(await(ada.network().listedGroups()))
+        .filteredOn(GroupListing::forEveryone)
+        .extracting(GroupListing::members)
+        .containsExactly(0);
   }
 
   @Test

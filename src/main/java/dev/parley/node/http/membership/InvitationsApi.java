@@ -110,15 +110,13 @@ public final class InvitationsApi {
         inviters
             .of(live.invitation())
             .compose(inviter -> nodesFor(offer).map(inviter::andThen))
+            .compose(others -> replacedBy(offer.network()).map(others::andThen))
             .compose(others -> search.map(others::andThen)),
         fields -> {
           JsonWriter json = new JsonWriter(2_048).object();
           destination(json.name("network"), offer.network());
           destination(json.name("group"), offer.group());
           fields.accept(json);
-          if (isLive(offer.network())) {
-            replaces(json, offer.network().invitation());
-          }
           call.answer(200, json.end());
         });
   }
@@ -146,10 +144,18 @@ public final class InvitationsApi {
   }
 
   /** Names the lost key whose owner the link is for, so that no client treats it as ordinary. */
-  private static void replaces(JsonWriter json, Invitation link) {
-    if (link.replaces() != null) {
-      json.field("replaces", link.replaces());
+  private Future<Consumer<JsonWriter>> replacedBy(@Nullable Destination network) {
+    Address lost = isLive(network) ? network.invitation().replaces() : null;
+    if (lost == null) {
+      return Future.succeededFuture(json -> {});
     }
+    return reader
+        .identityOf(new Query.IdentityOf(lost))
+        .map(
+            identity ->
+                json ->
+                    Inviters.identity(
+                        json.field("replaces", lost).name("replaced_identity"), identity));
   }
 
   @Contract("null -> false")
@@ -196,7 +202,9 @@ public final class InvitationsApi {
     limit(json.field("created", link.created()).name("expires"), link.expires());
     limit(json.name("uses"), link.uses()).field("used", link.used());
     json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin());
-    replaces(json, link);
+    if (link.replaces() != null) {
+      json.field("replaces", link.replaces());
+    }
     json.field("approval", link.needsApproval()).name("group");
     (link.group() == null ? json.nullValue() : json.hex(link.group()))
         .field("state", link.state().toString());

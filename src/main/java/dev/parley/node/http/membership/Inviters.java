@@ -26,12 +26,16 @@ record Inviters(ReaderClient reader, Members members) {
   }
 
   private static void write(JsonWriter json, Address maker, @Nullable Identity identity) {
-    json.name("inviter").object().field("address", maker).name("identity");
+    identity(json.name("inviter").object().field("address", maker).name("identity"), identity);
+    json.end();
+  }
+
+  /** Writes an identity as the next value, or null if the key has published none. */
+  static void identity(JsonWriter json, @Nullable Identity identity) {
     if (identity == null) {
       json.nullValue();
     } else {
       RecordJsonWriter.identity(json, identity);
     }
-    json.end();
   }
 }

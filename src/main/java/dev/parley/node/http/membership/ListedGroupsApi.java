@@ -90,6 +90,7 @@ public final class ListedGroupsApi {
       json.address(group.creator());
     }
     return json.field("everyone", group.forEveryone())
+        .field("was_member", group.wasMember())
         .field("state", group.state().toString())
         .end();
   }

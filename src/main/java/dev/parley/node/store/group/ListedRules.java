@@ -134,6 +134,7 @@ final class ListedRules {
         creator,
         link(),
         forEveryone,
+        lastMembership(keys) != null,
         stateOf(keys, forEveryone));
   }
 
