@@ -1,9 +1,12 @@
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import { ExpectedError } from './errors';
+import { ExpectedError, required } from './errors';
 
 export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
 
 export class Malformed extends ExpectedError {}
+
+/** Returns the byte at an index that is known to be in range. */
+export const byteAt = (bytes: Uint8Array, index: number): number => required(bytes[index], 'byte');
 
 export function unhex(text: string): Uint8Array {
   const digits = text.startsWith('0x') ? text.slice(2) : text;

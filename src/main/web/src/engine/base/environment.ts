@@ -60,4 +60,7 @@ export function timeoutSignal(env: Environment, ms: number): AbortSignal {
 }
 
 /** Returns a random delay between `ms / 2` and `ms`, so that clients that fail together do not retry together. */
-export const withJitter = (ms: number, random: Random): number => ms * (0.5 + random(1)[0]! / 512);
+export function withJitter(ms: number, random: Random): number {
+  const { buffer, byteOffset } = random(1);
+  return ms * (0.5 + new DataView(buffer).getUint8(byteOffset) / 512);
+}

@@ -33,6 +33,12 @@ export function activeUser<User>(user: User | undefined): User {
   return user;
 }
 
+/** Returns a value that an invariant guarantees, where types cannot express it. A missing one is a defect. */
+export function required<T>(value: T | null | undefined, what: string): T {
+  if (value === undefined || value === null) throw new Error(`missing ${what}`);
+  return value;
+}
+
 export const isStorageFull = (e: unknown): boolean => e instanceof DOMException && e.name === 'QuotaExceededError';
 
 export const isExpected = (e: unknown): boolean =>

@@ -17,9 +17,9 @@ export async function forEachConcurrently<T>(
   work: (item: T) => Promise<void>,
 ): Promise<void> {
   const failures: unknown[] = [];
-  let next = 0;
+  const shared = items.values();
   const worker = async (): Promise<void> => {
-    while (next < items.length && failures.length === 0) await work(items[next++]!).catch(e => failures.push(e));
+    for (const item of shared) if (failures.length === 0) await work(item).catch(e => failures.push(e));
   };
   await Promise.all(Array.from({ length: limit }, worker));
   if (failures.length > 0) throw failures[0];

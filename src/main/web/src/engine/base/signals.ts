@@ -9,14 +9,13 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 export function computedFor<T>(compute: (id: string, old: T | undefined) => T): (id: string) => ReadonlySignal<T> {
   const signals = new Map<string, ReadonlySignal<T>>();
   return id => {
-    if (!signals.has(id)) {
+    let signal = signals.get(id);
+    if (!signal) {
       let value: T | undefined;
-      signals.set(
-        id,
-        computed(() => (value = compute(id, value))),
-      );
+      signal = computed(() => (value = compute(id, value)));
+      signals.set(id, signal);
     }
-    return signals.get(id)!;
+    return signal;
   };
 }
 

@@ -1,6 +1,7 @@
 /** The message types: their numbers, their codecs, and a table of how each is stored and displayed. */
 import type { Extensions, MessageId, Time } from '../../model';
 import { concat, hex, uint, unbase64, unhex } from '../base/bytes';
+import { required } from '../base/errors';
 import { isOneEmoji } from './conversation/emoji';
 import { formatPreview, hasFormat } from './extensions';
 import { encodeFileItem, encodeThumbnailItem, type FileItem } from './files/item';
@@ -312,7 +313,7 @@ export const decodeContent = ({ type, text, control }: Fields): Content | undefi
   messageKind(type).decode?.(text, control);
 
 export function encodeContent(content: Content): Fields {
-  const [text, ...items] = messageKind(content.type).encode!(content);
+  const [text, ...items] = required(messageKind(content.type).encode?.(content), 'codec');
   return { type: content.type, text, control: concat(...items) };
 }
 

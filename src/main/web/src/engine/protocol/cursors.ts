@@ -8,7 +8,7 @@ import { hex, unhex } from '../base/bytes';
 export const isCursor = (text: unknown): text is string =>
   typeof text === 'string' && /^(0|[1-9]\d{0,18})(-[0-9a-f]{8})?$/.test(text);
 
-export const hlcOf = (cursor: string): string => cursor.split('-')[0]!;
+export const hlcOf = (cursor: string): string => cursor.replace(/-.*/s, '');
 
 /** The sort position before all messages with this cursor. */
 export const orderBefore = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));

@@ -1,5 +1,6 @@
 /** The resolved state of a group, and queries on it. `rules/resolve.ts` computes it from the ops. */
 import type { Address, Role } from '../../model';
+import { required } from '../base/errors';
 import type { Pin } from './group-info';
 import type { OpFields, OpRole } from './records';
 
@@ -111,7 +112,10 @@ export function membersOf(state: GroupState): Map<Address, Role> {
 /** When the uninterrupted membership of a current member began. */
 export function memberSince(state: GroupState, user: Address): bigint {
   const own = [...membershipsOf(state, user)].sort((a, b) => (a.from > b.from ? -1 : 1));
-  let since = own.find(one => one.until === undefined)!.from;
+  let since = required(
+    own.find(one => one.until === undefined),
+    'membership',
+  ).from;
   for (const { from, until } of own) {
     if (from < since && (until === undefined || until >= since)) since = from;
   }
@@ -125,7 +129,8 @@ export function memberSince(state: GroupState, user: Address): bigint {
 export function removedAt(state: GroupState, user: Address): bigint {
   const own = membershipsOf(state, user);
   const asMember = new Set(own.filter(({ role }) => role === 'member').map(({ from }) => from));
-  const isDemotion = ({ role, until }: Membership): boolean => role === 'admin' && asMember.has(until!);
+  const isDemotion = ({ role, until }: Membership): boolean =>
+    role === 'admin' && until !== undefined && asMember.has(until);
   return own.filter(one => !isDemotion(one)).reduce((latest, { until = 0n }) => (until > latest ? until : latest), 0n);
 }
 

@@ -1,7 +1,7 @@
 /** The items in the `control` of a message, each encoded as type, length and value (TLV). */
 import { MAX_FILES } from '../../file-format';
 import type { Address, Extensions, MessageId, Time } from '../../model';
-import { base64, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
+import { base64, byteAt, concat, hex, Reader, uint, unhex, utf8 } from '../base/bytes';
 import { decodeFileItem, type FileItem, withThumbnails } from './files/item';
 import { LATEST } from './records';
 
@@ -55,7 +55,7 @@ export const encodeItem = (type: number, value: Uint8Array): Uint8Array =>
 export function findItems(control: Uint8Array, wanted: number, limit: number): Uint8Array[] {
   const values: Uint8Array[] = [];
   for (let at = 0; at + 2 <= control.length && values.length < limit;) {
-    const end = at + 2 + control[at + 1]!;
+    const end = at + 2 + byteAt(control, at + 1);
     if (control[at] === wanted && end <= control.length) values.push(control.subarray(at + 2, end));
     at = end;
   }
@@ -72,8 +72,8 @@ export function findItem(control: Uint8Array, wanted: number, length: number): U
 export function decodeExtensions(control: Uint8Array): { extensions?: Extensions } {
   const bytes: number[] = [];
   for (let at = 0; at + 2 <= control.length;) {
-    const end = at + 2 + control[at + 1]!;
-    if (!CORE_ITEMS.has(control[at]!) && end <= control.length) bytes.push(...control.subarray(at, end));
+    const end = at + 2 + byteAt(control, at + 1);
+    if (!CORE_ITEMS.has(byteAt(control, at)) && end <= control.length) bytes.push(...control.subarray(at, end));
     at = end;
   }
   return bytes.length > 0 ? { extensions: base64(Uint8Array.from(bytes)) } : {};

@@ -44,15 +44,20 @@ const HOMOGLYPHS = new Map(
     'xхχ',
     'yуγүʏ',
     'zᴢ',
-  ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
+  ].flatMap(lookalikesIn),
 );
 
 /** Capitals of other alphabets that look like Latin ones, although their lower case does not. */
 const CAPITALS = new Map(
   'AᎪꓮ BΒᏴꓐ CᏟꓚ DᎠꓓ EΕᎬꓰ FϜꓝ GԌᏀꓖ HΗᎻꓧ Iǀꓲ JᎫꓙ KᏦꓗ LᏞꓡ MΜϺᎷꓟ NΝꓠ Oꓳ PᏢꓑ RᎡᏒꓣ SՏᏚꓢ TᎢꓔ Uꓴ VᏙꓦ WᎳᏔꓪ Xꓫ YΥᎩꓬ ZΖᏃꓜ'
     .split(' ')
-    .flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
+    .flatMap(lookalikesIn),
 );
+
+/** Pairs the letters of a group with its first one, which is Latin. */
+function lookalikesIn(group: string): [string, string][] {
+  return [...group.slice(1)].map(other => [other, group.charAt(0)]);
+}
 
 /** The skeleton of a name: names that look alike have the same one. A note or a symbol at the end makes no new name. */
 export const skeleton = (name: string): string =>
@@ -106,6 +111,6 @@ export function isMisleading(name: string): boolean {
   const { names, marks } = reserved.value;
   const words = [/:.*|[^a-z\d]/g, /:.*|[^\p{L}\d]/gu].map(others => letters.replace(others, ''));
   if (letters === '' || words.some(word => names.includes(word))) return true;
-  if ([...letters.matchAll(IN_BRACKETS)].some(([, word]) => marks.includes(word!))) return true;
+  if ([...letters.matchAll(IN_BRACKETS)].some(([, word]) => marks.some(mark => mark === word))) return true;
   return ADDRESS.test(letters) || TAG.test(letters);
 }

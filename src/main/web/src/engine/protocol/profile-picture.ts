@@ -25,11 +25,11 @@ export const pictureOfOp = ({ terms }: Op): Uint8Array => readTerms(terms).get(T
  * @param titles the authorized ops that have a title, oldest first
  */
 export function pictureChanges(titles: readonly Op[]): Map<string, Content> {
-  const pictures = titles.map(pictureOfOp);
   const lines = new Map<string, Content>();
-  titles.forEach(({ op_id, title }, i) => {
-    if (i > 0 && title === titles[i - 1]!.title && !equal(pictures[i]!, pictures[i - 1]!))
-      lines.set(op_id, { type: 'picture', removed: pictures[i]!.length === 0 });
+  titles.forEach((op, i) => {
+    const [before, picture] = [titles[i - 1], pictureOfOp(op)];
+    if (before && op.title === before.title && !equal(picture, pictureOfOp(before)))
+      lines.set(op.op_id, { type: 'picture', removed: picture.length === 0 });
   });
   return lines;
 }

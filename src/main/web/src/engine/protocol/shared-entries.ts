@@ -90,13 +90,14 @@ export function entriesIn({ text, control, ts }: { text: string; control: Uint8A
 /** Splits entries into groups that fit into one message each. */
 export function inMessages<T extends Entry>(entries: readonly T[]): T[][] {
   const groups: T[][] = [];
+  let group: T[] = [];
   let size = Infinity;
   for (const entry of entries) {
     if (size + sizeOf(entry) > MAX_MESSAGE_BYTES) {
-      groups.push([]);
+      groups.push((group = []));
       size = 0;
     }
-    groups.at(-1)!.push(entry);
+    group.push(entry);
     size += sizeOf(entry);
   }
   return groups;

@@ -2,7 +2,7 @@
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import type { Address } from '../../model';
-import { concat, hex, Malformed, unhex, utf8 } from '../base/bytes';
+import { byteAt, concat, hex, Malformed, unhex, utf8 } from '../base/bytes';
 import type { Random } from '../base/environment';
 
 export type SigVersion = 1 | 2;
@@ -48,7 +48,7 @@ export function keySigner(privateKey: Uint8Array): Signer {
 export function isSignedBy(user: Address, text: string, { sig, sig_version }: Signature): boolean {
   const bytes = unhex(sig);
   if (bytes.length !== 65) throw new Malformed('a signature has 65 bytes');
-  const named = bytes[64]! % 27;
+  const named = byteAt(bytes, 64) % 27;
   return [named, 1 - named].some(recovery => {
     try {
       const signature = secp256k1.Signature.fromBytes(

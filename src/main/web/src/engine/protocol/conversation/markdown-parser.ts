@@ -225,7 +225,7 @@ export class MarkdownParser<M extends Range> {
     let run: Run<M> | undefined;
     for (let i = start; i < end; i++) {
       if (this.has(i, HIDDEN)) continue;
-      const styles = this.flags[i]! & (HIDDEN - 1);
+      const styles = this.flagsAt(i) & (HIDDEN - 1);
       const mention = this.mentionAt[i];
       if (!run || run.styles !== styles || run.mention !== mention) runs.push((run = { text: '', styles, mention }));
       run.text += this.text[i];
@@ -254,12 +254,17 @@ export class MarkdownParser<M extends Range> {
     return this.mentionAt[index] ? 'X' : (this.text[index] ?? '\n');
   }
 
+  /** Positions outside the text have no flags. */
+  private flagsAt(index: number): number {
+    return this.flags[index] ?? 0;
+  }
+
   private has(index: number, flag: number): boolean {
     this.steps++;
-    return (this.flags[index]! & flag) !== 0;
+    return (this.flagsAt(index) & flag) !== 0;
   }
 
   private flag(start: number, end: number, flag: number): void {
-    for (let i = start; i < end; i++, this.steps++) this.flags[i]! |= flag;
+    for (let i = start; i < end; i++, this.steps++) this.flags[i] = this.flagsAt(i) | flag;
   }
 }

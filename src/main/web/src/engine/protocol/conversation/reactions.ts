@@ -56,6 +56,6 @@ function count(reactors: readonly Reactor[], self: Address): Count[] {
   const counts = [...byEmoji.values()].sort((a, b) => b.count - a.count);
   // The user's own reaction must stay visible, so that it can be removed.
   const own = counts.findIndex(one => one.own);
-  if (own >= MAX_EMOJI) counts[MAX_EMOJI - 1] = counts[own]!;
+  if (own >= MAX_EMOJI) counts.copyWithin(MAX_EMOJI - 1, own, own + 1);
   return counts.slice(0, MAX_EMOJI);
 }

@@ -1,5 +1,5 @@
 /** The wire format of a key request: an unencrypted message that lists the chat keys that its author is missing. */
-import { concat, hex, uint, unhex } from '../../base/bytes';
+import { byteAt, concat, hex, uint, unhex } from '../../base/bytes';
 
 export const MAX_REQUESTED_KEYS = 64;
 export const MAX_ANSWERS = 64;
@@ -18,5 +18,5 @@ export function parseKeyRequest(control: Uint8Array): KeyRequest | undefined {
   const count = (control.length - 1) / 32;
   if (!Number.isInteger(count) || count > MAX_REQUESTED_KEYS) return undefined;
   const keyIds = Array.from({ length: count }, (_, i) => hex(control.subarray(1 + 32 * i, 33 + 32 * i)));
-  return { answers: control[0]!, keyIds };
+  return { answers: byteAt(control, 0), keyIds };
 }

@@ -1,7 +1,7 @@
 /** Key derivation from a user's secret, and validation of public keys. */
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { concat, hex, utf8 } from '../../base/bytes';
+import { byteAt, concat, hex, utf8 } from '../../base/bytes';
 
 const EMPTY = new Uint8Array();
 
@@ -38,7 +38,7 @@ const LOW_ORDER = [
 export function isUsable(key: Uint8Array): boolean {
   if (key.length !== PUBLIC_KEY_BYTES) return false;
   for (let at = 0; at < COEFFICIENT_BYTES; at += 3) {
-    const pair = key[at]! | (key[at + 1]! << 8) | (key[at + 2]! << 16);
+    const pair = byteAt(key, at) | (byteAt(key, at + 1) << 8) | (byteAt(key, at + 2) << 16);
     if ((pair & 0xfff) >= MODULUS || pair >> 12 >= MODULUS) return false;
   }
   const u = BigInt.asUintN(255, BigInt(`0x${hex(key.slice(-32).reverse())}`));

@@ -114,7 +114,10 @@ export function withThumbnails(files: readonly FileItem[], values: readonly Uint
     const [file, key, id, size] = [hex(reader.take(32)), hex(reader.take(32)), hex(reader.take(32)), reader.uint(2)];
     if (size > 0 && !thumbnails.has(file)) thumbnails.set(file, { key, id, size });
   }
-  return files.map(file => (thumbnails.has(file.id) ? { ...file, thumbnail: thumbnails.get(file.id)! } : file));
+  return files.map(file => {
+    const thumbnail = thumbnails.get(file.id);
+    return thumbnail ? { ...file, thumbnail } : file;
+  });
 }
 
 function decoding(value: Uint8Array, read: (reader: Reader) => FileItem | undefined): FileItem | undefined {

@@ -36,7 +36,7 @@ export function authorizeAdminOps(graph: Graph): Authorities {
     const isAuthorizedByOlder = (i: number): boolean => (authorizedBy[i] ?? add) < add;
     const about = (lowering.get(op.target) ?? []).filter(i => graph.isAfter(i, add));
     const removals = about.filter(isAuthorizedByOlder);
-    const resignations = about.filter(i => ops[i]!.author === op.target);
+    const resignations = about.filter(i => graph.opAt(i).author === op.target);
     /** Whether an op is an ancestor of all terminators that follow a resignation. */
     const precedesEnds = (i: number, resignation: number): boolean =>
       i === resignation ||

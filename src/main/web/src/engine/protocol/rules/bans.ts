@@ -13,7 +13,7 @@ export const removesAnother = ({ op, role, author, target }: Op): boolean =>
 
 /** Returns a test of whether an op bans a join of its target. Both are given by index. */
 export function findBans(graph: Graph, authorities: Authorities): (removal: number, join: number) => boolean {
-  const create = graph.ops[0]!;
+  const create = graph.opAt(0);
   // A roster has a stricter rule of its own.
   if (create.kind === 'network') return () => false;
   const bans = new Set<number>();
@@ -28,7 +28,7 @@ export function findBans(graph: Graph, authorities: Authorities): (removal: numb
 
   // The link of a listed group is public, so only an admin's later add lifts a ban. The node itself bans nobody.
   for (const ban of bans) {
-    const { author, target } = graph.ops[ban]!;
+    const { author, target } = graph.opAt(ban);
     if (author === create.author || adminsAdds.get(target)?.some(add => graph.isAfter(add, ban))) bans.delete(ban);
   }
   return removal => bans.has(removal);

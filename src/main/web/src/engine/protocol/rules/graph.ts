@@ -1,4 +1,5 @@
 /** The DAG of a group's ops, with a total order and ancestry queries. */
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import type { Op } from '../group';
 
@@ -16,15 +17,20 @@ class Bits {
   }
 
   add(place: number): void {
-    this.words[place >>> 5]! |= 1 << (place & 31);
+    this.words[place >>> 5] = this.word(place >>> 5) | (1 << (place & 31));
   }
 
   has(place: number): boolean {
-    return (((this.words[place >>> 5] ?? 0) >>> (place & 31)) & 1) === 1;
+    return ((this.word(place >>> 5) >>> (place & 31)) & 1) === 1;
   }
 
-  addAll({ words }: Bits): void {
-    for (let i = 0; i < words.length; i++) this.words[i]! |= words[i]!;
+  addAll(other: Bits): void {
+    for (let i = 0; i < other.words.length; i++) this.words[i] = this.word(i) | other.word(i);
+  }
+
+  /** No bit is set beyond the set's size. */
+  private word(index: number): number {
+    return this.words[index] ?? 0;
   }
 }
 
@@ -43,11 +49,15 @@ export class Graph {
       if (i > 0) past.add(0);
       for (const named of this.named(op)) {
         past.add(named);
-        past.addAll(this.ancestorSets[named]!);
+        past.addAll(this.ancestorsAt(named));
       }
       this.indexOf.set(op.op_id, i);
       this.ancestorSets.push(past);
     });
+  }
+
+  opAt(index: number): Op {
+    return required(this.ops[index], 'op');
   }
 
   /** Returns the indexes of an op's parents that are in the graph. */
@@ -58,7 +68,7 @@ export class Graph {
   /** Whether an op has another one as an ancestor. Throws {@link TooComplex} when it is called too often. */
   isAfter(op: number, ancestor: number): boolean {
     this.countCheck();
-    return this.ancestorSets[op]!.has(ancestor);
+    return this.ancestorsAt(op).has(ancestor);
   }
 
   countCheck(): void {
@@ -67,8 +77,12 @@ export class Graph {
 
   ancestorsOf(ops: readonly number[]): Bits {
     const past = new Bits(this.ops.length);
-    ops.forEach(i => past.addAll(this.ancestorSets[i]!));
+    ops.forEach(i => past.addAll(this.ancestorsAt(i)));
     return past;
+  }
+
+  private ancestorsAt(index: number): Bits {
+    return required(this.ancestorSets[index], 'op');
   }
 }
 
@@ -79,14 +93,15 @@ function byAge(ops: readonly Op[], depths: Map<string, number>): Op[] {
     for (const id of op.prev ?? []) append(waiting, id, op);
   }
   const missing = new Map(ops.map(op => [op.op_id, op.prev?.length ?? 0]));
+  const depthOf = (id: string): number => required(depths.get(id), 'op');
   const complete = ops.filter(({ op }) => op === 'create');
   for (const { op_id: id, prev = [] } of complete) {
-    depths.set(id, Math.max(0, ...prev.map(named => depths.get(named)! + 1)));
+    depths.set(id, Math.max(0, ...prev.map(named => depthOf(named) + 1)));
     for (const next of waiting.get(id) ?? []) {
-      const left = missing.get(next.op_id)! - 1;
+      const left = required(missing.get(next.op_id), 'op') - 1;
       missing.set(next.op_id, left);
       if (left === 0) complete.push(next);
     }
   }
-  return complete.sort((a, b) => depths.get(a.op_id)! - depths.get(b.op_id)! || (a.op_id < b.op_id ? -1 : 1));
+  return complete.sort((a, b) => depthOf(a.op_id) - depthOf(b.op_id) || (a.op_id < b.op_id ? -1 : 1));
 }

@@ -2,6 +2,7 @@
  * The fast path of `resolve.ts`. It applies one op that changes only its target's grants: a join, a new link, or an
  * admin's add or removal of a member or a link. It scans and copies lists, but builds no graph.
  */
+import { required } from '../../base/errors';
 import { type Grant, type GroupState, type Op } from '../group';
 import { isLimited } from '../records';
 import { removesOrDemotes } from './admins';
@@ -17,8 +18,9 @@ export function applyOp(state: GroupState, ops: readonly Op[], op: Op): Delta | 
   const link = permittingAdd(state, ops, op);
   if (!link && !isByAdminAfterHeads(state, ops, op)) return undefined;
 
-  const depth = 1 + Math.max(...prev.map(one => state.complete.get(one)!));
-  const isOlder = (one: string): boolean => (state.complete.get(one)! - depth || (one < id ? -1 : 1)) < 0;
+  const depthOf = (one: string): number => required(state.complete.get(one), 'op');
+  const depth = 1 + Math.max(...prev.map(depthOf));
+  const isOlder = (one: string): boolean => (depthOf(one) - depth || (one < id ? -1 : 1)) < 0;
   const authorized = [...state.authorized];
   authorized.splice(authorized.findLastIndex(isOlder) + 1, 0, id);
   const grants = state.grants.map(one => (op.op === 'remove' && one.user === op.target ? revoked(one, op) : one));
@@ -52,7 +54,8 @@ function concernsOnlyTarget(state: GroupState, ops: readonly Op[], op: Op): bool
 /** Returns the unrevoked add of a link or a node that authorizes an op. */
 function permittingAdd(state: GroupState, ops: readonly Op[], op: Op): Op | undefined {
   if (op.prev?.length !== 1 || op.author === state.create.author || state.byUser.has(op.author)) return undefined;
-  const grant = state.grants.find(({ add }) => add === op.prev![0]);
+  const [parent] = op.prev;
+  const grant = state.grants.find(({ add }) => add === parent);
   if (!grant || !isLimited(grant.role) || grant.endedBy) return undefined;
   return ops.find(add => add.op_id === grant.add && permits(add, op, isRoster(state)));
 }

@@ -4,6 +4,7 @@
  */
 import type { Address, ChatId, Time } from '../../../model';
 import { hex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
@@ -70,19 +71,19 @@ export class KeyChanges {
     private readonly state: GroupState,
     private readonly ops: readonly Op[],
   ) {
-    const byId = (this.byId = new Map(ops.map(op => [op.op_id, op])));
+    this.byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
     for (const op of ops) if (removesAnother(op) && state.authorized.has(op.op_id)) append(this.bans, op.target, op);
     for (const grant of state.grants) {
-      const op = byId.get(grant.add)!;
+      const op = this.opOf(grant.add);
       if (grant.role === 'invitation' && hasFlag(op, Term.admin)) this.forAdmins.push(grant);
       if (grant.role === 'invitation' && hasFlag(op, Term.approval)) this.withApproval.set(grant.add, { grant, op });
       const old = grant.role === 'invitation' && addressIn(op, Term.replaces);
       if (old) append(this.invitations, old, grant);
-      if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
+      if (grant.role === 'member' && grant.byLink) append(this.joins, required(op.prev?.[0], 'parent'), grant);
     }
     this.joinsWithApproval = new Set([...this.withApproval.keys()].flatMap(add => this.joins.get(add) ?? []));
-    const configures = [...state.authorized].map(id => byId.get(id)!).filter(({ op }) => op === 'configure');
+    const configures = [...state.authorized].map(id => this.opOf(id)).filter(({ op }) => op === 'configure');
     const everyone = configures
       .map(({ terms }) => readTerms(terms).get(Term.everyone))
       .findLast(ids => ids && ids.length % ID_BYTES === 0);
@@ -105,7 +106,7 @@ export class KeyChanges {
         .get(key)
         ?.slice()
         .sort((a, b) => a.ts - b.ts || (a.op_id < b.op_id ? -1 : 1))[0] ??
-      this.byId.get(this.linksReplacing(key)[0]!.add)!;
+      this.opOf(required(this.linksReplacing(key)[0], 'link').add);
     const terminators = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
     const bans = [...this.bans].flatMap(([key, ops]) =>
       membershipsOf(this.state, key).some(({ endedBy }) => endedBy) ? [] : ops,
@@ -152,7 +153,7 @@ export class KeyChanges {
    */
   retiredSince(key: Address, timeOf: (op: Op) => Time): Time | undefined {
     const earliest = (ops: readonly Op[]): Time => ops.reduce((first, op) => Math.min(first, timeOf(op)), Infinity);
-    const links = this.isReplaced(key) ? this.linksReplacing(key).map(({ add }) => this.byId.get(add)!) : [];
+    const links = this.isReplaced(key) ? this.linksReplacing(key).map(({ add }) => this.opOf(add)) : [];
     const replaced = membershipsOf(this.state, key).reduce(
       (last, { byLink, endedBy }) => (endedBy && !byLink ? Math.max(last, timeOf(endedBy)) : last),
       earliest(links),
@@ -284,6 +285,10 @@ export class KeyChanges {
     return [...new Set(open.map(({ user }) => user))].filter(one => one !== node && !staying.has(one));
   }
 
+  private opOf(id: string): Op {
+    return required(this.byId.get(id), 'op');
+  }
+
   /** Whether an op has the consent of a key to succeed the old one. */
   private hasConsent(op: Op, old: Address, next: Address): boolean {
     if (!consents.has(op)) {
@@ -293,18 +298,20 @@ export class KeyChanges {
         consent?.length === SIGNATURE_BYTES && isSignedBy(next, text, { sig: hex(consent), sig_version: 1 });
       consents.set(op, isSigned && next !== old);
     }
-    return consents.get(op)!;
+    return consents.get(op) === true;
   }
 
   /** Returns the keys that a key's leaves name, with their consent. */
   private named(old: Address): Address[] {
-    const leaves = this.leaves.get(old)?.filter(leave => this.hasConsent(leave, old, successorIn(leave)!));
-    return [...new Set(leaves?.map(leave => successorIn(leave)!))];
+    const leaves = this.leaves
+      .get(old)
+      ?.filter(leave => this.hasConsent(leave, old, required(successorIn(leave), 'successor')));
+    return [...new Set(leaves?.map(leave => required(successorIn(leave), 'successor')))];
   }
 
   /** Returns the keys that have joined by a replacement link, with their consent. */
   private joinedBy({ add }: Grant, old: Address): Address[] {
-    const joins = this.joins.get(add)?.filter(join => this.hasConsent(this.byId.get(join.add)!, old, join.user));
+    const joins = this.joins.get(add)?.filter(join => this.hasConsent(this.opOf(join.add), old, join.user));
     return [...new Set(joins?.map(({ user }) => user))];
   }
 
@@ -353,7 +360,7 @@ export class KeyChanges {
       ...successor,
       rivals: this.followersOf(key, successor.next),
       named: this.named(key),
-      ...(link && { linkExpires: Math.min(limitIn(this.byId.get(link.add)!, Term.expires, 8), Number.MAX_VALUE) }),
+      ...(link && { linkExpires: Math.min(limitIn(this.opOf(link.add), Term.expires, 8), Number.MAX_VALUE) }),
       time: this.departureTime(key),
     };
   }

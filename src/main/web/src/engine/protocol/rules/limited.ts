@@ -36,7 +36,7 @@ export function permits(add: Op, op: Op, isRoster: boolean): boolean {
 
 /** Authorizes the limited ops in one pass, since each depends only on the admins' ops and on its single parent. */
 export function authorizeLimitedOps(graph: Graph, authorities: Authorities): Limited {
-  const isRoster = graph.ops[0]!.kind === 'network';
+  const isRoster = graph.opAt(0).kind === 'network';
 
   const possibleEnds = new Map<Address, number[]>();
   graph.ops.forEach((op, i) => {
@@ -45,7 +45,7 @@ export function authorizeLimitedOps(graph: Graph, authorities: Authorities): Lim
 
   function describe(add: Op, index: number): LimitedAdd {
     const endsOf = (key: Address, isEnd: (op: Op) => boolean): number[] =>
-      (possibleEnds.get(key) ?? []).filter(i => graph.isAfter(i, index) && isEnd(graph.ops[i]!));
+      (possibleEnds.get(key) ?? []).filter(i => graph.isAfter(i, index) && isEnd(graph.opAt(i)));
     const removals = endsOf(add.target, ({ op, role }) => op === 'remove' && role === add.role);
     if (add.role === 'node') return { maker: add.author, terminators: removals };
     const asker = inviterOf(add, isRoster);
@@ -62,9 +62,9 @@ export function authorizeLimitedOps(graph: Graph, authorities: Authorities): Lim
   const ops = new Map<number, LimitedAdd>();
   graph.ops.forEach((op, i) => {
     if (authorities[i] === undefined) {
-      const named = op.prev?.length === 1 ? graph.named(op)[0]! : -1;
+      const [named = -1] = op.prev?.length === 1 ? graph.named(op) : [];
       const add = adds.get(named);
-      if (!add || !permits(graph.ops[named]!, op, isRoster) || !add.terminators.every(end => graph.isAfter(end, i)))
+      if (!add || !permits(graph.opAt(named), op, isRoster) || !add.terminators.every(end => graph.isAfter(end, i)))
         return;
       ops.set(i, add);
     }

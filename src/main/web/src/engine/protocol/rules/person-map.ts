@@ -1,5 +1,6 @@
 /** Maps keys to people: the keys of one chain of successions are one person. */
 import type { Address } from '../../../model';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 
 /** The maximum number of successions that are followed from one key. */
@@ -37,7 +38,7 @@ export class PersonMap {
 
   /** Returns the key that has a key's rights today. Keys with the same current key are one person. */
   currentKey(key: Address): Address {
-    return this.successors.has(key) ? this.chain(key).at(-1)! : key;
+    return this.successors.has(key) ? required(this.chain(key).at(-1), 'key') : key;
   }
 
   /** Returns the keys that a key has succeeded. */

@@ -3,6 +3,7 @@
  * messages, and determines who receives chat keys. It runs synchronously, so its input is bounded.
  */
 import type { Address } from '../../../model';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { groupTimer } from '../conversation/chat-timer';
 import type { Grant, GroupState, Membership, Op } from '../group';
@@ -38,30 +39,31 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   const limited = authorizeLimitedOps(graph, authorities);
   const byAdmins = [...ops.keys()].filter(i => authorities[i] !== undefined);
   const authorized = [...ops.keys()].filter(i => authorities[i] !== undefined || limited.ops.has(i));
-  const listed = ops[0]!.kind !== 'network' && hasFlag(ops[0]!, Term.listed);
-  const node = listed ? ops[0]!.author : undefined;
+  const create = graph.opAt(0);
+  const listed = create.kind !== 'network' && hasFlag(create, Term.listed);
+  const node = listed ? create.author : undefined;
   const covered = graph.ancestorsOf(byAdmins);
   // The node of a listed group manages its members, but changes none of its settings.
-  const settings = byAdmins.map(i => ops[i]!).filter(({ op, author }) => op === 'create' || author !== node);
-  const titled = settings.findLast(({ op }) => op === 'set_title') ?? ops[0]!;
+  const settings = byAdmins.map(i => graph.opAt(i)).filter(({ op, author }) => op === 'create' || author !== node);
+  const titled = settings.findLast(({ op }) => op === 'set_title') ?? create;
   const youngest = <T>(read: (op: Op) => T | undefined): T | undefined =>
     settings.map(read).findLast(value => value !== undefined);
   return {
-    create: ops[0]!,
+    create,
     title: titled.title ?? '',
     titled,
     timer: groupTimer(settings),
     history: youngest(historyIn) ?? false,
     description: youngest(descriptionIn) ?? '',
     pins: youngest(pinsIn) ?? [],
-    takesResponses: ops[0]!.kind === 'group' || hasFlag(ops[0]!, Term.responses),
+    takesResponses: create.kind === 'group' || hasFlag(create, Term.responses),
     listed,
     heads: byAdmins
       .filter(i => !covered.has(i))
-      .map(i => ops[i]!.op_id)
+      .map(i => graph.opAt(i).op_id)
       .sort(),
     ...indexGrants(grantsOf(graph, all, authorized, authorities, limited), node),
-    authorized: new Set(authorized.map(i => ops[i]!.op_id)),
+    authorized: new Set(authorized.map(i => graph.opAt(i).op_id)),
     complete: graph.depths,
   };
 }
@@ -110,7 +112,7 @@ function grantsOf(
 
   const bans = findBans(graph, authorities);
   return authorized.flatMap(add => {
-    const { op, op_id, target, author, ...fields } = graph.ops[add]!;
+    const { op, op_id, target, author, ...fields } = graph.opAt(add);
     const role = add === 0 ? 'admin' : fields.role;
     if (add > 0 && (op !== 'add' || (isLimited(role) && !limited.adds.has(add)))) return [];
     const link = limited.ops.get(add);
@@ -118,13 +120,16 @@ function grantsOf(
     const terminators =
       limited.adds.get(add)?.terminators ??
       (removals.get(target) ?? []).filter(
-        i => reaches(i) && revokes(graph.ops[i]!, role) && (role === 'member' || authorities[i]! < add),
+        i =>
+          reaches(i) &&
+          revokes(graph.opAt(i), role) &&
+          (role === 'member' || required(authorities[i], 'authority') < add),
       );
     const left = (leaves.get(target) ?? []).filter(({ op, named }) => {
       graph.countCheck();
       return revokes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
     });
-    const [first] = [...terminators.map(i => graph.ops[i]!), ...left.map(({ op }) => op)].sort(
+    const [first] = [...terminators.map(i => graph.opAt(i)), ...left.map(({ op }) => op)].sort(
       (a, b) => Number(BigInt(a.hlc) - BigInt(b.hlc)) || (a.op_id < b.op_id ? -1 : 1),
     );
     const from = BigInt(fields.hlc);
@@ -183,7 +188,7 @@ export function mergeOps(old: readonly Op[], incoming: readonly Op[]): readonly 
   if (ops.length !== old.length + incoming.length || incoming.length > MAX_APPENDED || ops.length > MAX_OPS) return ops;
   let state = states.get(old);
   for (let i = old.length; state && i < ops.length; i++) {
-    const delta = applyOp(state, ops.slice(0, i), ops[i]!);
+    const delta = applyOp(state, ops.slice(0, i), required(ops[i], 'op'));
     state = delta && {
       ...state,
       ...delta,

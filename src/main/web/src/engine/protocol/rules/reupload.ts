@@ -20,7 +20,7 @@ export function opsToReupload(
   if (!state) return [];
   const byId = new Map(ops.map(op => [op.op_id, op]));
   const isJoin = ({ author, prev = [] }: Op): boolean => {
-    const add = prev.length === 1 ? byId.get(prev[0]!) : undefined;
+    const [add] = prev.length === 1 ? prev.map(id => byId.get(id)) : [];
     return add?.op === 'add' && add.target === author && isLimited(add.role);
   };
   const { authorized, terminators } = state;
@@ -37,7 +37,7 @@ export function opsToReupload(
   const taken = (id: string): WireOp[] => {
     const join = joins.get(id);
     joins.delete(id);
-    return join ? [...join.prev!.flatMap(taken), join] : [];
+    return join ? [...(join.prev ?? []).flatMap(taken), join] : [];
   };
   const units = ordered.filter(op => !isJoin(op)).map(op => [...(op.prev ?? []).flatMap(taken), op]);
   return [...units, ...[...joins.values()].map(join => [join])];
@@ -53,7 +53,10 @@ function withAncestors(ops: readonly WireOp[], left: Map<string, WireOp>): WireO
   for (let op; (op = stack.at(-1));) {
     const parents = left.has(op.op_id) ? (op.prev ?? []).flatMap(id => left.get(id) ?? []) : [];
     if (parents.length > 0) stack.push(...parents);
-    else if (left.delete(stack.pop()!.op_id)) ordered.push(op);
+    else {
+      stack.pop();
+      if (left.delete(op.op_id)) ordered.push(op);
+    }
   }
   return ordered;
 }
