@@ -26,12 +26,15 @@ export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed
   closed ? type === TEXT : messageKind(type).shown !== 'no' && !erased?.hasDisappeared;
 
 const deletionKeyOf = ({ hlc, author }: Timestamped): string => `${hlc} ${author}`;
+export const hlcOfDeletionKey = (key: string): string => key.replace(/ .*/, '');
+
 const deletionKeySets = new WeakMap<Deleted, ReadonlySet<string>>();
 
 export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Timestamped): boolean {
   if (!deleted) return false;
-  if (!deletionKeySets.has(deleted)) deletionKeySets.set(deleted, new Set(deleted.also));
-  return compareHlc(message.hlc, deleted.upTo) <= 0 || deletionKeySets.get(deleted)!.has(deletionKeyOf(message));
+  let keys = deletionKeySets.get(deleted);
+  if (!keys) deletionKeySets.set(deleted, (keys = new Set(deleted.also)));
+  return compareHlc(message.hlc, deleted.upTo) <= 0 || keys.has(deletionKeyOf(message));
 }
 
 /**
@@ -49,7 +52,7 @@ export function deleteAll(chat: Chat, newest: readonly Timestamped[], now: Time)
   const { joined = '0', deleted } = chat;
   const upTo = [limit, deleted?.upTo ?? '0', isPast(joined) ? joined : '0'].reduce(laterHlc);
   const also = [...new Set([...(deleted?.also ?? []), ...known.map(deletionKeyOf)])];
-  return { upTo, also: also.filter(deletionKey => compareHlc(deletionKey.split(' ')[0]!, upTo) > 0), time: now };
+  return { upTo, also: also.filter(deletionKey => compareHlc(hlcOfDeletionKey(deletionKey), upTo) > 0), time: now };
 }
 
 /** Whether a message in the outbox belongs to a deletion that can still be undone. */

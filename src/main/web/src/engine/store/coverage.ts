@@ -1,5 +1,6 @@
 /** The periods of which this device has all messages. What lies between them had expired before it could be fetched. */
 import type { Period, Time } from '../../model';
+import { required } from '../base/errors';
 import type { Coverage } from './documents';
 import type { Store } from './store';
 
@@ -12,7 +13,7 @@ export const coveredPeriods = ({ tables }: Store): readonly Period[] => tables.c
 /** The periods in which messages may be missing, oldest first. It is reactive. */
 export function missingPeriods(store: Store): Period[] {
   const covered = coveredPeriods(store);
-  return covered.slice(1).map(({ from }, i) => ({ from: covered[i]!.to, to: from }));
+  return covered.slice(1).map(({ from }, i) => ({ from: required(covered[i], 'period').to, to: from }));
 }
 
 /** Adds periods of which this device now has all messages. */

@@ -3,7 +3,7 @@ import { type IDBPDatabase, openDB, type OpenDBCallbacks } from 'idb';
 import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
-import { OutdatedClient, OutdatedDatabase } from '../base/errors';
+import { OutdatedClient, OutdatedDatabase, required } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles } from '../protocol/files/item';
@@ -34,7 +34,7 @@ const VERY_LAST = LAST + LAST;
 function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
   const [id, stored] = cipher.open<[string, unknown]>(row);
   const value = upgradeDocument(row.type, stored) as Documents[T];
-  return { number: row.number!, id, value };
+  return { number: required(row.number, 'number'), id, value };
 }
 
 const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => rows.map(row => openMessage(cipher, row));
@@ -291,9 +291,10 @@ export class Database {
   async *pagesBack(chat: number, before = LAST): AsyncGenerator<Message[]> {
     for (;;) {
       const page = await this.messagesBefore(chat, before, PAGE);
-      if (page.length === 0) return;
+      const [oldest] = page;
+      if (!oldest) return;
       yield page;
-      before = orderOf(page[0]!);
+      before = orderOf(oldest);
     }
   }
 
@@ -325,8 +326,9 @@ export async function changeDocument<T extends DocumentType>(
   const value = edit(old?.value);
   if (value === old?.value) return old;
   if (value === undefined) {
-    await documents.delete(old!.number);
-    if (type === 'outgoing') await cleanUpAfter(write, old!.value as Outgoing);
+    const deleted = required(old, 'document');
+    await documents.delete(deleted.number);
+    if (type === 'outgoing') await cleanUpAfter(write, deleted.value as Outgoing);
     return undefined;
   }
   // The undo state contains a deleted chat's preview and draft, so shred it when the deletion completes.
@@ -352,7 +354,7 @@ async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
     if (row && !openMessage(cipher, row).erased) await markSent(tx, id);
     else await deleteUnsent(tx, id).then(() => shredCopies(write, chat));
   }
-  const withdrawn = isSent ? withdraws : announced ? encryptedFiles(files!).map(({ id }) => id) : [];
+  const withdrawn = isSent ? withdraws : announced ? encryptedFiles(required(files, 'files')).map(({ id }) => id) : [];
   const stored = withdrawn.length > 0 && (await tx.objectStore('documents').index('tag').get(cipher.tag('chat', chat)));
   if (!stored) return;
   const { kind, peer } = found<'chat'>(cipher, stored).value;

@@ -387,7 +387,7 @@ export interface ThisDevice {
   /** The ids of the later devices whose notice the user has dismissed. */
   readonly noticed: readonly string[];
   /** In which epoch the user's own dialog was last read, and with the secret of which key. */
-  readonly read?: { readonly epoch: string; readonly key: string } | undefined;
+  readonly read?: { readonly epoch: string | undefined; readonly key: string } | undefined;
 }
 
 /** A history transfer to or from another device of the user. */

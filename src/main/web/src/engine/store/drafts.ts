@@ -69,7 +69,9 @@ export class Drafts {
 export async function restoreUnsavedDrafts(store: Store): Promise<void> {
   const prefix = prefixOf(store);
   for (const key of keysWith(prefix)) {
-    const draft: Written = JSON.parse(fromUtf8(store.db.vault.openBytes(unbase64(sessionStorage.getItem(key)!))));
+    const sealed = sessionStorage.getItem(key);
+    if (sealed === null) continue;
+    const draft: Written = JSON.parse(fromUtf8(store.db.vault.openBytes(unbase64(sealed))));
     await store.tables.chat.change(key.slice(prefix.length), old => withDraft(old, draft));
   }
   discardUnsavedDrafts();

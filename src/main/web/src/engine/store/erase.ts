@@ -1,4 +1,5 @@
 /** Erases what the user has deleted of a chat. This module is loaded lazily. */
+import { required } from '../base/errors';
 import { DELETE } from '../protocol/content';
 import { isDeleted } from './chat-state';
 import type { Chat } from './documents';
@@ -8,8 +9,10 @@ import type { Store } from './store';
 /** Erases a chat's deleted messages. Each step is idempotent, so it can resume after a crash. */
 export async function erase(store: Store, chat: Chat): Promise<void> {
   const { db, tables } = store;
-  const number = tables.chat.numberOf(chat.id)!;
-  await tables.outgoing.changeAll(new Map(chat.deleting!.outgoing.map(id => [id, () => undefined])));
+  const number = tables.chat.requiredNumber(chat.id);
+  await tables.outgoing.changeAll(
+    new Map(required(chat.deleting, 'deletion').outgoing.map(id => [id, () => undefined])),
+  );
   for await (const page of db.allPages(number))
     await db.withRows(number, async rows => {
       for (const message of page.filter(one => isDeleted(chat, one))) {

@@ -3,6 +3,7 @@
  * timestamp, so timeline notices and undo rely on this log instead. Ops of the initial download have no entries.
  */
 import type { Address, ChatId, Time } from '../../model';
+import { required } from '../base/errors';
 import { append } from '../base/lists';
 import { MINUTE } from '../base/time';
 import { type GroupState, hasEffect, isByNode, membershipsOf, membersOf, type Op, roleOf } from '../protocol/group';
@@ -111,9 +112,9 @@ function emptyLog(id: ChatId, ops: readonly Op[], since: Time): GroupLog {
 }
 
 function snapshotOf(id: ChatId, ops: readonly Op[]): Pick<GroupLog, 'members' | 'out'> {
-  const state = resolved(ops)!;
+  const state = required(resolved(ops), 'state');
   if (state.create.kind !== 'network') return { members: [...membersOf(state).keys()], out: [] };
-  const [roster, users] = [keyChangesOf(id, ops)!, [...state.byUser.keys()]];
+  const [roster, users] = [required(keyChangesOf(id, ops), 'roster'), [...state.byUser.keys()]];
   const out = new Set([...users.filter(user => roster.isOut(user)), ...roster.removed]);
   return { members: users.filter(user => roster.isMember(user)), out: [...out] };
 }
@@ -139,11 +140,11 @@ function returnedMembers(
   const ancestors = new Map(
     [...new Set(overridden.map(({ target }) => target))].map(user => [
       user,
-      graph.ancestorsOf(membershipsOf(state, user).map(({ add }) => graph.indexOf.get(add)!)),
+      graph.ancestorsOf(membershipsOf(state, user).map(({ add }) => required(graph.indexOf.get(add), 'op'))),
     ]),
   );
   for (const { op_id, target } of overridden)
-    if (!ancestors.get(target)!.has(graph.indexOf.get(op_id) ?? ops.length)) returned.add(target);
+    if (!required(ancestors.get(target), 'user').has(graph.indexOf.get(op_id) ?? ops.length)) returned.add(target);
   return [...returned];
 }
 

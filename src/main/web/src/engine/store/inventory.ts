@@ -33,7 +33,7 @@ export function knownAmong(db: Database, chat: number, orders: readonly string[]
   return db.read(async raw => {
     const { store } = raw.transaction('inventory');
     const sorted = [...new Set(orders)].sort();
-    const ends = [sorted[0]!, sorted.at(-1)!];
+    const ends = [...sorted.slice(0, 1), ...sorted.slice(-1)];
     // Fast path for a new page: one range query shows that nothing between its first and last message is known.
     const isNew =
       sorted.length > 2 && !(await store.getKey(IDBKeyRange.bound([chat, ends[0]], [chat, ends[1]], true, true)));

@@ -4,6 +4,7 @@
  */
 import type { MessageId } from '../../model';
 import { base64, concat, hex, uint } from '../base/bytes';
+import { required } from '../base/errors';
 import {
   DELETE,
   EDIT,
@@ -54,11 +55,11 @@ function contentOf(old: OldOutgoing): Outgoing['content'] {
     case TEXT:
       return { type, text, ...markup, replyTo, files, forwarded, timer, extensions: poll && extensionsOf(poll) };
     case REACTION:
-      return { type, target: targets[0]!, emoji: text };
+      return { type, target: required(targets[0], 'target'), emoji: text };
     case RESPONSE:
-      return responseOf(targets[0]!, old);
+      return responseOf(required(targets[0], 'target'), old);
     case EDIT:
-      return { type, target: targets[0]!, text, ...markup };
+      return { type, target: required(targets[0], 'target'), text, ...markup };
     case DELETE:
       return { type, targets };
     case TIMER:

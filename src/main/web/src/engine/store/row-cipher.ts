@@ -6,7 +6,7 @@
  * old key is destroyed. Whatever the browser has left behind is then unreadable.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
-import { fromUtf8, utf8 } from '../base/bytes';
+import { byteAt, fromUtf8, utf8 } from '../base/bytes';
 import type { Random } from '../base/environment';
 import type { DocumentType } from './documents';
 import { decrypt, encrypt, type Vault } from './vault';
@@ -53,7 +53,7 @@ export class RowCipher {
   /** The key slot of a chat or a message. The hash is keyed, so that a sender cannot flood one slot. */
   slotOf(id: string): number {
     const hash = blake3(utf8(id), { key: this.key(SLOTS) });
-    return 1 + (((hash[0]! << 8) | hash[1]!) % (SLOTS - 1));
+    return 1 + (((byteAt(hash, 0) << 8) | byteAt(hash, 1)) % (SLOTS - 1));
   }
 
   seal(slot: number, value: unknown): Sealed {

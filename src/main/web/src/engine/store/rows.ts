@@ -1,5 +1,6 @@
 /** Reads and writes the messages of one chat, within one transaction. */
 import type { ChatId, MessageId, Time } from '../../model';
+import { required } from '../base/errors';
 import { filesOf, TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { encryptedFiles, storedFileName } from '../protocol/files/item';
@@ -74,7 +75,7 @@ export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: Ro
   for await (const cursor of tx.objectStore('documents')) {
     const { number, type } = cursor.value;
     await cursor.update({
-      number: number!,
+      number: required(number, 'number'),
       ...documentRow(cipher, type, ...old.open<[string, unknown]>(cursor.value)),
     });
   }
@@ -121,7 +122,7 @@ export class Rows {
 
   async chat(): Promise<Chat> {
     const stored = await this.tx.objectStore('documents').get(this.number);
-    return this.cipher.open<[string, Chat]>(stored!)[1];
+    return this.cipher.open<[string, Chat]>(required(stored, 'chat'))[1];
   }
 
   async putChat(chat: Chat): Promise<void> {
@@ -173,7 +174,7 @@ export class Rows {
 
   /** Deletes a message that `get` has read. */
   async delete(id: MessageId): Promise<void> {
-    const order = this.places.get(id)!;
+    const order = required(this.places.get(id), 'row');
     this.index(order, '');
     await this.messages.delete([this.number, order]);
     this.places.delete(id);
@@ -181,7 +182,7 @@ export class Rows {
 
   async reindex(id: MessageId): Promise<void> {
     const message = await this.get(id);
-    if (message) this.index(this.places.get(id)!, filterOf(message));
+    if (message) this.index(required(this.places.get(id), 'row'), filterOf(message));
   }
 
   private index(order: string, filter: string): void {

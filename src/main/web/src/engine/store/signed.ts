@@ -36,7 +36,7 @@ export async function expireSigned(db: Database, before: Time): Promise<void> {
   if (!(await db.read(raw => raw.getKeyFromIndex('signed', 'ts', range)))) return;
   await db.write(async ({ tx, stale }) => {
     for await (const cursor of tx.objectStore('signed').index('ts').iterate(range)) {
-      stale.add(cursor.value.slot!);
+      if (cursor.value.slot !== undefined) stale.add(cursor.value.slot);
       await cursor.delete();
     }
   });

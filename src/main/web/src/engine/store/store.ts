@@ -2,6 +2,7 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Environment } from '../base/environment';
+import { required } from '../base/errors';
 import { computedFor, computedList } from '../base/signals';
 import { PersonMap } from '../protocol/rules/person-map';
 import { PurgeIndex } from '../protocol/rules/purges';
@@ -84,8 +85,8 @@ export class Table<T extends DocumentType> {
   /** The ids of the loaded documents, in the order of their creation. */
   readonly ids: ReadonlySignal<readonly string[]> = computed(() => {
     void this.changes.value;
-    const present = [...this.entries.keys()].filter(id => this.entries.get(id)!.peek() !== undefined);
-    return present.sort((a, b) => this.numbers.get(a)! - this.numbers.get(b)!);
+    const present = [...this.entries.keys()].filter(id => this.at(id).peek() !== undefined);
+    return present.sort((a, b) => this.requiredNumber(a) - this.requiredNumber(b));
   });
 
   constructor(
@@ -126,7 +127,34 @@ export class Table<T extends DocumentType> {
     return this.numbers.get(id);
   }
 
+  /** Returns a document that must exist. Reactive. */
+  getRequired(id: string): Documents[T] {
+    return required(this.get(id), this.type);
+  }
+
+  /** Returns a document that must exist, without subscribing to it. */
+  peekRequired(id: string): Documents[T] {
+    return required(this.at(id).peek(), this.type);
+  }
+
+  /** Returns the number of a document that must exist. */
+  requiredNumber(id: string): number {
+    return required(this.numberOf(id), this.type);
+  }
+
+  /** Returns the loaded documents, in the order of their creation. Reactive. */
+  all(): Documents[T][] {
+    return this.ids.value.map(id => this.getRequired(id));
+  }
+
+  /** Returns the loaded documents, without subscribing to them. */
+  peekAll(): Documents[T][] {
+    return this.ids.peek().map(id => this.peekRequired(id));
+  }
+
   /** Changes a document in a transaction. */
+  change(id: string, edit: (old: Documents[T] | undefined) => Documents[T]): Promise<Documents[T]>;
+  change(id: string, edit: Edit<T>): Promise<Documents[T] | undefined>;
   async change(id: string, edit: Edit<T>): Promise<Documents[T] | undefined> {
     return (await this.changeAll(new Map([[id, edit]]))).get(id)?.value;
   }
@@ -173,7 +201,10 @@ export class Store {
   private readonly retiredJson = computed(() => JSON.stringify(this.tables.network.get('current')?.retired ?? {}));
   /** Maps the keys that this device knows to people. */
   readonly personMap = computed(
-    () => new PersonMap(new Map(this.replacedKeys.value.map(key => [key, this.successionOf(key).value!]))),
+    () =>
+      new PersonMap(
+        new Map(this.replacedKeys.value.map(key => [key, required(this.successionOf(key).value, 'succession')])),
+      ),
   );
   private readonly successionOf = computedFor(key => this.tables.person.get(key)?.succession);
   private readonly replacedKeys = computedList(() =>

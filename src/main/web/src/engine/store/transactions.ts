@@ -3,7 +3,7 @@ import type { IDBPDatabase } from 'idb';
 import { Activity } from '../base/activity';
 import { hex } from '../base/bytes';
 import { type Cancel, type Environment, sleep } from '../base/environment';
-import { ExpectedError, isAbort, tolerate } from '../base/errors';
+import { ExpectedError, isAbort, required, tolerate } from '../base/errors';
 import { FreezeState } from '../browser/lifecycle';
 import type { DatabaseConnection } from './database-connection';
 import { RowCipher, WrongRowKey } from './row-cipher';
@@ -151,8 +151,9 @@ export class Transactions {
           version: state.version,
         };
       }
-      if (read === KEY_READ_PAUSES_MS.length) throw new KeysUnreadable('the row keys cannot be read');
-      await sleep(this.env, KEY_READ_PAUSES_MS[read]!);
+      const pause = KEY_READ_PAUSES_MS[read];
+      if (pause === undefined) throw new KeysUnreadable('the row keys cannot be read');
+      await sleep(this.env, pause);
     }
   }
 
@@ -236,8 +237,10 @@ export class Transactions {
       const write: Write = { tx, cipher, stale, filters: new Map() };
       const result = await work(write);
       await writeIndex(write);
-      if (stale.size > 0)
-        await tx.objectStore('keyState').put({ ...state!, stale: [...new Set([...state!.stale, ...stale])] }, CURRENT);
+      if (stale.size > 0) {
+        const old = required(state, 'keys');
+        await tx.objectStore('keyState').put({ ...old, stale: [...new Set([...old.stale, ...stale])] }, CURRENT);
+      }
       await tx.done;
       if (stale.size > 0) this.renewSoon();
       return result;
@@ -268,10 +271,9 @@ async function bytesOf(file: Blob | Uint8Array): Promise<Uint8Array | undefined>
 
 /** Rotates the key slots that have been stale longest. Returns the new keys, and the slots that are still stale. */
 async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCipher; stale: readonly number[] }> {
-  const stale = [...(await tx.objectStore('keyState').get(CURRENT))!.stale];
+  const stale = [...required(await tx.objectStore('keyState').get(CURRENT), 'keys').stale];
   let renewed = cipher;
-  for (let count = 0; stale.length > 0 && count < RENEWED_ROWS;) {
-    const slot = stale.shift()!;
+  for (let count = 0, slot; count < RENEWED_ROWS && (slot = stale.shift()) !== undefined;) {
     renewed = renewed.withNewKey(slot);
     for (const store of SEALED_STORES.map(name => tx.objectStore(name))) {
       const rows = await store.index('slot').getAll(slot);

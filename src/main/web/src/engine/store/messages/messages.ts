@@ -88,8 +88,8 @@ export class Messages {
     const written = await this.update(chat, async update => {
       const { chat: old, rows } = update;
       // After an undo, the messages of the deletion must be fetched again.
-      const valid = listing?.valid.filter(one => !(old.deleting && isDeleted(old, one)));
-      if (listing) await updateInventory(rows.write, rows.number, { ...listing, valid: valid! });
+      const isKept = (one: Pick<Message, 'author' | 'hlc'>): boolean => !(old.deleting && isDeleted(old, one));
+      if (listing) await updateInventory(rows.write, rows.number, { ...listing, valid: listing.valid.filter(isKept) });
       for (const copy of signed) if (!isDeleted(old, copy.wire)) await putSigned(rows.write, copy);
       await update.add(messages.map(one => (listing && isLate(old, one, self) ? { ...one, late: env.now() } : one)));
       if (edit) update.chat = edit(update.chat);
@@ -170,7 +170,7 @@ export class Messages {
     const { outgoing } = this.session.store.tables;
     const erased = new Set(changed.filter(one => one.erased).map(({ id }) => id));
     const useless = outgoing.ids.peek().filter(id => {
-      const one = outgoing.at(id).peek()!;
+      const one = outgoing.peekRequired(id);
       const targets = changedBy(one);
       const isMoot = targets.length > 0 && targets.every(target => erased.has(target));
       return isMoot && (one.content.type !== DELETE || one.problem);

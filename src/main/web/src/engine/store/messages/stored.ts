@@ -180,7 +180,9 @@ export function previewOf(message: Message, view: MessageView): Preview {
   const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
   const whole = words.text ?? (type === TEXT ? '' : message.text);
   // The chat list must not keep showing the insult that a report quotes.
-  const { text, mentioned } = lineOf(reportedIn(whole) ? { text: whole.split('\n')[0]! } : { ...words, text: whole });
+  const { text, mentioned } = lineOf(
+    reportedIn(whole) ? { text: whole.replace(/\n.*/s, '') } : { ...words, text: whole },
+  );
   return {
     id,
     ...(local && { local }),

@@ -3,6 +3,7 @@
  * does not matter in which order the messages were stored, or where they came from.
  */
 import type { MessageId, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { TIMER } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
@@ -110,7 +111,8 @@ export class Summary {
     this.change({ unread: newer.filter(message => this.isUnread(message)).length });
     for (const { id } of this.chat.late ?? []) {
       const message = await this.rows.get(id);
-      if (!message || !this.isVisible(message)) this.change({ late: this.chat.late!.filter(one => one.id !== id) });
+      if (!message || !this.isVisible(message))
+        this.change({ late: required(this.chat.late, 'late').filter(one => one.id !== id) });
     }
   }
 
@@ -149,7 +151,8 @@ export class Summary {
   private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {
     if (content?.type !== TIMER) return;
     const all = [...(this.chat.timers ?? []).filter(one => one.id !== id), { id, ts, content }].sort(bySignedTime);
-    const from = Math.max(0, all.indexOf(latestTimer(all, this.now)!));
+    const latest = latestTimer(all, this.now);
+    const from = latest ? all.indexOf(latest) : 0;
     this.change({ timers: all.slice(from, from + KEPT) });
   }
 }

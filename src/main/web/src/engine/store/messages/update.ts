@@ -1,5 +1,6 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
 import {
@@ -129,7 +130,8 @@ export class Update {
       if (hasUndecrypted) await this.remove(id);
       if (message.isErasure && message.author === this.facts.self)
         await eraseSigned(this.rows.write, targetsOf(content));
-      for (const target of targetsOf(content)) append(changes, target, changeOf(message, content!, target, this.now));
+      if (!content) continue;
+      for (const target of targetsOf(content)) append(changes, target, changeOf(message, content, target, this.now));
     }
     const add = async (message: Message, hasWaiting: boolean): Promise<void> => {
       if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
@@ -207,8 +209,8 @@ export class Update {
   private async misplacedResponses(message: Message, { storedAs }: Waiting): Promise<Change[]> {
     const text = storedAs && !message.closed ? contentIn(message) : undefined;
     const question = text?.type === TEXT && questionOf(text);
-    if (!question) return [];
-    const { changes = [] } = (await this.rows.get(storedAs!)) ?? {};
+    if (!storedAs || !question) return [];
+    const { changes = [] } = (await this.rows.get(storedAs)) ?? {};
     return changes.filter(({ content }) => content.type === RESPONSE && content.hash === question.hash);
   }
 
@@ -283,7 +285,7 @@ export class Update {
     const waiting = message ? undefined : await this.rows.waiting(target);
     const known = message?.changes ?? waiting?.changes ?? [];
     const changes = mergeChanges(known, incoming);
-    if (!message) return changes === known ? undefined : this.wait({ ...waiting!, changes });
+    if (!message) return changes === known ? undefined : this.wait({ ...required(waiting, 'row'), changes });
     const next = this.withChanges(message, changes, [...known, ...incoming]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
       await this.save(message, next);
@@ -384,6 +386,8 @@ export class Update {
   }
 
   private isOutdated({ before, after, view }: Saved): boolean {
-    return before === after ? view.state !== 'shown' : !!after.erased || textIn(this.viewOf(before!)) !== textIn(view);
+    return before === after
+      ? view.state !== 'shown'
+      : !!after.erased || textIn(this.viewOf(required(before, 'message'))) !== textIn(view);
   }
 }

@@ -9,7 +9,8 @@
  * A filter that is removed or replaced makes the slot of its block stale. A block never spans two periods, and those of
  * one period share a slot. So the new key also covers the old versions of a block that was split since.
  */
-import { hex, unhex } from '../../base/bytes';
+import { byteAt, hex, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { chunks } from '../../base/lists';
 import { LAST } from '../../protocol/cursors';
 import type { RowCipher } from '../row-cipher';
@@ -41,7 +42,7 @@ const encode = (entries: readonly Entry[]): Uint8Array =>
 /** Calls `visit` with the offset and length of each Bloom filter in a decrypted block. */
 export function eachFilter(bytes: Uint8Array, visit: (start: number, length: number) => void): void {
   for (let start = ORDER_BYTES + 2, length; start < bytes.length; start += length + ORDER_BYTES + 2) {
-    length = (bytes[start - 2]! << 8) | bytes[start - 1]!;
+    length = (byteAt(bytes, start - 2) << 8) | byteAt(bytes, start - 1);
     visit(start, length);
   }
 }
@@ -64,16 +65,16 @@ export async function writeIndex({ tx, cipher, stale, filters }: Write): Promise
   for (const [chat, incoming] of filters) {
     const orders = [...incoming.keys()].sort();
     for (let at = 0; at < orders.length;) {
-      const end = periodOf(orders[at]!) + LAST;
+      const end = periodOf(required(orders[at], 'order')) + LAST;
       const block = await store.get(IDBKeyRange.bound([chat, orders[at]], [chat, end]));
       const last = block?.last ?? end;
       const entries = new Map(block && entriesOf(cipher, block));
       let hasChanged = false;
-      for (; at < orders.length && orders[at]! <= last; at++) {
-        const [old = '', filter] = [entries.get(orders[at]!), incoming.get(orders[at]!)!];
+      for (let order; (order = orders[at]) !== undefined && order <= last; at++) {
+        const [old = '', filter] = [entries.get(order), required(incoming.get(order), 'filter')];
         if (filter === old) continue;
-        if (old) stale.add(block!.slot!);
-        entries.set(orders[at]!, filter);
+        if (old) stale.add(required(block?.slot, 'slot'));
+        entries.set(order, filter);
         hasChanged = true;
       }
       if (!hasChanged) continue;
@@ -81,7 +82,9 @@ export async function writeIndex({ tx, cipher, stale, filters }: Write): Promise
       if (all.length === 0) await store.delete([chat, last]);
       else
         for (const part of chunks(all, Math.ceil(all.length / Math.ceil(all.length / BLOCK_SIZE))))
-          await store.put(blockRow(cipher, chat, part.at(-1) === all.at(-1) ? last : part.at(-1)![0], encode(part)));
+          await store.put(
+            blockRow(cipher, chat, part.at(-1) === all.at(-1) ? last : required(part.at(-1), 'entry')[0], encode(part)),
+          );
     }
   }
 }

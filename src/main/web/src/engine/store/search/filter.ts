@@ -1,7 +1,7 @@
 /** The Bloom filter of a message: a few bits that say which words it may have, who has written it, and whom it mentions. */
 import type { Address } from '../../../model';
 import { fragmentsOf, wordsOf } from '../../../search-words';
-import { hex } from '../../base/bytes';
+import { byteAt, hex } from '../../base/bytes';
 import { contentIn, EDIT, TEXT } from '../../protocol/content';
 import type { Change, Message } from '../documents';
 
@@ -27,7 +27,7 @@ export function hashesOf(fragment: string): number[] {
 
 /** Whether the filter at some place in `bytes` has the bits of these hashes. */
 export function hasAll(bytes: Uint8Array, start: number, length: number, hashes: readonly number[]): boolean {
-  for (const hash of hashes) if (!(bytes[start + ((hash >> 3) % length)]! & (1 << (hash & 7)))) return false;
+  for (const hash of hashes) if (!(byteAt(bytes, start + ((hash >> 3) % length)) & (1 << (hash & 7)))) return false;
   return true;
 }
 
@@ -60,6 +60,9 @@ export function filterOf(message: Message): string {
   ]);
   const bytes = new Uint8Array(Math.min(Math.ceil((fragments.size * BITS_PER_FRAGMENT) / 8), MAX_FILTER_BYTES));
   for (const fragment of fragments)
-    for (const hash of hashesOf(fragment)) bytes[(hash >> 3) % bytes.length]! |= 1 << (hash & 7);
+    for (const hash of hashesOf(fragment)) {
+      const at = (hash >> 3) % bytes.length;
+      bytes[at] = byteAt(bytes, at) | (1 << (hash & 7));
+    }
   return hex(bytes);
 }
