@@ -4,7 +4,7 @@
  */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Time } from '../../model';
-import { reportOrRethrow } from '../base/errors';
+import { reportOrRethrow, required } from '../base/errors';
 import { pacer } from '../base/pace';
 import { computedFor, computedList } from '../base/signals';
 import { DAY, MINUTE } from '../base/time';
@@ -40,7 +40,7 @@ interface Due extends Wanted {
 export class Backfill {
   /** The time from which a chat still has to be synced; undefined if it is complete. */
   private readonly wantedFrom = computedFor((id): Time | undefined => {
-    const chat = this.session.store.tables.chat.get(id)!;
+    const chat = this.session.store.tables.chat.getRequired(id);
     if ((!chat.peer && !chat.role) || chat.joinLost) return undefined;
     const floor = floorOf(this.session, chat);
     // For a chat request, only the stored range is kept in sync. The rest waits until the user opens it.
@@ -128,12 +128,12 @@ export class Backfill {
   /** Sorts the chats by priority. Those of strangers come last, so that they cannot starve the others. */
   private inOrder(): Due[] {
     const all = this.unfinished.peek().map(id => {
-      const chat = this.session.store.tables.chat.at(id).peek()!;
+      const chat = this.session.store.tables.chat.peekRequired(id);
       const from = syncedFrom(this.session, chat);
       const rank = id === this.openChat() ? 0 : chat.peer === this.session.self || this.isAccepted(id) ? 1 : 2;
       return {
         id,
-        since: this.wantedFrom(id).peek()!,
+        since: required(this.wantedFrom(id).peek(), 'time'),
         rank,
         isBegun: from !== undefined,
         time: from ? timeOf(hlcOf(from)) : chat.time,

@@ -143,7 +143,7 @@ export class ChatList {
   private async take(listed: WireConversation): Promise<void> {
     const { chat_id: id, kind, peer, last } = listed;
     const stored = () => this.tables.chat.at(id).peek();
-    if (!peer && (!stored()?.role || stored()!.joinLost)) {
+    if (!peer && (!stored()?.role || stored()?.joinLost)) {
       // Fetch the newest key grant in parallel, since the preview most likely needs its key.
       const keys = last && this.grants.readPage({ id, kind }, { limit: 1 }).catch(tolerate(this.session.env));
       await Promise.all([this.groups.refresh(id), keys]);
@@ -176,7 +176,7 @@ export class ChatList {
   private async resendReadMarks(ids: ReadonlySet<ChatId>): Promise<void> {
     const isLost = (chat: Chat): boolean =>
       chat.position !== '0' && timeOf(chat.position) >= floorOf(this.session, chat);
-    const lost = [...ids].filter(id => this.chats.sendsReadReceipts && isLost(this.tables.chat.at(id).peek()!));
+    const lost = [...ids].filter(id => this.chats.sendsReadReceipts && isLost(this.tables.chat.peekRequired(id)));
     if (lost.length > 0)
       await this.tables.chat.changeAll(
         new Map(lost.map(id => [id, old => old && { ...old, untold: true, told: '0' }])),

@@ -20,7 +20,6 @@ import { resolved } from '../protocol/rules/resolve';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from '../protocol/wire';
 import { accepts, backInList, IN_TRANSIT_MS, publishablePosition, withRecheck } from '../store/chat-state';
 import type { OpCounts } from '../store/chat/group';
-import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from './groups';
@@ -176,8 +175,8 @@ export class Chats {
   async dialog(peer: Address): Promise<Chat> {
     require(isAddress(peer), 'address');
     const id = dialogId(this.session.self, peer);
-    const create: Edit<'chat'> = old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now());
-    return this.table.at(id).peek() ?? (await this.table.change(id, create))!;
+    const create = (old?: Chat): Chat => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now());
+    return this.table.at(id).peek() ?? (await this.table.change(id, create));
   }
 
   /** Updates a group from its ops; undefined if the group is unknown and has no ops. */
@@ -201,7 +200,7 @@ export class Chats {
       await this.messages.rederive(id, old => (store.tables.group.at(id).peek()?.ops === ops ? derive(old) : old));
     // Start over if the ops have changed: the caller needs a current result, and the concurrent run may be unfinished.
     if ((store.tables.group.at(id).peek()?.ops ?? ops) !== ops) return this.group(id);
-    await this.storeMembers(this.table.at(id).peek()!, state);
+    await this.storeMembers(this.table.peekRequired(id), state);
     return this.table.at(id).peek();
   }
 
@@ -236,12 +235,12 @@ export class Chats {
   /** Updates the previews and the unread counts of groups, after somebody was blocked, unblocked or succeeded. */
   async rederiveGroups(): Promise<void> {
     for (const id of this.table.ids.peek())
-      if (this.table.at(id).peek()!.oldest && !this.table.at(id).peek()!.peer) await this.messages.rederive(id);
+      if (this.table.peekRequired(id).oldest && !this.table.peekRequired(id).peer) await this.messages.rederive(id);
   }
 
   /** Derives all previews and counts again, after a key was retired or readmitted. */
   async retirementsChanged(): Promise<void> {
-    for (const id of this.table.ids.peek()) if (this.table.at(id).peek()!.oldest) await this.messages.rederive(id);
+    for (const id of this.table.ids.peek()) if (this.table.peekRequired(id).oldest) await this.messages.rederive(id);
   }
 
   /** Applies a read position of another person, or of the user on another device. */

@@ -5,13 +5,14 @@
 import { Cache } from '../base/cache';
 import type { Roster } from './roster';
 import type { ChatId, MessageId, Time } from '../../model';
-import { reportOrRethrow, tolerate } from '../base/errors';
+import { reportOrRethrow, required, tolerate } from '../base/errors';
 import { timeOf } from '../protocol/records';
 import { resolved } from '../protocol/rules/resolve';
 import {
   isAddress,
   isHash,
   isHlc,
+  require,
   type WireIdentity,
   type WireMember,
   type WireMessage,
@@ -86,7 +87,8 @@ export class EventHandler {
   private async handleOps(id: ChatId, ops: readonly WireMember[]): Promise<void> {
     for (const { op_id } of ops) this.session.api.siblings.saw(op_id);
     // Anybody can sign an op with the roster's kind, so the kind alone is not trusted for a known group.
-    const isRoster = id === this.roster.id || (ops[0]!.kind === 'network' && !this.tables.chat.at(id).peek());
+    const isRoster =
+      id === this.roster.id || (required(ops[0], 'op').kind === 'network' && !this.tables.chat.at(id).peek());
     await (isRoster ? this.roster.take(ops) : this.handleGroupOps(id, ops));
     this.reupload.retry();
   }
@@ -95,7 +97,7 @@ export class EventHandler {
     const { self, background } = this.session;
     const known = new Set((await this.tables.group.read(id))?.ops.map(({ op_id }) => op_id));
     const { ops } = await this.groups.arrived(id, events);
-    const last = events.at(-1)!;
+    const last = required(events.at(-1), 'op');
     if (last.standing === null) {
       // The node may have invalidated the user's join, which the local ops need not show. A known op is only a
       // re-upload.
@@ -120,10 +122,14 @@ export class EventHandler {
     cursor: () => string | undefined,
   ): Promise<void> {
     const { self, background } = this.session;
-    const { kind, author, peer } = wires[0]!;
-    const chat =
-      this.tables.chat.at(id).peek() ??
-      (kind === 'dm' ? await this.chats.dialog(author === self ? peer! : author) : await this.chats.group(id));
+    const { kind, author, peer } = required(wires[0], 'message');
+    let chat = this.tables.chat.at(id).peek();
+    if (!chat && kind === 'dm') {
+      const other = author === self ? peer : author;
+      require(other !== undefined, 'address');
+      chat = await this.chats.dialog(other);
+    }
+    chat ??= await this.chats.group(id);
     if (chat?.id !== id) return;
     const authors = wires.filter(one => !one.to && one.author !== self && isAddress(one.author)).map(one => one.author);
     const named = this.people.meet(authors).catch(tolerate(this.session.env));
@@ -146,7 +152,8 @@ export class EventHandler {
       if (author === self || to || !isHlc(hlc)) continue;
       const isRecent = timeOf(hlc) >= this.startedAt && isHash(msg_id);
       const message =
-        byId.get(msg_id) ?? (isRecent ? await store.db.message(this.tables.chat.numberOf(id)!, msg_id) : undefined);
+        byId.get(msg_id) ??
+        (isRecent ? await store.db.message(this.tables.chat.requiredNumber(id), msg_id) : undefined);
       if (message && !this.announced.has(message.id)) incoming.push(message);
       if (message) this.announced.set(message.id, true);
     }

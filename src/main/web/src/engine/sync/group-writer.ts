@@ -1,7 +1,7 @@
 /** Signs and sends the user's ops, for groups whose ops this device has. */
 import { type ChatId, Refusal } from '../../model';
 import { sleep } from '../base/environment';
-import { tolerate } from '../base/errors';
+import { required, tolerate } from '../base/errors';
 import { orderAfter } from '../protocol/cursors';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { hlcAt, timeOf } from '../protocol/records';
@@ -106,7 +106,8 @@ export class GroupWriter {
     } catch (e) {
       if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
       const page = await api.get<{ heads: string[]; own_adds: string[] }>(`/groups/${chat}/invitations?limit=1`);
-      const { kind } = (await store.tables.group.read(chat))!.ops.find(({ op }) => op === 'create')!;
+      const create = (await store.tables.group.read(chat))?.ops.find(({ op }) => op === 'create');
+      const { kind } = required(create, 'op');
       await this.send(chat, leave(kind), names(page.heads, page.own_adds, false));
     }
   }

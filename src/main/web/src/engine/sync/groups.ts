@@ -1,5 +1,6 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../../model';
+import { required } from '../base/errors';
 import { keepValid } from '../base/pace';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
 import { isSigned } from '../protocol/rules/reupload';
@@ -28,10 +29,10 @@ const hasSameListing = (one: Group, other: Group): boolean =>
 
 const hasSameOps = (ops: readonly Op[], others: readonly Op[]): boolean =>
   ops.length === others.length &&
-  ops.every(
-    ({ op_id, hlc }, i) =>
-      op_id === others[i]!.op_id && hlc === others[i]!.hlc && isSigned(ops[i]!) === isSigned(others[i]!),
-  );
+  ops.every((op, i) => {
+    const other = others[i];
+    return op.op_id === other?.op_id && op.hlc === other.hlc && isSigned(op) === isSigned(other);
+  });
 
 export class Groups {
   private readonly fetching = new Map<ChatId, Promise<Group>>();
@@ -121,7 +122,7 @@ export class Groups {
     if (heads === fetched.heads || !this.isTooLarge(known.ops)) return fetched;
     // An admin's new op may have invalidated a flood of joins, which the node then no longer lists.
     const rest = await group.change(chat, old => old && { ...old, ops: withoutFlood(old.ops), cursor: '' });
-    return this.fetchAfter(chat, rest!);
+    return this.fetchAfter(chat, required(rest, 'group'));
   }
 
   private async fetchAfter(chat: ChatId, known: Group): Promise<Group> {
@@ -176,6 +177,6 @@ export class Groups {
         return edit(withLoggedOps(chat, before, mergeOps(before.ops, proven), this.session.env.now(), read));
       });
     await this.stored(chat);
-    return group!;
+    return group;
   }
 }

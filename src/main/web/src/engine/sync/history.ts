@@ -4,6 +4,7 @@
  * per chat at a time.
  */
 import { type ChatId, Refusal, type Time } from '../../model';
+import { required } from '../base/errors';
 import { TEXT } from '../protocol/content';
 import { type Digest, digestOf, hlcOf, isBefore, isCursor, LAST, orderBefore } from '../protocol/cursors';
 import { compareHlc, hlcAt, pathOf, timeOf } from '../protocol/records';
@@ -85,7 +86,7 @@ export class History {
   }
 
   private chat(id: ChatId): Chat {
-    return this.table.at(id).peek()!;
+    return this.table.peekRequired(id);
   }
 
   /** Fetches about `wanted` older texts, or all that remain. */
@@ -137,7 +138,7 @@ export class History {
         step.finally(() => this.steps.delete(id)),
       );
     }
-    return this.steps.get(id)!;
+    return required(this.steps.get(id), 'step');
   }
 
   private async takeStep(
@@ -176,7 +177,7 @@ export class History {
     require(Array.isArray(answer.chats) && answer.chats.length > 0, 'a comparison');
     api.siblings.answered(answer.node);
     for (const [i, { chat, round, body }] of asked.slice(0, answer.chats.length).entries()) {
-      const { parts, new_ops: hasNewOps, code, reason } = answer.chats[i]!;
+      const { parts, new_ops: hasNewOps, code, reason } = required(answer.chats[i], 'comparison');
       if (code) await this.giveUpAfter(new ApiError(403, code, '', 0, undefined, [], { reason }), chat.id);
       else this.comparisons.set(chat.id, { round, parts: partsOf(parts, body), hasNewOps: hasNewOps === true });
     }
@@ -208,9 +209,11 @@ export class History {
       const comparison = this.comparisons.get(id);
       if (!comparison || comparison.hasNewOps) continue;
       const parts = this.partsLeft(this.chat(id));
-      let equal = 0;
-      while (equal < parts.length && (await this.isEqual(id, parts[equal]!))) equal++;
-      const range = equal > 0 && { before: parts[0]!.before, from: parts[equal - 1]!.from };
+      let range: Pick<Part, 'before' | 'from'> | undefined;
+      for (const part of parts) {
+        if (!(await this.isEqual(id, part))) break;
+        range = { before: (range ?? part).before, from: part.from };
+      }
       if (range) edits.set(id, old => old && this.withSynced(old, comparison.round, range));
     }
     if (edits.size > 0) await this.table.changeAll(edits);
@@ -218,7 +221,9 @@ export class History {
 
   private async isEqual(id: ChatId, part: Part): Promise<boolean> {
     const { from, before } = orderRangeOf(part);
-    const { count, hash } = digestOf(await inventoryOf(this.session.store.db, this.table.numberOf(id)!, from, before));
+    const { count, hash } = digestOf(
+      await inventoryOf(this.session.store.db, this.table.requiredNumber(id), from, before),
+    );
     return count === part.count && hash === part.hash;
   }
 

@@ -3,6 +3,7 @@
  * Each chat has its own queue, which avoids head-of-line blocking. The stored cursor advances only past committed
  * events, so delivery is at-least-once.
  */
+import { required } from '../base/errors';
 import { append } from '../base/lists';
 import { nextTask } from '../base/pace';
 import type { Session } from './session';
@@ -82,7 +83,7 @@ export class Inbox {
   }
 
   private async drain(queue: string): Promise<void> {
-    const waiting = this.queues.get(queue)!;
+    const waiting = required(this.queues.get(queue), 'queue');
     let batch: Entry[] = [];
     try {
       // Yield first, so that events that arrive together form one batch.

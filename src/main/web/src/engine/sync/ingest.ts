@@ -79,7 +79,7 @@ export class Ingest {
     wires: readonly WireMessage[],
     { range, renewedPins, pause = pacer(this.session.env), ...along }: IngestOptions = {},
   ): Promise<Message[]> {
-    const chat = this.tables.chat.at(id).peek()!;
+    const chat = this.tables.chat.peekRequired(id);
     const ephemeral = wires.filter(({ to, until }) => to && until);
     if (ephemeral.length > 0) this.session.store.publishEphemeral(ephemeral);
     const grants = wires.filter(({ to, until }) => to && !until);
@@ -88,7 +88,7 @@ export class Ingest {
       .filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id))
       // The stream also delivers others' re-uploads from before the user joined.
       .filter(({ author, hlc }) => author === this.session.self || timeOf(hlc) >= (chat.readableFrom ?? 0));
-    const known = await knownAmong(this.session.store.db, this.tables.chat.numberOf(id)!, listed.map(positionOf));
+    const known = await knownAmong(this.session.store.db, this.tables.chat.requiredNumber(id), listed.map(positionOf));
     const incoming = listed.filter(wire => !known.has(positionOf(wire)));
     const genuine = await this.reader.verify(chat, incoming, pause);
     if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
@@ -113,8 +113,8 @@ export class Ingest {
       waiting.filter(({ keyId }) => keys.has(keyId)),
       OPENED_AT_ONCE,
     )) {
-      const chat = this.tables.chat.at(id).peek()!;
-      const stored = await Promise.all(some.map(one => db.message(this.tables.chat.numberOf(id)!, one.id)));
+      const chat = this.tables.chat.peekRequired(id);
+      const stored = await Promise.all(some.map(one => db.message(this.tables.chat.requiredNumber(id), one.id)));
       const opened = await this.opener.open(
         chat,
         stored.flatMap(message => (message?.closed ? message : [])),
@@ -166,7 +166,7 @@ export class Ingest {
 
   private outgoingOf(id: MessageId): Outgoing | undefined {
     const { outgoing } = this.tables;
-    const all = outgoing.ids.peek().map(local => outgoing.at(local).peek()!);
+    const all = outgoing.peekAll();
     return all.find(({ signed, attempts }) => signed?.id === id || attempts?.includes(id));
   }
 

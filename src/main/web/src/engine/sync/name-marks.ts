@@ -22,12 +22,12 @@ export function withNameHistory(old: Known, former: string, name: string, ts: Ti
   if (name === former) return { ...old, named: history };
   // The signed time can be backdated, but not the times at which this device still saw the former name.
   const until = Math.min(now, Math.max(ts, old.asked, history.seen));
-  const [first, ...later] = [...(old.formerNames ?? []), { name: former, until }];
+  const all = [...(old.formerNames ?? []), { name: former, until }];
   return {
     ...old,
     named: skeleton(name) === skeleton(former) ? history : { seen: now, notBefore: until },
     // The first name stays, so that many renames cannot hide it.
-    formerNames: [first!, ...later.slice(1 - MAX_FORMER_NAMES)],
+    formerNames: [...all.slice(0, 1), ...all.slice(1).slice(1 - MAX_FORMER_NAMES)],
   };
 }
 
@@ -56,7 +56,7 @@ export class NameMarks {
   });
 
   /** The end of a key's chain of successors. */
-  private readonly newestKey = computedFor(address => this.session.store.personMap.value.chain(address).at(-1)!);
+  private readonly newestKey = computedFor(address => this.session.store.personMap.value.currentKey(address));
 
   readonly of = computedFor(address => {
     const marks = this.marks.value.get(this.skeleton(address).value);
@@ -70,17 +70,17 @@ export class NameMarks {
 
   private standingOf(key: Address): NameClaim['standing'] {
     if (this.people.isApplicant(key)) return 'applicant';
-    const { succession } = this.session.store.tables.person.get(key)!;
+    const { succession } = this.session.store.tables.person.getRequired(key);
     const awaitsReplacement =
       succession && !succession.next && this.session.env.now() - succession.time < REPLACEMENT_MS;
     return awaitsReplacement || !this.people.isOutside(key) ? 'member' : 'former';
   }
 
   private claimOf(key: Address, name: string): NameClaim {
-    const known = this.session.store.tables.person.get(key)!;
+    const known = this.session.store.tables.person.getRequired(key);
     const hasKeptName = (later: Address): boolean =>
       [this.profileSkeleton, this.skeleton].some(of => of(later).value === name) &&
-      !this.session.store.tables.person.get(later)!.named?.notBefore;
+      !this.session.store.tables.person.getRequired(later).named?.notBefore;
     const successors = this.session.store.personMap.value.chain(key).slice(1);
     // Otherwise a retired key could reserve a name for its successor.
     const person = successors.every(hasKeptName) ? this.newestKey(key).value : key;

@@ -1,6 +1,7 @@
 /** Signs ops of a group or the roster, and sends them with retries. */
 import type { ChatId } from '../../model';
 import { sleep } from '../base/environment';
+import { required } from '../base/errors';
 import { MAX_HEADS, type Op } from '../protocol/group';
 import { hlcAt, opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
@@ -69,7 +70,7 @@ export async function signOp(api: Api, chat: ChatId, op: OpFields, idBelow?: str
   const content = opContent(chat, op);
   const now = api.env.now();
   const times = idBelow ? Array.from({ length: MAX_ID_TRIALS }, (_, earlier) => now - earlier) : [];
-  const ts = times.find(time => opId(api.signer.address, time, content) < idBelow!) ?? now;
+  const ts = times.find(time => idBelow && opId(api.signer.address, time, content) < idBelow) ?? now;
   const signature = await api.sign({ record: 'member', content }, ts, node);
   return { id: opId(api.signer.address, ts, content), node, signed: { ...op, ts, ...signature } };
 }
@@ -111,8 +112,8 @@ export async function sendOps(
       sent.push({ ...signed, op_id: id, author: api.signer.address, origin: node, hlc });
     });
     if (taken > 0) {
-      const { done, unnamed } = rests[taken - 1]!;
-      names = [ops[taken - 1]!.id, ...unnamed];
+      const { done, unnamed } = required(rests[taken - 1], 'op');
+      names = [required(ops[taken - 1], 'op').id, ...unnamed];
       left = left.slice(done);
       if (done > 0) {
         rounds = 0;
@@ -140,14 +141,19 @@ async function signChain(
   names: readonly string[],
   idBelow?: string,
 ) {
-  const configure: Change = { op: 'configure', target: api.signer.address, role: 'member', kind: changes[0]!.kind };
+  const configure: Change = {
+    op: 'configure',
+    target: api.signer.address,
+    role: 'member',
+    kind: required(changes[0], 'change').kind,
+  };
   const ops: Signing[] = [];
   /** The progress after each op: the number of completed changes, and the ids not yet referenced. */
   const rests: { done: number; unnamed: readonly string[] }[] = [];
   for (let done = 0, unnamed = names; done < changes.length && ops.length < BATCH;) {
     const all = [...ops.slice(-1).map(({ id }) => id), ...unnamed];
     unnamed = all.slice(MAX_HEADS);
-    const change = unnamed.length > 0 ? configure : changes[done++]!;
+    const change = unnamed.length > 0 ? configure : required(changes[done++], 'change');
     const op = change.op === 'create' ? change : { ...change, prev: all.slice(0, MAX_HEADS).sort() };
     ops.push(await signOp(api, chat, op, idBelow));
     rests.push({ done, unnamed });

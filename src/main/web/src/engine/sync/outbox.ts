@@ -104,7 +104,7 @@ export class Outbox {
     // A message waits for its uploads, and its replies and changes wait for it. Other messages overtake it.
     const waiting = new Set<string>();
     return this.table.ids.value.filter(id => {
-      const one = this.table.get(id)!;
+      const one = this.table.getRequired(id);
       if (one.problem || isHeld(chat.get(one.chat), one) || chat.get(one.chat)?.joinLost) return false;
       if (needsUpload(one) || referencesOf(one).some(other => waiting.has(other))) waiting.add(id);
       return !waiting.has(id);
@@ -117,7 +117,7 @@ export class Outbox {
     const due = computedList(() => (this.board.isLive.value ? this.ready : []));
     let known: readonly string[] = [];
     const stop = due.subscribe(ids => {
-      for (const id of ids.filter(one => !known.includes(one))) jobs.run(this.table.at(id).peek()!.chat);
+      for (const id of ids.filter(one => !known.includes(one))) jobs.run(this.table.peekRequired(id).chat);
       known = ids;
     });
     end.addEventListener('abort', stop);
@@ -138,7 +138,7 @@ export class Outbox {
    */
   async presign(outgoing: Outgoing): Promise<() => void> {
     const { session } = this;
-    const chat = session.store.tables.chat.at(outgoing.chat).peek()!;
+    const chat = session.store.tables.chat.peekRequired(outgoing.chat);
     const signed = await this.sign(chat, outgoing);
     return () =>
       void postMessage(session, chat, signed, signed.conditions, { keepalive: true }).catch(tolerate(session.env));
@@ -147,7 +147,7 @@ export class Outbox {
   /** Sends the messages of a chat in the order in which they were written. Returns when to try again. */
   private async sendAll(chat: ChatId, end: AbortSignal): Promise<number | undefined> {
     const { env } = this.session;
-    const next = () => this.ready.map(id => this.table.at(id).peek()!).find(one => one.chat === chat);
+    const next = () => this.ready.map(id => this.table.peekRequired(id)).find(one => one.chat === chat);
     for (let outgoing; !end.aborted && this.board.isLive.peek() && (outgoing = next());) {
       if (this.pausedUntil > env.monotonic()) return this.pausedUntil - env.monotonic();
       const asked = this.session.store.tables.chat.at(chat).peek();
@@ -190,14 +190,14 @@ export class Outbox {
   /** Sends a message. After a precondition failure, it refreshes the audience and retries. */
   private async sendWhileRefused({ id, chat }: Outgoing): Promise<void> {
     const current = () => this.table.at(id).peek();
-    for (let refusals = 1; current(); refusals++) {
+    for (let refusals = 1, outgoing; (outgoing = current()); refusals++) {
       try {
-        return await this.sendOne(current()!);
+        return await this.sendOne(outgoing);
       } catch (e) {
         // Discard a message that is already erased or expired.
         if (hasCode(e, 'erased', 'expired')) return void (await discard(this.session, id, () => true));
         if (!isPreconditionFailure(e) || refusals >= MAX_REFUSALS) throw e;
-        await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
+        await this.revise(this.session.store.tables.chat.peekRequired(chat), id, e);
       }
     }
   }
@@ -223,11 +223,11 @@ export class Outbox {
     const { id, chat, batch } = outgoing;
     const { store, self } = this.session;
     const [targetId] = changedBy(outgoing);
-    const target = targetId && (await store.db.message(store.tables.chat.numberOf(chat)!, targetId));
+    const target = targetId && (await store.db.message(store.tables.chat.requiredNumber(chat), targetId));
     const change = refusedAs(outgoing) ?? (target && target.author !== self ? 'delete' : undefined);
     if (!change) return void (await this.table.change(id, old => old && { ...old, problem }));
     await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
-    const discarded = batch ? this.table.ids.peek().filter(one => this.table.at(one).peek()!.batch === batch) : [id];
+    const discarded = batch ? this.table.ids.peek().filter(one => this.table.peekRequired(one).batch === batch) : [id];
     await this.table.changeAll(new Map(discarded.map(one => [one, () => undefined])));
   }
 
@@ -288,7 +288,7 @@ export class Outbox {
   /** Returns the id of a text's first send attempt, if the event stream has already delivered the text. */
   private async deliveredAttemptOf({ chat, attempts: [first] = [] }: Outgoing): Promise<MessageId | undefined> {
     const { db, tables } = this.session.store;
-    return first && (await db.message(tables.chat.numberOf(chat)!, first)) ? first : undefined;
+    return first && (await db.message(tables.chat.requiredNumber(chat), first)) ? first : undefined;
   }
 
   /**
@@ -360,7 +360,7 @@ export class Outbox {
     const { db, tables } = this.session.store;
     const { chat } = outgoing;
     const targets = changedBy(this.withSentIds(outgoing));
-    const found = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
+    const found = await Promise.all(targets.map(id => db.message(tables.chat.requiredNumber(chat), id)));
     return found.flatMap(message => message ?? []);
   }
 
@@ -409,7 +409,9 @@ export class Outbox {
   private async filesDeletedBy({ chat, content, withdraws }: Outgoing): Promise<readonly string[] | undefined> {
     if (content.type !== DELETE || withdraws) return withdraws;
     const { store, self } = this.session;
-    const found = await Promise.all(content.targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
+    const found = await Promise.all(
+      content.targets.map(id => store.db.message(store.tables.chat.requiredNumber(chat), id)),
+    );
     const files = found.flatMap(message => (message?.author === self ? filesOf(message) : []));
     return encryptedFiles(files).map(({ id }) => id);
   }
@@ -421,7 +423,7 @@ export class Outbox {
     if (outgoing.content.type === TEXT && (outgoing.content.mentions?.length || outgoing.content.replyTo))
       await queueMentionHints(this.session, chat, sent);
     this.listener.sent(outgoing);
-    this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
+    this.sentAs.set(local, (await db.message(tables.chat.requiredNumber(chat), sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {
       const entry = this.table.at(later).peek();
       if (entry && referencesOf(entry).includes(local))
@@ -452,7 +454,7 @@ function encode({ content, first: repeats }: Outgoing, timer: number, previous: 
 
 /** The ids of the changes in the outbox that target a message. */
 export const changesOf = ({ store: { tables } }: Session, target: MessageId): string[] =>
-  tables.outgoing.ids.peek().filter(id => changedBy(tables.outgoing.at(id).peek()!).includes(target));
+  tables.outgoing.ids.peek().filter(id => changedBy(tables.outgoing.peekRequired(id)).includes(target));
 
 /** Takes a message out of the outbox if `mayGo` says so, and its changes with it. Returns whether it is gone. */
 export async function discard(session: Session, id: string, mayGo: (outgoing: Outgoing) => boolean): Promise<boolean> {

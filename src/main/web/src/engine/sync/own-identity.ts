@@ -1,7 +1,7 @@
 /** The user's own identity (name, picture and encryption key), maintained by all of the user's devices. */
 import type { Problem } from '../../model';
 import { base64, unbase64 } from '../base/bytes';
-import { tolerate } from '../base/errors';
+import { required, tolerate } from '../base/errors';
 import {
   encodeIdentity,
   type Identity,
@@ -44,7 +44,7 @@ export class OwnIdentity {
   }
 
   private get account(): Account {
-    return this.table.at(ME).peek()!;
+    return this.table.peekRequired(ME);
   }
 
   /** The newest identity of the user that this device has seen. */
@@ -82,11 +82,11 @@ export class OwnIdentity {
     const identity = identityOf(known);
     const key = keyOf(identity);
     await this.adoptNextSecret();
-    if (!known || !key) return this.begin(identity, wasPostponed);
+    if (!known || !identity || !key) return this.begin(identity, wasPostponed);
     if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
     if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
-    const isIncomplete = lacksNameDigest(unbase64(known.blob)) || lacksPasskey(identity!, this.account.passkeyEntry);
+    const isIncomplete = lacksNameDigest(unbase64(known.blob)) || lacksPasskey(identity, this.account.passkeyEntry);
     this.isPostponed =
       (!served || isServedOlder || isIncomplete) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
@@ -94,10 +94,10 @@ export class OwnIdentity {
     // identities are deleted by purges.
     if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
     if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined)
-      await this.publish(identity!);
+      await this.publish(identity);
     // The user has not asked for this, so a failure just waits for the next check.
     else if (isIncomplete && this.known?.ts === known.ts)
-      await this.publish(identity!).catch(tolerate(this.session.env));
+      await this.publish(identity).catch(tolerate(this.session.env));
     return undefined;
   }
 
@@ -134,7 +134,7 @@ export class OwnIdentity {
 
   private async put({ items }: Identity, secret = this.account.secret): Promise<void> {
     const { name, picture, passkeyEntry } = this.account;
-    const next = withPasskey({ items, key: publicKeyOfSecret(secret!) }, passkeyEntry);
+    const next = withPasskey({ items, key: publicKeyOfSecret(required(secret, 'secret')) }, passkeyEntry);
     const named = withNameDigest(name === undefined ? next : withName(next, name));
     const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
     const write = await this.session.api.prepare(

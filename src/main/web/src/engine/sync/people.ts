@@ -23,10 +23,10 @@ const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
 
-const identities = new Cache<string, Identity | undefined>(10_000);
+const identities = new Cache<string, Identity | null>(10_000);
 
 export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | undefined =>
-  person && identities.of(person.blob, () => parseIdentity(unbase64(person.blob)));
+  person && (identities.of(person.blob, () => parseIdentity(unbase64(person.blob)) ?? null) ?? undefined);
 
 const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
@@ -77,7 +77,7 @@ export class People {
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
     if (this.isPurged(address)) return undefined;
-    const { blocked } = this.session.store.tables.person.get(address)!;
+    const { blocked } = this.session.store.tables.person.getRequired(address);
     const isKnown = this.isColleague(address) || address === this.session.self || this.isContact(address);
     return !blocked && (isKnown || this.isApplicant(address)) ? this.chosenPicture(address).value : undefined;
   });

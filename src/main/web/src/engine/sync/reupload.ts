@@ -71,7 +71,7 @@ export class Reupload {
   private readonly jobs: ChatJobs;
   private readonly waiting: (() => void)[] = [];
   private readonly rejoined = computedList(() =>
-    this.tables.chat.ids.value.filter(id => this.tables.chat.get(id)!.isHandBackDue),
+    this.tables.chat.ids.value.filter(id => this.tables.chat.getRequired(id).isHandBackDue),
   );
   private pauseMs = INITIAL_BACKOFF_MS;
   private cancelCheck: Cancel | undefined;
@@ -159,7 +159,7 @@ export class Reupload {
   private async reuploadOps({ since, chats }: Scope): Promise<ChatId[]> {
     const roster = this.tables.network.at('current').peek()?.roster;
     const isDue = (id: ChatId): boolean => {
-      const { peer, lastOp = 0 } = this.tables.chat.at(id).peek()!;
+      const { peer, lastOp = 0 } = this.tables.chat.peekRequired(id);
       return !peer && (lastOp >= since || chats.has(id));
     };
     const groups = new Map<ChatId, Group['ops']>();
@@ -231,7 +231,7 @@ export class Reupload {
   private async filesOf({ chat_id: chat, msg_id: id, msg_type: type, ts }: WireMessage): Promise<OwnFile[]> {
     const { fileDays } = this.board.status.peek();
     if (type !== TEXT || (fileDays && ts <= this.session.env.now() - fileDays * DAY)) return [];
-    const message = await this.session.store.db.message(this.tables.chat.numberOf(chat)!, id);
+    const message = await this.session.store.db.message(this.tables.chat.requiredNumber(chat), id);
     return encryptedFiles(message ? filesOf(message) : []).map(item => ({ chat, item }));
   }
 
@@ -241,7 +241,7 @@ export class Reupload {
     // Read the copies as late as possible, since the user may have deleted a text meanwhile.
     const copies = (await Promise.all(ids.map(id => signedCopyOf(db, id)))).flatMap(copy => copy ?? []);
     for (const { wire, withdraws = [] } of copies) {
-      const { id, kind, peer } = this.tables.chat.at(wire.chat_id).peek()!;
+      const { id, kind, peer } = this.tables.chat.peekRequired(wire.chat_id);
       for (const file of withdraws) await this.tables.withdrawal.change(file, () => ({ id, kind, peer }));
     }
     const answers = await this.post(
@@ -261,7 +261,7 @@ export class Reupload {
     const byChat = new Map<ChatId, MessageId[]>();
     for (const { msg_id, chat_id } of asked) append(byChat, chat_id, msg_id);
     for (const [id, ids] of byChat) {
-      const known = chat.at(id).peek()!.undelivered ?? [];
+      const known = chat.peekRequired(id).undelivered ?? [];
       const now = [...known.filter(one => !ids.includes(one)), ...ids.filter(one => refused.has(one))].slice(
         -MAX_MARKED,
       );

@@ -1,5 +1,6 @@
 /** Verifies and tracks a private network's roster: its members, removed keys and successor keys. */
 import { signal } from '@preact/signals';
+import { required } from '../base/errors';
 import { type GroupState, membershipsOf, type Op } from '../protocol/group';
 import { timeOf } from '../protocol/records';
 import { purgesIn, type VerifiedPurge } from '../protocol/rules/purges';
@@ -131,7 +132,7 @@ export class Roster {
 
   /** Returns the members as of the last time that the roster could be resolved. Fails if it never could. */
   async lastVerifiedMembers(): Promise<ReadonlySet<Address>> {
-    const { log } = (await this.tables.group.read(this.id!)) ?? {};
+    const { log } = (await this.tables.group.read(required(this.id, 'roster'))) ?? {};
     if (!log) throw new Refusal({ code: 'group_too_large' });
     return new Set(log.members);
   }
@@ -143,7 +144,7 @@ export class Roster {
     const { ops } = await this.groups.add(id, leaves);
     await (resolved(ops) ? this.derive(id) : this.trustNodeListing(id));
     this.groups.require(id, ops);
-    return keyChangesOf(id, ops)!;
+    return required(keyChangesOf(id, ops), 'roster');
   }
 
   /** The leaves that name a successor. The roster's ops have only the first one of each key. */
@@ -177,15 +178,16 @@ export class Roster {
     const changes = roster && keyChangesOf(id, roster.ops);
     if (!changes) return;
     const { ops } = roster;
+    const state = required(resolved(ops), 'state');
     await this.storeRetirements(roster, changes);
-    await this.storeJoinTime(resolved(ops)!);
+    await this.storeJoinTime(state);
     await this.storeMembers(
       id,
-      [...resolved(ops)!.byUser.keys()].filter(one => changes.isMember(one)),
+      [...state.byUser.keys()].filter(one => changes.isMember(one)),
     );
-    this.admins.value = resolved(ops)!.admins.join();
-    await this.updatePeople(changes, resolved(ops)!);
-    await this.storePurges(purgesIn(resolved(ops)!, ops, changes));
+    this.admins.value = state.admins.join();
+    await this.updatePeople(changes, state);
+    await this.storePurges(purgesIn(state, ops, changes));
   }
 
   private async storeJoinTime(state: GroupState): Promise<void> {
@@ -246,11 +248,9 @@ export class Roster {
     // Ops without the user's key may predate a lock-out, when the old key was still a member.
     const isBack = (one: Address): boolean => changes.isMember(one) && changes.isMember(session.self);
     // Earlier joins cannot decide a conflict of names, so a new device need not store them.
-    const inUseSince = person.ids
-      .peek()
-      .reduce((first, one) => Math.min(first, person.at(one).peek()!.named?.seen ?? Infinity), Infinity);
+    const inUseSince = person.peekAll().reduce((first, one) => Math.min(first, one.named?.seen ?? Infinity), Infinity);
     for (const address of person.ids.peek()) {
-      const known = person.at(address).peek()!;
+      const known = person.peekRequired(address);
       const out = changes.isOut(address) || (known.out && !isBack(address)) || undefined;
       const succession = changes.successionOf(address);
       const joined = timeOf(String(membershipsOf(state, address)[0]?.from ?? 0));
@@ -266,10 +266,13 @@ export class Roster {
         )
       )
         continue;
-      edits.set(address, (old): Person => ({ ...old!, ...derived }));
+      edits.set(address, (old = known): Person => ({ ...old, ...derived }));
       if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
       if (known.nickname && succession?.isCosigned && !known.succession?.isCosigned)
-        await people.change(succession.next!, old => ({ ...old, nickname: old.nickname ?? known.nickname }));
+        await people.change(required(succession.next, 'successor'), old => ({
+          ...old,
+          nickname: old.nickname ?? known.nickname,
+        }));
     }
     // Extend blocks to successor keys, transitively, so that a new key cannot evade a block.
     for (const address of blocked) {

@@ -9,7 +9,7 @@ import { fromJson, hex, Malformed } from '../base/bytes';
 import type { Cancel } from '../base/environment';
 import { reportIfUnexpected, tolerate } from '../base/errors';
 import { MINUTE } from '../base/time';
-import { isAddress, isHash, type WireSignal } from '../protocol/wire';
+import { isAddress, isHash, require, type WireSignal } from '../protocol/wire';
 import { forgetInvalid } from '../store/inventory';
 import { VERSION } from '../store/schema';
 import { type EventHandler, PEOPLE } from './event-handler';
@@ -184,7 +184,8 @@ export class Sync {
     board.report('stream', undefined);
     let inbox = this.newInbox();
     let gap: Gap = isResumed ? undefined : 'lost';
-    for await (const { id, type, data } of readEvents(response.body!, heard)) {
+    require(response.body !== null, 'a stream');
+    for await (const { id, type, data } of readEvents(response.body, heard)) {
       // Events that were read ahead may follow an abort.
       signal.throwIfAborted();
       const record = recordIn(data);

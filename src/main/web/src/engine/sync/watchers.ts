@@ -26,7 +26,7 @@ export function followNode({ api, store }: Session): () => void {
 /** Sends the pending read positions on each connection, and after the chat list was fetched. */
 export function watchReadPositions(session: Session, isLive: ReadonlySignal<boolean>, chats: Chats): () => void {
   const { chat, node } = session.store.tables;
-  const lostJoins = computed(() => chat.ids.value.filter(id => chat.get(id)!.joinLost).length);
+  const lostJoins = computed(() => chat.all().filter(one => one.joinLost).length);
   const isDue = computed(() => isLive.value && node.get('current')?.listed === true);
   return effect(() => {
     void lostJoins.value;
@@ -82,7 +82,7 @@ export function watchAwaitedKeys(
   const { outgoing } = session.store.tables;
   let isLoaded = false;
   return effect(() => {
-    if (isLoaded || !outgoing.ids.value.some(id => outgoing.get(id)!.problem?.code === 'no_key')) return;
+    if (isLoaded || !outgoing.all().some(one => one.problem?.code === 'no_key')) return;
     isLoaded = true;
     session.background(
       import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(session, people, status, end)),

@@ -17,10 +17,9 @@ export function sendWhenKeysCome(
   if (end.aborted) return;
   const { outgoing, chat, person } = store.tables;
   const failed = () =>
-    outgoing.ids.value.flatMap(id => {
-      const one = outgoing.get(id)!;
+    outgoing.all().flatMap(one => {
       const peer = one.problem?.code === 'no_key' && chat.get(one.chat)?.peer;
-      return peer ? { id, peer } : [];
+      return peer ? { id: one.id, peer } : [];
     });
   const stop = effect(() => {
     const ready = failed().filter(({ peer }) => keyOf(identityOf(person.get(peer))));

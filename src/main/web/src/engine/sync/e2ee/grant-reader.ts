@@ -2,7 +2,7 @@
 import type { ChatId, Time } from '../../../model';
 import { Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { keepValid, pacer } from '../../base/pace';
 import { GRANT } from '../../protocol/content';
 import { hlcOf, isCursor } from '../../protocol/cursors';
@@ -72,7 +72,7 @@ export class GrantReader {
     const validFor = `${roundOf(this.session, this.session.store.tables.chat.at(chat.id).peek() ?? {})} ${this.secret}`;
     if (this.searches.get(chat.id)?.validFor !== validFor)
       this.searches.set(chat.id, { validFor, next: '', pages: 0, grants: 0 });
-    const search = this.searches.get(chat.id)!;
+    const search = required(this.searches.get(chat.id), 'search');
     if (search.next === null || !this.secret || chat.peer === this.session.self) return false;
     if (since > (search.next ? timeOf(hlcOf(search.next)) : LATEST)) return false;
     limit ??= Math.min(MAX_PAGE, Math.max(MIN_PAGE, 2 * search.grants));
@@ -115,7 +115,7 @@ export class GrantReader {
     if (keys.length > 0) await this.keys.add(chat.id, keys);
     for (const { msg_id, hlc, to } of grants) {
       this.opened.set(msg_id, secret);
-      if (to!.length === 1) this.answers.set(chat.id, laterHlc(hlc, this.lastAnswer(chat.id)));
+      if (required(to, 'readers').length === 1) this.answers.set(chat.id, laterHlc(hlc, this.lastAnswer(chat.id)));
     }
     this.listeners.forEach(listener => listener(chat.id));
   }

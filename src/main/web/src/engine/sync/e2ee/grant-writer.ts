@@ -5,6 +5,7 @@
 import type { Address, MessageId } from '../../../model';
 import { concat } from '../../base/bytes';
 import { type BoxToSeal, sleep } from '../../base/environment';
+import { required } from '../../base/errors';
 import { chunks } from '../../base/lists';
 import { pacer } from '../../base/pace';
 import { Queue } from '../../base/queue';
@@ -111,7 +112,10 @@ export class GrantWriter {
     return chunks([...jobs.keys()], MAX_NAMED).map((to, i) => ({
       to,
       control: queue.run(async () =>
-        encodeGrant({ seen, boxes: (await fromWorker[i]) ?? (await this.sealHere(batches[i]!, pause)) }),
+        encodeGrant({
+          seen,
+          boxes: (await fromWorker[i]) ?? (await this.sealHere(required(batches[i], 'batch'), pause)),
+        }),
       ),
     }));
   }

@@ -27,17 +27,20 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
   // Wait while the node is catching up, since it may still receive the missing grants.
   const isReady = computed(() => status.value.state === 'live' && !status.value.catchingUp);
   const secret = computed(() => announcedSecret(session));
-  const round = computedFor(id => roundOf(session, chat.get(id)!));
+  const round = computedFor(id => roundOf(session, chat.getRequired(id)));
   const mayPost = (id: ChatId): boolean => secret.value !== undefined && isAccepted(id);
-  const isWriting = computedFor(id => outgoing.ids.value.some(one => outgoing.get(one)!.chat === id));
-  const membership = computedFor(id => `${chat.get(id)!.joined} ${chat.get(id)!.role} ${chat.get(id)!.history}`);
-  const renewed = computedFor(id => chat.get(id)!.pinCheck?.renewed.join());
+  const isWriting = computedFor(id => outgoing.all().some(one => one.chat === id));
+  const membership = computedFor(id => {
+    const { joined, role, history } = chat.getRequired(id);
+    return `${joined} ${role} ${history}`;
+  });
+  const renewed = computedFor(id => chat.getRequired(id).pinCheck?.renewed.join());
   const opCount = computedFor(id => group.get(id)?.ops.length);
 
   const asker = new KeyRequester(parts);
   const asking = new ChatJobs(session, end, async id => (isReady.value ? asker.run(id, mayPost(id)) : undefined));
   const answering = new ChatJobs(session, end, async id =>
-    isReady.value && mayPost(id) ? keySharer.answerDue(chat.at(id).peek()!, isWriting(id).value) : undefined,
+    isReady.value && mayPost(id) ? keySharer.answerDue(chat.peekRequired(id), isWriting(id).value) : undefined,
   );
 
   const watched = new Set<ChatId>();
@@ -67,6 +70,6 @@ export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Prom
   end.addEventListener('abort', () => stops.forEach(stop => stop()));
   chat.ids
     .peek()
-    .filter(id => withUndecrypted.has(chat.numberOf(id)!))
+    .filter(id => withUndecrypted.has(chat.requiredNumber(id)))
     .forEach(watch);
 }

@@ -2,6 +2,7 @@
 import { blake3 } from '@noble/hashes/blake3.js';
 import type { Address, ChatId, Time } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { KEY_REQUEST } from '../../protocol/content';
 import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { encodeKeyRequest, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
@@ -54,7 +55,7 @@ export class KeyRequester {
   /** Searches for or requests a chat's missing keys. Returns the delay in milliseconds until the next run. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
     const { session, ingest, messages } = this.parts;
-    const chat = session.store.tables.chat.at(id).peek()!;
+    const chat = session.store.tables.chat.peekRequired(id);
     await ingest.openWaiting(id);
     if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
     const [notFound, facts] = [await this.searchGrants(chat), await messages.loadFacts(id)];
@@ -107,19 +108,20 @@ export class KeyRequester {
     const requests = (await keyRequests.read(id)) ?? NO_REQUESTS;
     const { sent } = requests;
     if (!sent || sent.isAnswered || compareHlc(grants.lastAnswer(id), sent.hlc) <= 0) return requests;
-    return (await keyRequests.change(id, (old = requests) => ({ ...old, sent: { ...sent, isAnswered: true } })))!;
+    return keyRequests.change(id, (old = requests) => ({ ...old, sent: { ...sent, isAnswered: true } }));
   }
 
   private async ask(chat: Chat, keyIds: string[], requests: KeyRequests): Promise<number | undefined> {
     const now = this.parts.session.env.now();
-    if (!this.missingSince.has(chat.id)) this.missingSince.set(chat.id, now);
+    const since = this.missingSince.get(chat.id) ?? now;
+    this.missingSince.set(chat.id, since);
     const answers = this.answersToAskFor(keyIds, requests);
     if (!answers) return undefined;
     const joined = timeOf(chat.joined ?? '0');
     const asked = Math.min(requests.sent?.asked ?? 0, now);
     // Exponential backoff from the join on: a newcomer's first answer may come from a member who lacks some keys.
     const interval = Math.min(REQUEST_EVERY_MS, Math.max(GRACE_MS, Math.abs(asked - joined)));
-    const due = Math.max(now - joined < NEWCOMER_MS ? 0 : this.missingSince.get(chat.id)! + GRACE_MS, asked + interval);
+    const due = Math.max(now - joined < NEWCOMER_MS ? 0 : since + GRACE_MS, asked + interval);
     if (due > now) return due - now;
     await this.send(chat, { answers, keyIds }, requests);
     return undefined;
@@ -141,7 +143,13 @@ export class KeyRequester {
     const fields = { msg_type: KEY_REQUEST, text: '', control: encodeKeyRequest(request) };
     const replacedTs = Math.min(before?.ts ?? 0, session.env.now());
     const { msg_id: id, ts, hlc } = await postUnshown(session, chat, fields, { replacedTs });
-    const sent: SentRequest = { ...request, id, ts, hlc, asked: request.answers ? ts : before!.asked };
+    const sent: SentRequest = {
+      ...request,
+      id,
+      ts,
+      hlc,
+      asked: request.answers ? ts : required(before, 'request').asked,
+    };
     await session.store.tables.keyRequests.change(chat.id, (old = NO_REQUESTS) => ({ ...old, sent }));
   }
 }

@@ -3,6 +3,7 @@
  * repeated downloads.
  */
 import type { Time } from '../../../model';
+import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { MAX_AGE_DAYS } from '../../protocol/e2ee/key-rules';
 import { timeOf } from '../../protocol/records';
@@ -43,7 +44,7 @@ export class KeySearch {
    * cover older messages.
    */
   private hasFailed(message: Sought): boolean {
-    return this.failed.has(message.keyId) && earliestGrantFor(message) >= this.previous!.since;
+    return this.failed.has(message.keyId) && earliestGrantFor(message) >= required(this.previous, 'search').since;
   }
 
   private sinceFor(message: Sought): Time {

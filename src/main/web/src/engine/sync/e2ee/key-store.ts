@@ -1,6 +1,7 @@
 /** The chat keys on this device. Every tab reads and writes them. */
 import type { Address, ChatId, Time } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
 import type { Audience } from '../../protocol/e2ee/audience';
@@ -46,14 +47,15 @@ export function withKeys(old: readonly StoredKey[], added: readonly StoredKey[])
 function excessOf(used: readonly StoredKey[]): StoredKey[] {
   if (used.length <= MAX_USED_KEYS) return [];
   const counts = new Map<Address, number>();
-  for (const writer of used.flatMap(key => key.writers!)) counts.set(writer, (counts.get(writer) ?? 0) + 1);
+  const countOf = (writer: Address): number => counts.get(writer) ?? 0;
+  for (const writer of used.flatMap(key => required(key.writers, 'writers'))) counts.set(writer, countOf(writer) + 1);
   const charged = new Map<Address, StoredKey[]>();
   for (const key of used) {
-    const payer = key.writers!.reduce((a, b) => (counts.get(b)! < counts.get(a)! ? b : a));
+    const payer = required(key.writers, 'writers').reduce((a, b) => (countOf(b) < countOf(a) ? b : a));
     append(charged, payer, key);
   }
   const longest = () => [...charged.values()].reduce((a, b) => (b.length > a.length ? b : a));
-  return Array.from({ length: used.length - MAX_USED_KEYS }, () => longest().shift()!);
+  return Array.from({ length: used.length - MAX_USED_KEYS }, () => required(longest().shift(), 'key'));
 }
 
 export class KeyStore {
@@ -73,9 +75,9 @@ export class KeyStore {
     if (!this.parsed.has(stored))
       this.parsed.set(
         stored,
-        new Map(stored.map(({ key, ...rest }) => [rest.id, { ...parseKey(unhex(key))!, ...rest }])),
+        new Map(stored.map(({ key, ...rest }) => [rest.id, { ...required(parseKey(unhex(key)), 'key'), ...rest }])),
       );
-    return this.parsed.get(stored)!;
+    return required(this.parsed.get(stored), 'keys');
   }
 
   private ofOwnDialog(): StoredKey[] {

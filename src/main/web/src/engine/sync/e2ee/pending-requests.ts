@@ -18,7 +18,10 @@ export async function storeKeyRequests({ store }: Session, chat: ChatId, message
   if (requests.length === 0) return;
   await store.tables.keyRequests.change(chat, old => {
     const newest = new Map(old?.standing.map(one => [one.author, one]));
-    const isNew = (one: PendingKeyRequest) => !newest.has(one.author) || bySignedTime(one, newest.get(one.author)!) > 0;
+    const isNew = (one: PendingKeyRequest) => {
+      const known = newest.get(one.author);
+      return !known || bySignedTime(one, known) > 0;
+    };
     if (!requests.some(isNew)) return old;
     for (const one of requests) if (isNew(one)) newest.set(one.author, one);
     return { ...old, standing: [...newest.values()].sort(bySignedTime).slice(-MAX_READERS) };

@@ -4,6 +4,7 @@
  */
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { Malformed } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { MINUTE } from '../../base/time';
 import type { History } from '../history';
 import { ApiError } from '../node/api';
@@ -154,7 +155,8 @@ export class Sealer {
     if (isWrong(audience)) audience = await audiences.refresh(chat).then(() => audiences.of(chat));
     if (audience.readers.size > MAX_READERS) throw new Refusal({ code: 'too_many', limit: MAX_READERS });
     if (isWrong(audience)) throw new Refusal({ code: peer ? 'no_reader' : 'not_member' });
-    if (!audience.states.unshared) throw new Refusal({ code: 'no_key', person: people.at(peer!).peek() });
+    if (!audience.states.unshared)
+      throw new Refusal({ code: 'no_key', person: people.at(required(peer, 'peer')).peek() });
     return audience;
   }
 
@@ -167,7 +169,7 @@ export class Sealer {
   private async find(chat: ChatAddress, isShared: Sharing): Promise<Choice | undefined> {
     const audience = await this.audienceOf(chat);
     const keys = [...(await this.keys.of(chat.id)).values()];
-    if (chat.peer === this.session.self) return choiceOf(keys[0]!, audience);
+    if (chat.peer === this.session.self) return choiceOf(required(keys[0], 'key'), audience);
     const key = chooseKey(keys, isShared(audience), audience, await this.writer());
     return key && choiceOf(key, audience);
   }
@@ -176,7 +178,12 @@ export class Sealer {
     const { env, self } = this.session;
     const audience = await this.audienceOf(chat);
     const shared = isShared(audience);
-    const key = newKey(stateFor(audience, shared)!, (await this.writer()).now, shared, env.random(32));
+    const key = newKey(
+      required(stateFor(audience, shared), 'state'),
+      (await this.writer()).now,
+      shared,
+      env.random(32),
+    );
     const stored = storedKey(key, chat.id);
     await this.keys.add(chat.id, [stored]);
     const isCurrent = (later: Snapshot): boolean => isCurrentKey(key, later) && isShared(later) === shared;

@@ -1,6 +1,7 @@
 /** An index of the stored messages whose key is missing, so that a new key needs no full scan. */
 import type { ChatId, MessageId } from '../../../model';
 import { unbase64 } from '../../base/bytes';
+import { required } from '../../base/errors';
 import type { Session } from '../session';
 import type { Message } from '../../store/documents';
 import { parse } from '../../protocol/e2ee/sealed';
@@ -29,7 +30,7 @@ export class Undecrypted {
   async of(chat: ChatId): Promise<Waiting[]> {
     if (!this.loading.has(chat)) this.loading.set(chat, this.load(chat));
     await this.loading.get(chat);
-    return [...this.indexes.get(chat)!.values()];
+    return [...required(this.indexes.get(chat), 'index').values()];
   }
 
   private async load(chat: ChatId): Promise<void> {

@@ -1,6 +1,7 @@
 /** Reads a stream of server-sent events, as {@link fetch} gives it. */
 import { readAhead } from '../../../workarounds';
 import { Malformed } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { Unreachable } from './api';
 
 export interface ServerEvent {
@@ -34,7 +35,7 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
       if (done) return;
       heard();
       const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);
-      rest = lines.pop()!;
+      rest = required(lines.pop(), 'line');
       if (rest.length + data.length > MAX_EVENT_CHARS) throw new Malformed('an event without end');
       for (const line of lines) {
         if (line === '') {

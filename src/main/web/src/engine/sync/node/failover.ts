@@ -7,7 +7,7 @@ import { computed, effect } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
 import { timeoutSignal, within } from '../../base/environment';
-import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { Queue } from '../../base/queue';
 import { retryWhileDue } from '../../base/retry';
 import type { NetworkState, WireNode } from '../network';
@@ -108,7 +108,7 @@ export class Failover {
 
   /** Whether a peer is the home node, or its replacement according to the roster. */
   private isHome(peer: string): boolean {
-    const { network, home, homeRemoved, nodes } = this.list!;
+    const { network, home, homeRemoved, nodes } = required(this.list, 'nodes');
     if (network === undefined) return true;
     return peer === home ? !homeRemoved : nodes.some(one => one.peer === peer && one.url === this.session.api.base);
   }
@@ -231,7 +231,7 @@ export class Failover {
   private async learnRoster(claimed: readonly WireNode[]): Promise<void> {
     const { api } = this.session;
     const network = this.network.roster?.id;
-    const peer = api.isAway ? this.list!.home : (await api.node()).peer_id;
+    const peer = api.isAway ? required(this.list, 'nodes').home : (await api.node()).peer_id;
     // A removed node could claim the peer id of another one.
     const home = this.list?.homeRemoved && !this.isHome(peer) ? this.list.home : peer;
     const said = JSON.stringify([network, home, claimed.map(({ address, url }) => [address, url])]);
@@ -250,7 +250,7 @@ export class Failover {
       const list = { ...learned, newUrl: old?.newUrl, away: old?.away, switched: old?.switched };
       const others = othersIn(list, base);
       const stays = others.find(({ peer }) => peer === list.away?.peer);
-      if (stays) return stays.url === list.away!.url ? list : withNode(list, stays, base, this.session.env.now());
+      if (stays) return stays.url === list.away?.url ? list : withNode(list, stays, base, this.session.env.now());
       // A node that was removed is left at once, even if no other one answers yet.
       if (list.homeRemoved && others.length > 0) return withNode(list, others[0], base, this.session.env.now());
       return list.away ? withNode(list, undefined, base, this.session.env.now()) : list;

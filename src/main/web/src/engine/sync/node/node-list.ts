@@ -3,7 +3,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js';
 import type { Address, ChatId } from '../../../model';
 import { parseUrl } from '../../../parse-url';
 import { originOf } from '../../protocol/urls';
-import { hex, uint, unbase64 } from '../../base/bytes';
+import { byteAt, hex, uint, unbase64 } from '../../base/bytes';
 import { type Environment, timeoutSignal } from '../../base/environment';
 import { tolerate } from '../../base/errors';
 import type { Op } from '../../protocol/group';
@@ -79,8 +79,8 @@ export async function newUrlIn(env: Environment, info: NodeInfo, base: string): 
 function urlIn(blob: Uint8Array): string | undefined {
   let url: string | undefined;
   const bytes = blob.subarray(0, BLOB_BYTES);
-  for (let at = 0, end; at + 2 <= bytes.length && (end = at + 2 + bytes[at + 1]!) <= bytes.length; at = end) {
-    const scheme = SCHEMES[bytes[at]!];
+  for (let at = 0, end; at + 2 <= bytes.length && (end = at + 2 + byteAt(bytes, at + 1)) <= bytes.length; at = end) {
+    const scheme = SCHEMES[byteAt(bytes, at)];
     if (scheme) url = scheme + new TextDecoder().decode(bytes.subarray(at + 2, end));
   }
   return url;
