@@ -6,7 +6,7 @@ import { Refusal } from '../model';
 import { allIdle } from './base/activity';
 import { removeWorker } from './browser/offline';
 import { type Environment, within } from './base/environment';
-import { reportIfUnexpected, tolerate } from './base/errors';
+import { reportIfUnexpected, required, tolerate } from './base/errors';
 import { KeysUnreadable } from './store/transactions';
 import { discardUnsavedDrafts, restoreUnsavedDrafts } from './store/drafts';
 import { Siblings } from './sync/node/siblings';
@@ -128,14 +128,14 @@ export class Device {
     const { User } = await import('./user');
     // The database may have been closed while the script was loading.
     if (this.phase.peek() === 'removed') return;
-    if (stored.peek()!.address !== this.user.peek()?.session.self || stored.peek()!.carryOver) {
+    const { address, carryOver } = required(stored.peek(), 'account');
+    if (address !== this.user.peek()?.session.self || carryOver) {
       // The user has a new key.
       if (this.user.peek()) this.phase.value = 'loading';
       this.user.peek()?.stop();
       this.user.value = undefined;
     }
-    if (stored.peek()!.carryOver)
-      await (await import('./features/succession/carry-over')).carryOver(this.store, this.env);
+    if (carryOver) await (await import('./features/succession/carry-over')).carryOver(this.store, this.env);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.
     if (!account || this.user.peek() || this.phase.peek() === 'removed') return;

@@ -83,7 +83,7 @@ export async function openParley(
       const present = user();
       const { person } = tables;
       return present
-        ? person.ids.value.filter(id => person.get(id)!.blocked).map(id => present.people.show(id, true))
+        ? person.ids.value.filter(id => person.getRequired(id).blocked).map(id => present.people.show(id, true))
         : [];
     }),
     hidden: computed(() => user()?.conversations.hidden.value ?? []),

@@ -63,7 +63,7 @@ export abstract class Replica {
   /** The outbox entries that are yet to be sent, oldest first. */
   readonly pending = computed(() => {
     const { outgoing, chat } = this.session.store.tables;
-    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(one => isPending(chat.get(one.chat), one));
+    return outgoing.all().filter(one => isPending(chat.get(one.chat), one));
   });
 
   protected readonly outbox: Outbox;

@@ -71,7 +71,7 @@ export class Supervisor {
     const steals = this.missedPings >= MAX_MISSED_PINGS;
     this.missedPings = 0;
     store.tabs.broadcast({ ask: true });
-    const stopPinging = env.every(PING_MS, () => this.ping());
+    const stopPinging = env.every(PING_MS, () => this.ping(candidacy));
     await store.tabs.lead(candidacy, steals).finally(stopPinging);
     if (signal.aborted) return;
     this.leads = true;
@@ -79,9 +79,9 @@ export class Supervisor {
     await this.leader.lead(signal);
   }
 
-  private ping(): void {
+  private ping(candidacy: AbortController): void {
     if (!isVisible()) this.missedPings = 0;
-    else if (this.missedPings >= MAX_MISSED_PINGS) this.candidacy!.abort();
+    else if (this.missedPings >= MAX_MISSED_PINGS) candidacy.abort();
     else {
       this.missedPings++;
       this.session.store.tabs.broadcast({ ping: true });

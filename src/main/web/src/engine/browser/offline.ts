@@ -29,9 +29,9 @@ export function installWorker(
   const update = signal<(() => void) | undefined>(undefined);
   const container = workers();
   const offer = (worker: ServiceWorker | null, { active }: ServiceWorkerRegistration): void => {
-    if (worker?.state !== 'installed' || !active || active !== container!.controller) return;
+    if (worker?.state !== 'installed' || !active || active !== container?.controller) return;
     update.value = () => {
-      container!.addEventListener('controllerchange', () => location.reload(), { once: true });
+      container.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('update');
       // Reload after a timeout: the new worker takes over only when the old one is idle, which requests can prevent.
       env.after(10_000, () => location.reload());

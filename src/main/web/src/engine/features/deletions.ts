@@ -67,7 +67,7 @@ export class Deletions {
 
   begin(id: ChatId): Deletion {
     const { outgoing } = this.session.store.tables;
-    const unsent = outgoing.ids.peek().filter(one => outgoing.at(one).peek()!.chat === id);
+    const unsent = outgoing.ids.peek().filter(one => outgoing.peekRequired(one).chat === id);
     const prepared = Promise.all([
       this.snapshotMessages(id),
       this.latest.get(id)?.commit().catch(tolerate(this.session.env)),
@@ -96,7 +96,7 @@ export class Deletions {
    * Completes the chat deletions that closed tabs have left pending. One in another open tab can still be undone there.
    */
   async finish(among = this.chats.ids.peek()): Promise<void> {
-    const begun = among.filter(id => this.chats.at(id).peek()!.deleting);
+    const begun = among.filter(id => this.chats.peekRequired(id).deleting);
     await Promise.all(begun.map(id => this.exclusively(id, () => this.erase(id))));
   }
 
@@ -107,7 +107,7 @@ export class Deletions {
   /** Returns a deletion marker that covers the chat's current messages. */
   private async snapshotMessages(id: ChatId): Promise<Deleted> {
     const { store, api } = this.session;
-    const [chat, number] = [this.chats.at(id).peek()!, this.chats.numberOf(id)!];
+    const [chat, number] = [this.chats.peekRequired(id), this.chats.requiredNumber(id)];
     const now = api.nodeNow();
     const settled = orderAfter(hlcAt(now - IN_TRANSIT_MS));
     const newest = await Promise.all([

@@ -1,5 +1,6 @@
 /** Plans a removal that invalidates an admin's ops since a given time, in a group or in the roster. */
 import type { Address, Time } from '../../model';
+import { required } from '../base/errors';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op, roleOf } from '../protocol/group';
 import type { Change } from '../sync/op-sender';
 import { hlcAt } from '../protocol/records';
@@ -48,7 +49,7 @@ export function planUndo(
     // The removal must descend from each add that would keep the admin a member, except those that it invalidates.
     const needed = new Set(membershipsOf(after, admin).flatMap(({ add, until }) => (until === undefined ? add : [])));
     // Computes the transitive closure: iterating a `Set` also visits the ids added meanwhile.
-    for (const id of needed) byId.get(id)!.prev?.forEach(parent => needed.add(parent));
+    for (const id of needed) required(byId.get(id), 'op').prev?.forEach(parent => needed.add(parent));
     if (![...needed].some(id => reverted.has(id))) return { removal, seen, after };
     needed.forEach(id => reverted.delete(id));
   }

@@ -46,7 +46,7 @@ export class Arrivals {
    * other tab is.
    */
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
-    const stored = this.session.store.tables.chat.at(chat).peek()!;
+    const stored = this.session.store.tables.chat.peekRequired(chat);
     const isNew = (message: Message): boolean =>
       isShown(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
     const messages = arrived.filter(message => isNew(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
@@ -77,7 +77,7 @@ export class Arrivals {
       const view = this.contents.view(id, message);
       const isAddressed = !chat.peer && (await addressesUser(view, facts, find));
       const isHeard = !chat.muted || this.isOpen(id) || isAddressed;
-      if (isHeard && view.state === 'shown' && isVisible(tables.chat.at(id).peek()!, facts, message))
+      if (isHeard && view.state === 'shown' && isVisible(tables.chat.peekRequired(id), facts, message))
         this.tell({ chat, message: this.contents.message(id, message, view), addressesUser: isAddressed });
     }
   }

@@ -11,9 +11,9 @@ import { isOwn, type Session } from '../sync/session';
 
 export class Contacts {
   private readonly acceptedPeer = computedFor(id =>
-    this.tables.chat.get(id)!.accepted ? this.tables.chat.get(id)!.peer : undefined,
+    this.tables.chat.getRequired(id).accepted ? this.tables.chat.getRequired(id).peer : undefined,
   );
-  private readonly isJoined = computedFor(id => makesContacts(this.tables.chat.get(id)!));
+  private readonly isJoined = computedFor(id => makesContacts(this.tables.chat.getRequired(id)));
 
   /** The groups whose members are contacts. */
   readonly groups = computedList(() => this.tables.chat.ids.value.filter(id => this.isJoined(id).value));

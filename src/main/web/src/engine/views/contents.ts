@@ -37,7 +37,7 @@ const NONE: readonly Outgoing[] = [];
 export class Contents {
   private readonly changes = computedList(() => {
     const { outgoing } = this.session.store.tables;
-    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(one => changedBy(one).length > 0);
+    return outgoing.all().filter(one => changedBy(one).length > 0);
   });
   private readonly byTarget = computed(() => {
     const found = new Map<MessageId, Outgoing[]>();

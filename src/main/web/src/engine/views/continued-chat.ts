@@ -1,6 +1,7 @@
 /** An open dialog that continues earlier ones, because one of its two people has a new key. */
 import { computed } from '@preact/signals';
 import type { Chat, ChatId, Message, MessageId } from '../../model';
+import { required } from '../base/errors';
 import type { Successors } from '../features/succession/successors';
 import type { Session } from '../sync/session';
 import { ChatView } from './chat';
@@ -20,13 +21,13 @@ export function continuedChat(
   const earlier = successors
     .earlier(id)
     .peek()
-    .map(one => store.tables.chat.at(one).peek()!)
+    .map(one => store.tables.chat.peekRequired(one))
     .filter(({ last }) => last)
     .sort((a, b) => a.time - b.time);
   const [first, ...rest] = [...earlier.map(one => one.id), id];
   return rest.reduce(
     (before, next) => new ContinuedChat(next, partsOf(next), successors, before),
-    new ChatView(first!, partsOf(first!)),
+    new ChatView(first, partsOf(first)),
   );
 }
 
@@ -62,13 +63,14 @@ class ContinuedChat extends ChatView {
   private line(above: Message | undefined, below: Message | undefined): Message {
     const { successors } = this;
     const { people, session } = this.parts;
-    const [old, peer] = [this.before, this].map(({ conversation }) => conversation.value.peer!.address);
+    const peerOf = ({ conversation }: ChatView): string => required(conversation.value.peer, 'peer').address;
+    const [old, peer] = [peerOf(this.before), peerOf(this)];
     const own = old === peer || peer === session.self;
-    const { confirmedBy, time } = successors.of(own ? (successors.before(session.self).value ?? '') : old!) ?? {};
+    const { confirmedBy, time } = successors.of(own ? (successors.before(session.self).value ?? '') : old) ?? {};
     const earliest = above?.time ?? this.before.conversation.value.time;
     return {
       id: `continued-${this.id}`,
-      author: people.at(own ? session.self : peer!).value,
+      author: people.at(own ? session.self : peer).value,
       own,
       time: Math.min(Math.max(time ?? 0, earliest), below?.time ?? Infinity),
       content: { type: 'new_account', ...(confirmedBy && { confirmedBy: people.at(confirmedBy).value }) },

@@ -1,6 +1,7 @@
 /** The view models of the chat list, with one signal per conversation. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line, NewAccount } from '../../model';
+import { required } from '../base/errors';
 import { computedFor } from '../base/signals';
 import type { Deletions } from '../features/deletions';
 import type { Files } from '../features/files/files';
@@ -40,15 +41,15 @@ type List = 'accepted' | 'requests' | 'hidden';
 
 export class Conversations {
   /** The view of a conversation, whose document must exist. */
-  readonly at = computedFor(id => this.show(this.chats.get(id)!));
-  readonly listOf = computedFor(id => this.chooseList(this.chats.get(id)!));
+  readonly at = computedFor(id => this.show(this.chats.getRequired(id)));
+  readonly listOf = computedFor(id => this.chooseList(this.chats.getRequired(id)));
 
   /** Conversations that the user takes part in or that come from contacts or colleagues, the latest first. */
   readonly accepted = computed(() => this.sorted('accepted'));
   /** The accepted conversations that are not archived, pinned ones first. */
   readonly main = computed(() => {
     const all = this.accepted.value;
-    const pinnedAt = ({ id }: Conversation): number => this.chats.get(id)!.pinned!;
+    const pinnedAt = ({ id }: Conversation): number => required(this.chats.getRequired(id).pinned, 'pin');
     const pins = all.filter(({ pinned }) => pinned).sort((a, b) => pinnedAt(a) - pinnedAt(b));
     return [...pins, ...all.filter(({ pinned, archived }) => !pinned && !archived)];
   });
@@ -63,32 +64,30 @@ export class Conversations {
     [
       this.contents.revision.value,
       ...this.deletions.beginning.value,
-      ...this.chats.ids.value.flatMap(id => this.chats.get(id)!.deleted?.time ?? []),
+      ...this.chats.all().flatMap(chat => chat.deleted?.time ?? []),
     ].join(),
   );
 
   /** The newest message of each chat that waits to be sent. */
   private readonly outbox = computed(() => {
     const { outgoing } = this.session.store.tables;
-    const waiting = outgoing.ids.value
-      .map(id => outgoing.get(id)!)
-      .filter(one => isShown(one.content) && !isHeld(this.chats.get(one.chat), one));
+    const waiting = outgoing.all().filter(one => isShown(one.content) && !isHeld(this.chats.get(one.chat), one));
     return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
 
   private readonly timers = computed(() => {
     const { outgoing } = this.session.store.tables;
-    return outgoing.ids.value
-      .map(id => outgoing.get(id)!)
+    return outgoing
+      .all()
       .flatMap(({ chat, content }) => (content.type === TIMER ? { chat, seconds: content.seconds } : []));
   });
 
   // Per-chat signals, so that a row is not recomputed on every change of the outbox or the status.
   private readonly waitingIn = computedFor(id => this.outbox.value.get(id));
   private readonly timerToSend = computedFor(id => this.timers.value.findLast(({ chat }) => chat === id)?.seconds);
-  private readonly changesOfLast = computedFor(id => this.contents.unsent(this.chats.get(id)!.last ?? {}));
+  private readonly changesOfLast = computedFor(id => this.contents.unsent(this.chats.getRequired(id).last ?? {}));
   private readonly nodesWithLast = computedFor(id =>
-    nodesWith(this.chats.get(id)!.last?.hlc ?? '0', this.status.value),
+    nodesWith(this.chats.getRequired(id).last?.hlc ?? '0', this.status.value),
   );
   private readonly isPurged = computedFor(id => this.session.store.purges.value.ofChat(id).length > 0);
   private readonly isOffline = computed(() => this.status.value.state !== 'live');
@@ -179,7 +178,7 @@ export class Conversations {
 
   /** The dialogs that a dialog continues, the newest first. */
   private earlierOf(id: ChatId): Chat[] {
-    const all = this.successors.earlier(id).value.map(one => this.chats.get(one)!);
+    const all = this.successors.earlier(id).value.map(one => this.chats.getRequired(one));
     return all.sort((a, b) => b.time - a.time);
   }
 
@@ -188,9 +187,9 @@ export class Conversations {
     const { successors, people } = this;
     const old = successors.of(peer) ? peer : successors.before(peer).value;
     if (!old || successors.isAccepted(old)) return undefined;
-    const { next, confirmedBy, time } = successors.of(old)!;
+    const { next, confirmedBy, time } = required(successors.of(old), 'succession');
     const { joinedAt = 0 } = this.session.store.tables.network.get('current') ?? {};
-    const knewOldKey = time >= joinedAt || this.chats.ids.value.some(id => this.chats.get(id)!.peer === old);
+    const knewOldKey = time >= joinedAt || this.chats.ids.value.some(id => this.chats.getRequired(id).peer === old);
     if (!knewOldKey) return undefined;
     return {
       before: people.show(old),
@@ -202,7 +201,7 @@ export class Conversations {
   /** A member who has changed to a new key since the group's last message. The old key's leave has loaded the ops. */
   private returningTo({ id, last }: Chat): string | undefined {
     const { successors } = this;
-    const isNew = (old: string): boolean => successors.of(old)!.time > timeOf(last?.hlc ?? '0');
+    const isNew = (old: string): boolean => required(successors.of(old), 'succession').time > timeOf(last?.hlc ?? '0');
     const ops = successors.replaced.value.some(isNew) ? this.session.store.tables.group.get(id)?.ops : undefined;
     const state = ops && resolved(ops);
     const vacancies = state ? vacanciesIn(state, ops, successors) : [];

@@ -40,7 +40,7 @@ export class Gaps {
   ) {
     const { store } = parts.session;
     const isUpToDate = computed(() => parts.status.value.state === 'live' && !parts.status.value.catchingUp);
-    const synced = computed(() => syncedFrom(parts.session, store.tables.chat.get(chat)!));
+    const synced = computed(() => syncedFrom(parts.session, store.tables.chat.getRequired(chat)));
     this.stops = [
       effect(() => {
         if (!isUpToDate.value || synced.value === undefined || shown.value.length === 0) return;
@@ -93,7 +93,7 @@ export class Gaps {
         );
       const gap = gapWith();
       if (!gap || !this.isExpected(gap) || (await this.has(gap))) continue;
-      if (!gapWith(await db.waitingChanges(tables.chat.numberOf(this.chat)!, gap.id))) continue;
+      if (!gapWith(await db.waitingChanges(tables.chat.requiredNumber(this.chat), gap.id))) continue;
       known.add(gap.id);
       found.set(gap.id, message.id);
     }
@@ -107,12 +107,12 @@ export class Gaps {
 
   private async has({ id }: Previous): Promise<boolean> {
     const { db, tables } = this.parts.session.store;
-    return (await db.message(tables.chat.numberOf(this.chat)!, id)) !== undefined;
+    return (await db.message(tables.chat.requiredNumber(this.chat), id)) !== undefined;
   }
 
   /** Whether this device has fetched all messages of that time, and the user has not deleted the chat since. */
   private isExpected({ ts }: Previous): boolean {
-    const chat = this.parts.session.store.tables.chat.at(this.chat).peek()!;
+    const chat = this.parts.session.store.tables.chat.peekRequired(this.chat);
     const earliest = ts - IN_TRANSIT_MS;
     return (
       (!chat.deleted || chat.deleted.time < earliest) &&

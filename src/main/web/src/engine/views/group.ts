@@ -1,6 +1,7 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Chat, ChatId, Content, Member, Message, Person, Replacement, Time } from '../../model';
+import { required } from '../base/errors';
 import { hasLeftForSuccessor, lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import { timerIn } from '../protocol/conversation/chat-timer';
@@ -51,7 +52,7 @@ export class GroupView {
   private readonly titles = computed(() =>
     this.ops.value
       .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.authorized.has(op_id))
-      .filter(op => op.op === 'create' || !isByNode(op, this.state.value!))
+      .filter(op => op.op === 'create' || !isByNode(op, required(this.state.value, 'state')))
       .sort((a, b) => compareHlc(a.hlc, b.hlc)),
   );
 
@@ -80,9 +81,12 @@ export class GroupView {
         // An admin whom the node has appointed cannot be demoted or removed, since the node would revert that.
         const isProtected = appointed.has(user) && !person.outside;
         const power = own !== NO_RANK && user !== this.session.self && own < rank(user) && !isProtected;
-        const added = membershipsOf(state, user)
-          .filter(one => one.until === undefined)
-          .at(-1)!;
+        const added = required(
+          membershipsOf(state, user)
+            .filter(one => one.until === undefined)
+            .at(-1),
+          'membership',
+        );
         return {
           person,
           role,
@@ -131,7 +135,7 @@ export class GroupView {
   private readonly opEvents = computed<readonly OpEvent[]>(() => {
     const state = this.state.value;
     if (!state) return [];
-    const receipts = this.stored.value!.log?.receipts ?? {};
+    const receipts = required(this.stored.value, 'group').log?.receipts ?? {};
     const logged = Object.entries(receipts).flatMap(([id, receipt]) => {
       const op = this.byId.value.get(id);
       // A join or removal stays in the timeline even if its op becomes unauthorized, since it has affected who could
@@ -291,7 +295,12 @@ export class GroupView {
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     if (op.op === 'remove' && hasLeftForSuccessor(state, this.ops.value, this.successors, op))
       return [
-        this.line(op.op_id, op.author, shown, this.successors.of(op.author)!.next ? { type: 'new_account' } : LOCKED),
+        this.line(
+          op.op_id,
+          op.author,
+          shown,
+          required(this.successors.of(op.author), 'succession').next ? { type: 'new_account' } : LOCKED,
+        ),
       ];
     // The leave that follows gets the notice.
     if (op.op === 'add' && this.successors.lockedKeyNaming(op.target) === op.author) return [];
@@ -300,8 +309,8 @@ export class GroupView {
     const [seconds, isOn] = [timerIn(op), historyIn(op)];
     const settings: Content[] = [];
     // For a new group, only enabled settings get a notice.
-    if (op.op === 'create' ? seconds : seconds !== undefined) settings.push({ type: 'timer', seconds: seconds! });
-    if (op.op === 'create' ? isOn : isOn !== undefined) settings.push({ type: 'history', isOn: isOn! });
+    if (seconds !== undefined && (seconds || op.op !== 'create')) settings.push({ type: 'timer', seconds });
+    if (isOn !== undefined && (isOn || op.op !== 'create')) settings.push({ type: 'history', isOn });
     const line = this.lineOf(event, state);
     const lines = settings.map(content => ({ ...line, id: `${content.type}-${op.op_id}`, content }));
     return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];
@@ -349,7 +358,7 @@ export class GroupView {
 
   /** Returns the creator of the invite link that has signed a join, even if the join is now unauthorized. */
   private linkCreatorOf({ op, author, prev = [] }: Op): Address | undefined {
-    const link = op === 'add' && prev.length === 1 ? this.byId.value.get(prev[0]!) : undefined;
+    const [link] = op === 'add' && prev.length === 1 ? prev.map(id => this.byId.value.get(id)) : [];
     return link?.role === 'invitation' && link.target === author ? link.author : undefined;
   }
 
@@ -366,7 +375,7 @@ export class GroupView {
       : addedBy
         ? { type: 'member', change: 'joined', ...(whom && { whom }) }
         : this.contentOf(op, event.wasMember);
-    const actor = addedBy || old ? op.target : isByNode(op, state) ? founderOf(state)! : op.author;
+    const actor = addedBy || old ? op.target : isByNode(op, state) ? required(founderOf(state), 'founder') : op.author;
     return this.line(op.op_id, actor, shown, content);
   }
 

@@ -37,7 +37,7 @@ export function meOf(session: Session, people: People, end: AbortSignal): Readon
    * persistent.
    */
   function copyDue(): Pick<Me, 'copyDue'> {
-    const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
+    const talks = chat.all().filter(({ accepted, last }) => accepted && last);
     if (talks.length === 0) return {};
     if (!persists.value) return { copyDue: 'may_forget' };
     return talks.some(({ answered }) => answered) ? { copyDue: 'answered' } : {};
@@ -47,7 +47,7 @@ export function meOf(session: Session, people: People, end: AbortSignal): Readon
   end.addEventListener('abort', computed(() => settings.get('settings')?.notify).subscribe(ask));
   globalThis.addEventListener?.('appinstalled', ask, { signal: end });
   return computed(() => {
-    const me = account.get('me')!;
+    const me = account.getRequired('me');
     const { address, passkey, name, entropy, secondEntropy, push } = me;
     const lockOutState = lockOutOf(me);
     // An admin may have nobody who can replace a lost account, so a passkey is not enough.

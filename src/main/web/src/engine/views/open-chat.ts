@@ -1,3 +1,4 @@
+import { required } from '../base/errors';
 import type { History } from '../sync/history';
 import { type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type { ChatId } from '../../model';
@@ -47,7 +48,12 @@ export class OpenChat {
     this.view.peek()?.close();
     this.view.value = view;
     this.stopWatchingPeople();
-    this.stopWatchingPeople = watchPeople(session, status, people, () => group?.named.value ?? [chat.peer!]);
+    this.stopWatchingPeople = watchPeople(
+      session,
+      status,
+      people,
+      () => group?.named.value ?? [required(chat.peer, 'peer')],
+    );
     await view.start();
     if (!chat.accepted && isAccepted(id)) await this.accept(chat);
   }

@@ -34,7 +34,7 @@ export class Progress {
 
   /** The time up to which a chat's history may be incomplete. */
   private incompleteUpTo(id: ChatId): Time {
-    const chat = this.session.store.tables.chat.get(id)!;
+    const chat = this.session.store.tables.chat.getRequired(id);
     const from = syncedFrom(this.session, chat);
     return from ? timeOf(hlcOf(from)) : chat.time;
   }

@@ -22,12 +22,12 @@ export async function fetchQuoted(
   progress: (reached?: Time) => void,
 ): Promise<Message | 'gone' | 'further_back'> {
   const { env, db, tables } = session.store;
-  const stored = () => tables.chat.at(chat).peek()!;
+  const stored = () => tables.chat.peekRequired(chat);
   for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(session, stored()); pages++) {
     const reached = pages > 0 && syncedFrom(session, stored());
     progress(reached ? timeOf(hlcOf(reached)) : undefined);
     await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(env, e))));
-    const found = await db.message(tables.chat.numberOf(chat)!, id);
+    const found = await db.message(tables.chat.requiredNumber(chat), id);
     if (found) return found;
   }
   return isComplete(session, stored()) ? 'gone' : 'further_back';

@@ -2,6 +2,7 @@
 import type { Signal } from '@preact/signals';
 import type { ChatId, Conversation, Found, SearchFilter, Time } from '../../model';
 import { fragmentsOf, indexIn, wantedBy, wordsOf } from '../../search-words';
+import { required } from '../base/errors';
 import type { Successors } from '../features/succession/successors';
 import { EDIT, TEXT } from '../protocol/content';
 import type { MessageView } from '../protocol/conversation/message-view';
@@ -52,15 +53,15 @@ function conditionsOf({ session, contents }: MessageSearchParts, wanted: readonl
 
 /** Returns the sort positions of messages with an unsent edit, which is displayed but not yet indexed. */
 async function beingEdited({ store: { db, tables } }: Session, chat: ChatId): Promise<string[]> {
-  const outbox = tables.outgoing.ids.peek().map(id => tables.outgoing.at(id).peek()!);
+  const outbox = tables.outgoing.peekAll();
   const targets = outbox.flatMap(one => (one.chat === chat && one.content.type === EDIT ? one.content.target : []));
-  const stored = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
+  const stored = await Promise.all(targets.map(id => db.message(tables.chat.requiredNumber(chat), id)));
   return stored.flatMap(message => (message ? orderOf(message) : []));
 }
 
 /** The time of the oldest message that this device has of some chats. */
 async function oldestOf({ store: { db, tables }, env }: Session, chats: readonly ChatId[]): Promise<Time> {
-  const first = await Promise.all(chats.map(id => db.messagesAfter(tables.chat.numberOf(id)!, '', 1)));
+  const first = await Promise.all(chats.map(id => db.messagesAfter(tables.chat.requiredNumber(id), '', 1)));
   return first.flat().reduce((oldest, { hlc }) => Math.min(oldest, timeOf(hlc)), env.now());
 }
 
@@ -74,7 +75,8 @@ export async function searchMessages(
   if (!isCurrent()) return;
   const { session, contents } = parts;
   const { db, tables } = session.store;
-  const { text, filter } = result.peek()!;
+  const found = (): Found => required(result.peek(), 'search');
+  const { text, filter } = found();
   const { author } = filter;
   const wanted = wantedBy(text);
   const conditions = conditionsOf(parts, wanted, filter);
@@ -83,41 +85,42 @@ export async function searchMessages(
     .filter(({ peer }) => !author || !peer || [peer.address, session.self].includes(author.address))
     .flatMap(chat => [chat.id, ...parts.successors.earlier(chat.id).peek()].map(id => ({ chat, id })));
   const isTooOld = (order: string): boolean => {
-    const { capped, messages } = result.peek()!;
-    return capped === true && timeOf(hlcOf(order)) < messages.at(-1)!.message.time;
+    const { capped, messages } = found();
+    return capped === true && timeOf(hlcOf(order)) < required(messages.at(-1), 'hit').message.time;
   };
 
   // Punctuation alone finds nothing.
   for (const { chat, id } of wanted.length > 0 || !text.trim() ? searched : []) {
-    const number = tables.chat.numberOf(id)!;
+    const number = tables.chat.requiredNumber(id);
     const candidates = new Set(await beingEdited(session, id));
     for await (const orders of candidatesIn(db, number, conditions)) {
       if (!isCurrent()) return;
       for (const order of orders) candidates.add(order);
     }
+    if (!isCurrent()) return;
     const left = [...candidates].sort();
-    while (left.length > 0 && !isTooOld(left.at(-1)!)) {
+    while (left.length > 0 && !isTooOld(required(left.at(-1), 'order'))) {
       const newest = left.splice(-MAX_MESSAGES).filter(order => !isTooOld(order));
       const messages = await messagesAt(db, number, newest.reverse());
       const facts = await parts.messages.loadFacts(id);
       if (!isCurrent()) return;
-      const stored = tables.chat.at(id).peek()!;
+      const stored = tables.chat.peekRequired(id);
       const hits = messages
         .filter(message => isVisible(stored, facts, message) && (!author || message.author === author.address))
         .filter(message => !filter.mentions || contents.view(id, message).mentionsUser)
         .filter(message => matches(parts, contents.view(id, message), wanted))
         .map(message => ({ chat, message: contents.message(id, message) }));
-      if (hits.length > 0) result.value = withHits(result.peek()!, hits);
+      if (hits.length > 0) result.value = withHits(found(), hits);
     }
   }
-  const isEmpty = isCurrent() && result.peek()!.messages.length === 0;
+  const isEmpty = isCurrent() && found().messages.length === 0;
   const since = isEmpty
     ? await oldestOf(
         session,
         searched.map(({ id }) => id),
       )
     : undefined;
-  if (isCurrent()) result.value = { ...result.peek()!, searching: false, since };
+  if (isCurrent()) result.value = { ...found(), searching: false, since };
 }
 
 function withHits(found: Found, hits: Found['messages']): Found {

@@ -1,7 +1,7 @@
 /** Finds the messages that take most of the user's quota. This module is loaded lazily. */
 import { hasExpired } from '../../file-format';
 import type { ChatId, SentFiles } from '../../model';
-import { tolerate } from '../base/errors';
+import { required, tolerate } from '../base/errors';
 import { MessageActions, type MessageParts } from '../features/actions/messages';
 import { filesOf } from '../protocol/content';
 import { actionsOn } from '../protocol/conversation/actions';
@@ -37,7 +37,7 @@ async function* sentIn(parts: Parts, id: ChatId): AsyncGenerator<SentFiles[]> {
   const chat = store.tables.chat.at(id).peek();
   if (!chat || !(chat.peer || chat.role)) return;
   const isExpired = (hlc: string): boolean => hasExpired(timeOf(hlc), env.now(), parts.files.days.peek());
-  for await (const page of store.db.pagesBack(store.tables.chat.numberOf(id)!)) {
+  for await (const page of store.db.pagesBack(store.tables.chat.requiredNumber(id))) {
     const facts = await parts.messages.loadFacts(id);
     yield page.flatMap(message => {
       if (message.author !== self || isExpired(message.hlc) || !isVisible(chat, facts, message)) return [];
@@ -53,6 +53,6 @@ async function* sentIn(parts: Parts, id: ChatId): AsyncGenerator<SentFiles[]> {
         delete: () => new MessageActions(parts, id).delete([message]),
       };
     });
-    if (isExpired(page[0]!.hlc)) return;
+    if (isExpired(required(page[0], 'message').hlc)) return;
   }
 }

@@ -48,7 +48,7 @@ export class Window {
   }
 
   private get number(): number {
-    return this.session.store.tables.chat.numberOf(this.chat)!;
+    return this.session.store.tables.chat.requiredNumber(this.chat);
   }
 
   private get first(): string {
@@ -119,7 +119,7 @@ export class Window {
   /** The sort position of the stored message that is a whole step before the window; the lowest one without it. */
   private async oneStepBack(): Promise<string> {
     const older = await this.session.store.db.messagesBefore(this.number, this.first, STEP);
-    return older.length === STEP ? orderOf(older[0]!) : '';
+    return older[0] && older.length === STEP ? orderOf(older[0]) : '';
   }
 
   /**
@@ -129,7 +129,7 @@ export class Window {
   private async fill(order?: string, texts = STEP): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {
-      const stored = chat.at(this.chat).peek()!;
+      const stored = chat.peekRequired(this.chat);
       if (isComplete(this.session, stored)) return true;
       const from = syncedFrom(this.session, stored);
       if (from !== undefined && orderBefore(from) <= (order ?? (await this.oneStepBack()))) return false;
@@ -153,7 +153,8 @@ export class Window {
   private add(messages: readonly Message[]): void {
     const known = this.shown.peek();
     const first = known[0] && orderOf(known[0]);
-    const last = known.at(-1) && orderOf(known.at(-1)!);
+    const newest = known.at(-1);
+    const last = newest && orderOf(newest);
     const isAfter = (message: Message): boolean => last === undefined || orderOf(message) > last;
     const isOfOthers = (message: Message): boolean => message.author !== this.session.self;
     if (
@@ -166,7 +167,7 @@ export class Window {
     const fitting = messages.filter(message =>
       isAfter(message)
         ? !this.after.peek() && !(this.isCatchingUp && isOfOthers(message))
-        : orderOf(message) >= first! || this.before.peek() === 'end',
+        : (first !== undefined && orderOf(message) >= first) || this.before.peek() === 'end',
     );
     if (fitting.length === 0) return;
     const all = merge(known, fitting).filter(isKept);
@@ -177,7 +178,7 @@ export class Window {
 
   /** Whether events were missed, and the chat was not compared back to a sort position since. */
   private mayHaveGapAfter(order: string): boolean {
-    const stored = this.session.store.tables.chat.at(this.chat).peek()!;
+    const stored = this.session.store.tables.chat.peekRequired(this.chat);
     const from = syncedFrom(this.session, stored);
     const isOpening = this.before.peek() === 'loading';
     return !isOpening && !isComplete(this.session, stored) && (from === undefined || orderBefore(from) > order);

@@ -167,18 +167,18 @@ export class GroupActions implements Model {
     const group = await groups.refresh(chat);
     const now = resolved(group.ops);
     const plan = now && planUndo(group, now, session.self, admin, since, session.env.now());
-    if (!plan) throw new Refusal({ code: 'group_changed' });
+    if (!now || !plan) throw new Refusal({ code: 'group_changed' });
     const { removal, seen, after } = plan;
-    const [before, then] = [now, after].map(membersOf);
+    const [before, then] = [membersOf(now), membersOf(after)];
     const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
       [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
-    const back = missingIn(before!, then!);
+    const back = missingIn(before, then);
     const irremovable = after.admins.slice(0, after.admins.indexOf(session.self) + 1);
     const invitees = new Set(after.memberships.flatMap(({ user, addedBy }) => (addedBy === admin ? user : [])));
-    const staying = [...invitees].filter(user => then!.has(user) && !irremovable.includes(user));
+    const staying = [...invitees].filter(user => then.has(user) && !irremovable.includes(user));
     return {
       back,
-      gone: missingIn(then!, before!),
+      gone: missingIn(then, before),
       staying: staying.map(user => people.at(user).peek()),
       apply: async (alsoRemoved = []) => {
         await this.write(() => this.writer.send(chat, [removal], seen, true));

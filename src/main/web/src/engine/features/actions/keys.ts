@@ -11,7 +11,7 @@ import {
   type UnsavedWords,
 } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
-import { activeUser } from '../../base/errors';
+import { activeUser, required } from '../../base/errors';
 import { keyOf, NO_IDENTITY } from '../../protocol/identity';
 
 import { addressOf } from '../../protocol/signing';
@@ -50,7 +50,7 @@ export class KeyActions {
   constructor(private readonly device: Host<KeyParts>) {}
 
   private get stored(): Stored {
-    return this.device.store.tables.account.at('me').peek()!;
+    return this.device.store.tables.account.peekRequired('me');
   }
 
   /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
@@ -150,12 +150,12 @@ export class KeyActions {
     const user = activeUser(this.device.user.peek());
     const secret = hex(secretOf(entropyOf(words)));
     const known = await user.people.ask(user.session.self, 0);
-    if (!isSecretOf(secret, keyOf(identityOf(known)))) throw new Refusal({ code: 'wrong_words' });
+    if (!known || !isSecretOf(secret, keyOf(identityOf(known)))) throw new Refusal({ code: 'wrong_words' });
     await user.identity.change(old => ({
       ...old,
       secret,
       secondEntropy: undefined,
-      identityTs: known!.ts,
+      identityTs: known.ts,
       formerBackupKeys: backupKeysOf(old),
     }));
     user.checkKeys();
@@ -176,7 +176,7 @@ export class KeyActions {
     // Store the new secret first: the node may publish its public key even if the response is lost.
     const fresh = { secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) };
     const stored = await own.change(old => ({ ...old, next: old.next ?? fresh }));
-    await own.publish(identity, stored!.next!.secret);
+    await own.publish(identity, required(stored?.next, 'secret').secret);
   }
 
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
@@ -218,7 +218,7 @@ export class KeyActions {
       // Adopt the old device's file budget, since a lower one would evict files as they arrive.
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
       const fresh = { address, key, secret, madeHere: false, identityTs: 0, ...backup };
-      const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
+      const kept = required(await merge.change('account', 'me', old => old ?? fresh), 'account').value;
       if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
       // If the secrets differ, the old client would delete one that is missing here, or it belongs to a thief from
       // before a key reset.

@@ -158,7 +158,7 @@ export class MessageActions {
    */
   private unsentEdits(target: MessageId): string[] {
     return changesOf(this.parts.session, target).filter(
-      id => this.tables.outgoing.at(id).peek()!.content.type === EDIT,
+      id => this.tables.outgoing.peekRequired(id).content.type === EDIT,
     );
   }
 

@@ -1,3 +1,5 @@
+import { required } from '../../base/errors';
+
 /** A FIFO byte buffer that is written and read in chunks of any size. */
 export class ByteQueue {
   private readonly portions: Uint8Array[] = [];
@@ -12,7 +14,7 @@ export class ByteQueue {
   take(count: number): Uint8Array {
     const taken = new Uint8Array(count);
     for (let at = 0; at < count;) {
-      const first = this.portions.shift()!;
+      const first = required(this.portions.shift(), 'bytes');
       const part = first.subarray(0, count - at);
       if (part.length < first.length) this.portions.unshift(first.subarray(part.length));
       taken.set(part, at);

@@ -40,7 +40,7 @@ export interface ExportParts {
 
 /** Yields a chat's text messages in pages, oldest first, skipping disappearing messages. */
 async function* pagesOf(parts: ExportParts, id: ChatId): AsyncGenerator<Line[]> {
-  const timeOf = (one: ChatId): number => parts.session.store.tables.chat.at(one).peek()!.time;
+  const timeOf = (one: ChatId): number => parts.session.store.tables.chat.peekRequired(one).time;
   // Include the dialogs with replaced keys, which the UI shows as part of this one.
   const earlier = [...parts.successors.earlier(id).peek()].sort((a, b) => timeOf(a) - timeOf(b));
   for (const one of [...earlier, id]) yield* storedPagesOf(parts, one);
@@ -49,8 +49,8 @@ async function* pagesOf(parts: ExportParts, id: ChatId): AsyncGenerator<Line[]> 
 async function* storedPagesOf({ session, messages }: ExportParts, id: ChatId): AsyncGenerator<Line[]> {
   const { db, tables } = session.store;
   const facts = await messages.loadFacts(id);
-  for await (const page of db.allPages(tables.chat.numberOf(id)!)) {
-    const chat = tables.chat.at(id).peek()!;
+  for await (const page of db.allPages(tables.chat.requiredNumber(id))) {
+    const chat = tables.chat.peekRequired(id);
     yield page.flatMap(message => {
       if (message.type !== TEXT || message.closed || !isVisible(chat, facts, message)) return [];
       const view = viewOf(message, facts, session.env.now());
@@ -63,7 +63,7 @@ async function* storedPagesOf({ session, messages }: ExportParts, id: ChatId): A
 
 export async function exportJson(parts: ExportParts, id: ChatId): Promise<Blob> {
   const { self, store } = parts.session;
-  const { kind, peer, title } = store.tables.chat.at(id).peek()!;
+  const { kind, peer, title } = store.tables.chat.peekRequired(id);
   const named = new Set([self, peer ?? self]);
   const name = (address: Address): Address => (named.add(address), address);
   const jsonOf = ({ message: { id, author, ts, encrypted }, view, text }: Line) => ({

@@ -1,6 +1,7 @@
 /** Streams the records of an archive from the device's database. */
 import type { ChatId, MessageId } from '../../../model';
 import { base64 } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/content';
 import { encryptedFiles, storedFileName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
@@ -69,17 +70,17 @@ export async function* messagesOf(
 ): AsyncGenerator<Message[]> {
   const { db, tables } = session.store;
   const facts = await messages.loadFacts(id);
-  for await (const page of db.allPages(tables.chat.numberOf(id)!))
+  for await (const page of db.allPages(tables.chat.requiredNumber(id)))
     yield page.filter(message => {
       if (message.closed || [LINKING, SHARED].includes(message.type)) return false;
       const { state, disappearsAt } = viewOf(message, facts, session.env.now());
       const isLasting = state !== 'disappeared' && !disappearsAt;
-      return (isLasting || which === 'all') && !isDeleted(tables.chat.at(id).peek()!, message);
+      return (isLasting || which === 'all') && !isDeleted(tables.chat.peekRequired(id), message);
     });
 }
 
 export function chatOf({ session }: ArchiveParts, id: ChatId): ArchiveRecord & { type: 'chat' } {
-  const chat = session.store.tables.chat.at(id).peek()!;
+  const chat = session.store.tables.chat.peekRequired(id);
   return { ...chat, type: 'chat' };
 }
 
@@ -88,7 +89,7 @@ async function keysOf({ session, chatKeys }: ArchiveParts, chat: ChatId): Promis
   const [stored = [], held] = [await session.store.tables.keys.read(chat), await chatKeys.of(chat)];
   const keys: ArchivedKey[] = [];
   for (const key of stored.filter(({ id }) => held.get(id)?.writers))
-    keys.push({ ...key, readers: await chatKeys.notedReaders(chat, held.get(key.id)!) });
+    keys.push({ ...key, readers: await chatKeys.notedReaders(chat, required(held.get(key.id), 'key')) });
   return keys;
 }
 
@@ -97,7 +98,7 @@ export async function* historyOf(parts: ArchiveParts, chat: ChatId, which: Which
   yield chatOf(parts, chat);
   for (const ops of batches((await tables.group.read(chat))?.ops ?? [])) yield { type: 'ops', chat, ops };
   for (const keys of batches(await keysOf(parts, chat))) yield { type: 'keys', chat, keys };
-  const waiting = await db.withRows(tables.chat.numberOf(chat)!, rows => rows.allWaiting());
+  const waiting = await db.withRows(tables.chat.requiredNumber(chat), rows => rows.allWaiting());
   const deletes = waiting.flatMap(({ changes }) => changes);
   for await (const page of messagesOf(parts, chat, which)) {
     const changes = page.flatMap(({ changes = [] }) => changes);
@@ -124,7 +125,7 @@ export async function* piecesOf(db: Database, chat: ChatId, message: Message): A
 
 export function accountOf(parts: ArchiveParts): ArchiveRecord {
   const { tables } = parts.session.store;
-  const { key, secret } = tables.account.at('me').peek()!;
+  const { key, secret } = tables.account.peekRequired('me');
   const former = parts.successors.former.peek();
   return {
     type: 'account',
@@ -141,7 +142,7 @@ export async function* settingsOf(parts: ArchiveParts): AsyncGenerator<ArchiveRe
   const { tables } = parts.session.store;
   for (const entries of inMessages((await parts.map()).entries()))
     yield { type: 'map', entries: encodeEntries(entries) };
-  const known = tables.person.ids.peek().map(address => tables.person.at(address).peek()!);
+  const known = tables.person.peekAll();
   for (const people of batches(known.filter(({ ts }) => ts > 0))) yield { type: 'people', people };
 }
 
@@ -155,7 +156,7 @@ export async function* contentsOf(
   yield* settingsOf(parts);
   const chats = tables.chat.ids.peek();
   const holding = new Set((await db.read(raw => raw.getAll('held'))).map(({ chat }) => chat));
-  const withFiles = chats.filter(id => holding.has(tables.chat.numberOf(id)!));
+  const withFiles = chats.filter(id => holding.has(tables.chat.requiredNumber(id)));
   let done = 0;
   for (const id of chats) {
     yield* historyOf(parts, id, 'lasting');

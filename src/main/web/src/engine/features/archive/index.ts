@@ -97,7 +97,8 @@ export async function openArchive(
     await startAndPersist(device);
     const { chats, files, session } = activeUser(device.user.peek());
     files.afterImport();
-    for (const id of tables.chat.ids.peek()) if (!tables.chat.at(id).peek()!.peer) session.background(chats.group(id));
+    for (const id of tables.chat.ids.peek())
+      if (!tables.chat.peekRequired(id).peer) session.background(chats.group(id));
   };
   const present = tables.account.at('me').peek();
   return { address, replaces: present !== undefined && !belongsTo(present.address), use };

@@ -1,6 +1,7 @@
 /** Merges records into the database within one transaction, so that a failure changes nothing. */
 import type { Address, ChatId } from '../../../model';
 import { equal, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { DELETE, filesOf } from '../../protocol/content';
 import { encryptedFiles, storedFileName } from '../../protocol/files/item';
@@ -174,7 +175,7 @@ export class Merge {
     if (!item || message.changes?.some(({ type }) => type === DELETE)) return;
     const name = storedFileName({ chat, author: message.author }, item);
     const known = await tx.objectStore('held').index('name').get(name);
-    const list = known && (await tx.objectStore('pieces').get([known.number!, LIST]));
+    const list = known && (await tx.objectStore('pieces').get([required(known.number, 'number'), LIST]));
     const hash = index === LIST ? unhex(file) : list && idInList(list, index);
     require(hash !== undefined && equal(idOfBytes(bytes), hash), 'a piece');
     const time = timeOf(message.hlc);

@@ -1,6 +1,7 @@
 /** Derives the state of a call from its invitation, its responses and the time. All functions are pure. */
 import type { Address, Answer, CountedResponse, Time } from '../../../model';
 import { concat, hex, Reader, uint, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { MINUTE } from '../../base/time';
 import { DECLINE, type Invitation, PRESENCE, TIME_BYTES } from './format';
 
@@ -75,12 +76,12 @@ function joinsOf({ invitation: { device }, caller, responses = [] }: CallRecords
 }
 
 function durationOf(joins: readonly Presence[], latest: readonly Presence[], start: Time): number {
-  const answer = joins.find(({ user }) => user !== joins[0]!.user);
+  const answer = joins.find(({ user }) => user !== required(joins[0], 'presence').user);
   if (!answer) return 0;
   const lastRecord = Math.max(...latest.map(({ updatedAt }) => updatedAt));
   // A device that has crashed sends no leave, so it counts until its presence has expired.
   const ends = latest.map(one => Math.min(lastRecord, one.updatedAt + (one.state === 'joined' ? PRESENCE_MS : 0)));
-  return Math.max(0, ends.sort((a, b) => b - a)[1]! - Math.max(start, answer.joinedAt));
+  return Math.max(0, required(ends.sort((a, b) => b - a)[1], 'presence') - Math.max(start, answer.joinedAt));
 }
 
 /** @param mayTakePart whether somebody is still in the chat, and not blocked */
@@ -102,7 +103,7 @@ export function callStateOf(
     if (isAnswered) return present.length >= (isDialog ? 2 : 1) ? 'ongoing' : 'ended';
     if (isDialog && responses?.some(({ kind, author }) => kind === DECLINE && author !== caller)) return 'declined';
     if (present.length > 0) return isDialog ? 'ringing' : 'ongoing';
-    return presences[0]!.state === 'moved' ? 'merged' : 'missed';
+    return required(presences[0], 'presence').state === 'moved' ? 'merged' : 'missed';
   };
   const expiresAt = Math.min(...present.map(expiryOf));
   return { status: status(), presences, present, durationMs: durationOf(joins, presences, start), expiresAt };

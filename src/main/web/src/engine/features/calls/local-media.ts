@@ -1,4 +1,5 @@
 import { computed, signal } from '@preact/signals';
+import { required } from '../../base/errors';
 import type { CaptureFailure, InputDevice, MediaControls, MediaState, Source } from './api';
 
 const CAMERA: MediaTrackConstraints = { width: { ideal: 960 }, height: { ideal: 540 }, frameRate: { ideal: 24 } };
@@ -110,7 +111,7 @@ export class LocalMedia implements MediaControls {
   }
 
   /** Starts or replaces the tracks of these sources. Returns false if that has failed. */
-  private async capture(...sources: Source[]): Promise<boolean> {
+  private async capture(...sources: [Source, ...Source[]]): Promise<boolean> {
     if (this.end.aborted) return false;
     // Phones cannot open two cameras at once.
     for (const source of sources) this.stop(source);
@@ -120,12 +121,15 @@ export class LocalMedia implements MediaControls {
     try {
       const stream = await request;
       for (const source of sources) {
-        const track = (source === 'microphone' ? stream.getAudioTracks() : stream.getVideoTracks())[0]!;
+        const track = required(
+          (source === 'microphone' ? stream.getAudioTracks() : stream.getVideoTracks())[0],
+          'track',
+        );
         if (this.requests.get(source) === request) this.use(source, track);
         else track.stop();
       }
     } catch (e) {
-      this.fail(sources[0]!, reasonOf(e));
+      this.fail(sources[0], reasonOf(e));
       return false;
     }
     void this.listDevices();

@@ -2,7 +2,7 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { newPeerConnection } from '../../../workarounds';
 import { type Cancel, type Environment, sleep } from '../../base/environment';
-import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { Queue } from '../../base/queue';
 import type { MediaState, Participant } from './api';
 import type { LocalMedia } from './local-media';
@@ -88,7 +88,7 @@ export class Peer {
   receive(description: Description): void {
     if (!supersedes(description, this.received)) return;
     this.received = description;
-    this.enqueue(() => this.apply(this.received!));
+    this.enqueue(() => this.apply(required(this.received, 'description')));
   }
 
   sampleAudioLevel(): void {
@@ -172,7 +172,7 @@ export class Peer {
     const isNew = generation !== this.applied?.generation;
     if (isNew && !this.isOfferer && this.local) await this.updateIceServers();
     if (isNew) await this.connection.setRemoteDescription({ type: this.isOfferer ? 'answer' : 'offer', sdp });
-    const added = candidates.slice(isNew ? 0 : this.applied!.candidates.length);
+    const added = candidates.slice(isNew ? 0 : required(this.applied, 'description').candidates.length);
     this.applied = description;
     // ICE can only begin now, however long the answer has taken.
     if (isNew && this.isOfferer && !this.hasConnected && !this.end.signal.aborted) this.restartTimeout();
@@ -185,7 +185,7 @@ export class Peer {
 
   private async describe(description: RTCSessionDescriptionInit, generation: number): Promise<void> {
     await this.connection.setLocalDescription(description);
-    this.local = { from: this.context.device, generation, sdp: description.sdp!, candidates: [] };
+    this.local = { from: this.context.device, generation, sdp: required(description.sdp, 'sdp'), candidates: [] };
     void this.flush();
   }
 
@@ -203,7 +203,7 @@ export class Peer {
     while (this.sent !== this.local) {
       await sleep(env, this.posts++ < BURST_POSTS ? BATCH_MS : THROTTLE_MS, this.end.signal);
       if (this.end.signal.aborted) return;
-      const description = this.local!;
+      const description = required(this.local, 'description');
       const isSent = await signalling.send(this.remote, description).then(() => true, tolerate(env, false));
       if (isSent) this.sent = description;
     }

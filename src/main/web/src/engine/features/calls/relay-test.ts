@@ -2,6 +2,7 @@
 import { Refusal } from '../../../model';
 import { newPeerConnection } from '../../../workarounds';
 import { type Environment, within } from '../../base/environment';
+import { required } from '../../base/errors';
 import { problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import type { RelayPath } from './api';
@@ -38,9 +39,9 @@ async function relays(env: Environment, server: IceServer): Promise<boolean> {
   try {
     offerer.createDataChannel('test');
     await offerer.setLocalDescription();
-    await answerer.setRemoteDescription(offerer.localDescription!);
+    await answerer.setRemoteDescription(required(offerer.localDescription, 'offer'));
     await answerer.setLocalDescription();
-    await offerer.setRemoteDescription(answerer.localDescription!);
+    await offerer.setRemoteDescription(required(answerer.localDescription, 'answer'));
     return (await within(env, TIMEOUT_MS, opened)) ?? false;
   } finally {
     offerer.close();

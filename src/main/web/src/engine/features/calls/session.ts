@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { type ChatId, Refusal, type Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import { within } from '../../base/environment';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { MINUTE } from '../../base/time';
 import { onPageHide } from '../../browser/lifecycle';
 import type { Outgoing } from '../../store/documents';
@@ -211,7 +211,7 @@ export class MeshSession implements CallSession {
     const joined = this.joined.peek();
     if (!joined || !this.stored.mayCall(this.chat.peek())) return;
     const { handle, joinedAt } = joined;
-    if (!handle.call.peek() && (!handle.unsent.peek() || handle.unsent.peek()!.problem)) return;
+    if (!handle.call.peek() && (!handle.unsent.peek() || handle.unsent.peek()?.problem)) return;
     const presence = encodePresence({ device: this.mesh.device, state, joinedAt, updatedAt: this.stored.now() });
     this.context.session.background(handle.respond(presence, heartbeatUntil));
   }
@@ -274,7 +274,7 @@ export class MeshSession implements CallSession {
   /** Changes to another call. The device id stays, and so do the connections. */
   private async moveTo(call: Call): Promise<void> {
     this.announce('moved');
-    this.joined.peek()!.handle.release();
+    required(this.joined.peek(), 'call').handle.release();
     this.joined.value = this.iceServers.value = undefined;
     await this.enter(await this.stored.follow(call, this.end.signal));
   }

@@ -61,7 +61,7 @@ export class Signalling {
   ) {}
 
   private get chat() {
-    return this.context.session.store.tables.chat.at(this.chatId).peek()!;
+    return this.context.session.store.tables.chat.peekRequired(this.chatId);
   }
 
   /** Posts a description. If this device's view of the members or of their keys was outdated, it catches up and fails. */

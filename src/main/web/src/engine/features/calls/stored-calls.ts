@@ -1,6 +1,7 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, Answer, ChatId, Conversation, Message, MessageId, Time } from '../../../model';
 import { aborted } from '../../base/abort';
+import { required } from '../../base/errors';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { contentIn, RESPONSE, TEXT } from '../../protocol/content';
@@ -99,7 +100,8 @@ export class StoredCalls {
   /** Searches a chat for invitations: only its last message, if that is older than `maxAgeMs`. */
   async load(chat: ChatId, maxAgeMs = DAY): Promise<void> {
     const { db, tables } = this.context.session.store;
-    const [last, number] = [tables.chat.at(chat).peek()?.last, tables.chat.numberOf(chat)!];
+    const [last, number] = [tables.chat.at(chat).peek()?.last, tables.chat.numberOf(chat)];
+    if (number === undefined) return;
     if (last && this.now() - timeOf(last.hlc) < maxAgeMs)
       return this.track(chat, await db.messagesBefore(number, LAST, SEARCHED_MESSAGES));
     const message = last?.extensions && (await db.message(number, last.id));
@@ -146,7 +148,7 @@ export class StoredCalls {
 
   private async find({ chat, message }: Call): Promise<Stored | undefined> {
     const { db, tables } = this.context.session.store;
-    const stored = await db.message(tables.chat.numberOf(chat.id)!, message.id);
+    const stored = await db.message(tables.chat.requiredNumber(chat.id), message.id);
     const recent = this.recent.peek().get(chat.id) ?? [];
     return recent.find(one => idOf(one) === message.id) ?? stored;
   }
@@ -188,7 +190,7 @@ export class StoredCalls {
   ): Promise<void> {
     const { outgoing } = this.context.session.store.tables;
     // Heartbeats must not pile up while a call outlasts its node.
-    const isBacklogged = outgoing.ids.peek().some(id => changedBy(outgoing.at(id).peek()!).includes(target));
+    const isBacklogged = outgoing.peekAll().some(one => changedBy(one).includes(target));
     if (heartbeatUntil && isBacklogged) return;
     const entry = this.responseTo(chat, target, invitation, answer);
     await outgoing.change(entry.id, () => ({ ...entry, heartbeatUntil }));
@@ -196,7 +198,7 @@ export class StoredCalls {
   }
 
   private responseTo(chat: ChatId, target: MessageId, invitation: Invitation, answer: Answer): Outgoing {
-    const hash = callFormat.responses!.hash(invitation);
+    const hash = required(callFormat.responses, 'responses').hash(invitation);
     return newOutgoing(this.context.session.env, chat, { type: RESPONSE, target, ...answer, hash });
   }
 

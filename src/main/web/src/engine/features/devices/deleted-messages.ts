@@ -22,7 +22,7 @@ export async function deleteForMe(parts: Parts, chat: ChatId, { id, author, ts, 
     ...changed(old, entry, env.now()),
     pending: true,
   }));
-  await applyDeletedMessage(parts, stored!);
+  await applyDeletedMessage(parts, stored);
 }
 
 /** Applies a pending entry, unless this device does not know its chat yet. */

@@ -63,7 +63,7 @@ export class DeviceList {
     if (!own) return [];
     const others = entry.ids.value
       .filter(id => id.startsWith(`${Kind.device} `))
-      .map(id => entry.get(id)!)
+      .map(id => entry.getRequired(id))
       .filter(({ key }) => key.length === own.id.length && key !== own.id)
       .flatMap(one => deviceIn(one, own))
       .sort((a, b) => b.seen - a.seen);
@@ -79,7 +79,7 @@ export class DeviceList {
 
   /** Writes the entry of this device if it is missing, differs or is a day old. */
   async announce(): Promise<void> {
-    const { id: key, name, added } = this.tables.device.at('this').peek()!;
+    const { id: key, name, added } = this.tables.device.peekRequired('this');
     const entry = { kind: Kind.device, key, value: u64(added) + encodeName(name) };
     const known = this.tables.entry.at(idOf(entry)).peek();
     if (known?.value !== entry.value || this.session.env.now() - known.time >= DAY)
@@ -103,7 +103,7 @@ export class DeviceList {
   /** Sends the removal of this device, and what is still unsent. It reads only memory, since the storage is closing. */
   async leave(): Promise<void> {
     const { entry, device } = this.tables;
-    const all = entry.ids.peek().map(id => entry.at(id).peek()!);
+    const all = entry.peekAll();
     const own = all.find(({ kind, key }) => kind === Kind.device && key === device.at('this').peek()?.id);
     if (!own || (all.length === 1 && own.sent === 0)) return;
     const unsent = all.filter(one => one !== own && one.sent === 0 && one.time <= this.session.env.now());

@@ -1,6 +1,7 @@
 /** The local replica of the device map: a last-write-wins map of settings that a user's devices share. */
 import type { Time } from '../../../model';
 import { unbase64 } from '../../base/bytes';
+import { append } from '../../base/lists';
 import type { Session } from '../../sync/session';
 import type { Edit } from '../../store/database';
 import type { Message, StoredEntry } from '../../store/documents';
@@ -11,7 +12,7 @@ const MAX_ENTRIES = 100_000;
 /** @param sent the signed time of the message that carried the entry; 0 if it is unsent */
 export function merged(old: StoredEntry | undefined, entry: Entry, sent: Time): StoredEntry | undefined {
   if (supersedes(entry, old)) return { ...entry, sent, local: old?.local ?? '', pending: true };
-  return !supersedes(old!, entry) && sent > old!.sent ? { ...old!, sent } : old;
+  return old && !supersedes(old, entry) && sent > old.sent ? { ...old, sent } : old;
 }
 
 /** An entry that this device has changed, and has yet to send. */
@@ -35,7 +36,7 @@ export class DeviceMap {
   }
 
   stored(): StoredEntry[] {
-    return this.table.ids.peek().map(id => this.table.at(id).peek()!);
+    return this.table.peekAll();
   }
 
   /**
@@ -73,8 +74,7 @@ export class DeviceMap {
       known.add(id);
       const old = this.table.at(id).peek();
       if (merged(old, ...one) === old) continue;
-      if (!byId.has(id)) byId.set(id, []);
-      byId.get(id)!.push(one);
+      append(byId, id, one);
     }
     const edits = new Map<string, Edit<'entry'>>();
     byId.forEach((all, id) => edits.set(id, old => all.reduce((best, one) => merged(best, ...one), old)));

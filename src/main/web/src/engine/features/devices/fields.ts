@@ -2,8 +2,9 @@
  * Codecs between the fields of chats, people and settings and the entries of the device map. All functions are pure.
  */
 import type { Address, ChatId, Settings, Time } from '../../../model';
-import { fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
-import { isDeleted, mutedUntil } from '../../store/chat-state';
+import { byteAt, fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
+import { required } from '../../base/errors';
+import { hlcOfDeletionKey, isDeleted, mutedUntil } from '../../store/chat-state';
 import { TIMER } from '../../protocol/content';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { bySignedTime } from '../../protocol/conversation/posted';
@@ -43,7 +44,7 @@ export function readTime(reader: Reader): Time {
 
 export function readHlc(reader: Reader): string {
   const bytes = reader.take(8);
-  if (bytes[0]! > 0x7f) throw new Malformed('not a stamp');
+  if (byteAt(bytes, 0) > 0x7f) throw new Malformed('not a stamp');
   return String(BigInt(`0x${hex(bytes)}`));
 }
 
@@ -72,7 +73,7 @@ function readFlag({ value }: Entry): boolean {
 }
 
 function encodeDeleted({ upTo, also }: Deleted, isBack: boolean): string {
-  const singles = also.map(deletionKey => deletionKey.split(' ')).map(([hlc, author]) => u64(hlc!) + author!.slice(2));
+  const singles = also.map(deletionKey => u64(hlcOfDeletionKey(deletionKey)) + deletionKey.replace(/.* 0x/, ''));
   return u64(upTo) + (isBack ? '01' : '00') + singles.sort().slice(-MAX_SINGLES).join('');
 }
 
@@ -90,10 +91,11 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
   if (!theirs || timeOf(theirs.upTo) > entry.time + MAX_AHEAD_MS) return chat;
   const upTo = laterHlc(theirs.upTo, chat.deleted?.upTo ?? '0');
   const also = [...new Set([...(chat.deleted?.also ?? []), ...theirs.also])].filter(
-    deletionKey => compareHlc(deletionKey.split(' ')[0]!, upTo) > 0,
+    deletionKey => compareHlc(hlcOfDeletionKey(deletionKey), upTo) > 0,
   );
   const isKnown = upTo === chat.deleted?.upTo && also.length === chat.deleted.also.length;
-  const deleted = isKnown ? chat.deleted! : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
+  const deleted =
+    isKnown && chat.deleted ? chat.deleted : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
   const last = chat.last && !isDeleted({ deleted }, chat.last) ? chat.last : undefined;
   const hasJoinedSince = chat.role !== undefined && timeOf(chat.joined ?? '0') > entry.time;
   const next = {
@@ -153,7 +155,7 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
     kind: Kind.deleted,
     read: ({ deleted, unlisted }) => deleted && encodeDeleted(deleted, !unlisted),
     write: withDeleted,
-    time: ({ deleted }, replaced) => Math.max(deleted!.time, replaced?.time ?? 0),
+    time: ({ deleted }, replaced) => Math.max(required(deleted, 'deletion').time, replaced?.time ?? 0),
   },
   {
     kind: Kind.timer,
@@ -172,7 +174,7 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
       if (!timer || !chat.peer || chat.timers?.some(({ id }) => id === timer.id)) return chat;
       return { ...chat, timers: [...(chat.timers ?? []), timer].sort(bySignedTime) };
     },
-    time: ({ timers }, _, now) => latestTimer(timers!, now)!.ts,
+    time: ({ timers = [] }, _, now) => required(latestTimer(timers, now), 'timer').ts,
   },
 ];
 

@@ -6,6 +6,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
 import { Malformed } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { computedFor } from '../../base/signals';
 import type { Edit } from '../../store/database';
 import type { Documents, StoredEntry } from '../../store/documents';
@@ -105,7 +106,7 @@ export class Mirror<T extends Mirrored> {
     const edits = new Map<string, Edit<T>>();
     due.forEach((all, id) =>
       edits.set(id, old => {
-        const before = old ?? this.mapping.create(all[0]![1].key);
+        const before = old ?? this.mapping.create(required(all[0], 'entry')[1].key);
         if (!before || !this.isReady(before)) return old;
         // Skip fields that have changed locally meanwhile: they must become entries first.
         const unchanged = all.filter(

@@ -3,6 +3,7 @@ import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Cancel } from '../../base/environment';
+import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { LAST } from '../../protocol/cursors';
 import { dialogId } from '../../protocol/records';
@@ -71,7 +72,7 @@ export class Sharing {
         fields: PERSON_FIELDS,
         keyOf: ({ address }) => address.slice(2),
         idOf: key => (addressIn(key) === self ? undefined : addressIn(key)),
-        create: key => newPerson(addressIn(key)!),
+        create: key => newPerson(required(addressIn(key), 'address')),
       }),
       new Mirror(store, {
         type: 'chat',
@@ -171,7 +172,9 @@ export class Sharing {
       await mirror.collect();
       const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
       if (applied.some(({ kind }) => kind === Kind.blocked)) await chats.rederiveGroups();
-      const deleted = applied.filter(({ kind }) => kind === Kind.deleted).map(({ key }) => chatIn(key, session.self)!);
+      const deleted = applied
+        .filter(({ kind }) => kind === Kind.deleted)
+        .map(({ key }) => required(chatIn(key, session.self), 'chat'));
       session.background(deletions.finish(deleted));
     }
     for (const entry of this.map.stored())
@@ -190,12 +193,14 @@ export class Sharing {
   private async read(): Promise<void> {
     const { session, chats, history, ingest } = this.parts;
     const { db, epoch } = session.store;
-    const key = hex(publicKeyOfSecret(this.tables.account.at('me').peek()!.secret!).subarray(0, 16));
-    const now = { epoch: epoch.peek()!, key };
-    const { read } = this.tables.device.at('this').peek()!;
-    if (read?.epoch === now.epoch && read.key === key) return;
+    const key = hex(
+      publicKeyOfSecret(required(this.tables.account.peekRequired('me').secret, 'secret')).subarray(0, 16),
+    );
+    const now = { epoch: epoch.peek(), key };
+    const { read } = this.tables.device.peekRequired('this');
+    if (read && read.epoch === now.epoch && read.key === key) return;
     const { id } = await chats.dialog(session.self);
-    for (let pages = 0; !isComplete(session, this.tables.chat.at(id).peek()!); pages++) {
+    for (let pages = 0; !isComplete(session, this.tables.chat.peekRequired(id)); pages++) {
       // Bound the pagination against a hostile node. The next run resumes after a backoff.
       require(pages < MAX_PAGES, 'a dialog of a bounded size');
       await history.fetchEarlier(id, PAGE);
@@ -203,7 +208,7 @@ export class Sharing {
     await ingest.openWaiting(id);
     // Entries may need resending: those encrypted with a replaced secret are ignored, and an admin may have purged the
     // user's messages.
-    const isEmpty = (await inventoryOf(db, this.tables.chat.numberOf(id)!, '', LAST)).length === 0;
+    const isEmpty = (await inventoryOf(db, this.tables.chat.requiredNumber(id), '', LAST)).length === 0;
     if (read && (read.key !== key || isEmpty))
       await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));
     await this.tables.device.change('this', old => old && { ...old, read: now });
@@ -226,7 +231,7 @@ export class Sharing {
 
   /** Whether sending can be skipped, because the account is new and has nothing that a later device would need. */
   private isAlone(entries: readonly StoredEntry[]): boolean {
-    return this.tables.account.at('me').peek()!.madeHere && entries.length === 1;
+    return this.tables.account.peekRequired('me').madeHere && entries.length === 1;
   }
 
   private async editAll(entries: readonly StoredEntry[], edit: (old: StoredEntry) => StoredEntry): Promise<void> {

@@ -7,7 +7,7 @@ import type { TransferParts } from '../transfer/side';
 /** Lists the history transfers. Reactive. On the old device, the upload counts as half of the progress. */
 export const transfersIn = ({ tables: { transfer } }: Store): HistoryTransfer[] =>
   transfer.ids.value.flatMap(id => {
-    const { role, share, storedShare = 0, outcome, dismissed } = transfer.get(id)!;
+    const { role, share, storedShare = 0, outcome, dismissed } = transfer.getRequired(id);
     return dismissed ? [] : { id, role, outcome, share: role === 'old' ? (share + storedShare) / 2 : share };
   });
 

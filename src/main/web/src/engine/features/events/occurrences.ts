@@ -4,6 +4,7 @@
  */
 import * as ZonedDateTime from 'temporal-polyfill/fns/ZonedDateTime';
 import type { Address, CountedResponse, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { DAY, HOUR, MINUTE } from '../../base/time';
 import { type CalendarEvent, type Choice, decodeResponse, type EventChange, type Rsvp, type Schedule } from './format';
 
@@ -46,9 +47,9 @@ interface Registers {
 export function occurrencesOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Occurrence[] {
   const all = Array.from({ length: event.count }, (): Registers => ({ latest: {}, rsvps: new Map() }));
   for (const response of responses) {
-    const value = decodeResponse(event, response)!;
+    const value = required(decodeResponse(event, response), 'response');
     if (value.type === 'rsvp') {
-      all[value.index]!.rsvps.set(response.author, value);
+      required(all[value.index], 'occurrence').rsvps.set(response.author, value);
       continue;
     }
     for (const { latest } of all.slice(value.index, value.andFollowing ? undefined : value.index + 1))
@@ -95,5 +96,5 @@ export const byStart = (a: Occurrence, b: Occurrence): number => a.start - b.sta
 /** Returns the first occurrence that is not over, or else the last one. */
 export function nextOf(occurrences: readonly Occurrence[], now: Time): Occurrence {
   const sorted = [...occurrences].sort(byStart);
-  return sorted.find(one => !isOver(one, now)) ?? sorted.at(-1)!;
+  return sorted.find(one => !isOver(one, now)) ?? required(sorted.at(-1), 'occurrence');
 }

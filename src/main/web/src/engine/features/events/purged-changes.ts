@@ -3,6 +3,7 @@
  * place. An organizer's device therefore signs such changes again. That is idempotent: the copies then win.
  */
 import type { ChatId, CountedResponse, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { RESPONSE, type Response, TEXT } from '../../protocol/content';
 import { type ChatFacts, isPurged, NOW } from '../../protocol/conversation/chat-facts';
 import { mayAmend } from '../../protocol/conversation/responses';
@@ -38,7 +39,7 @@ function changesToRepeat(message: Message, facts: ChatFacts, now: Time): Respons
   const effective = responses.filter(one => winners.has(one));
   const purgedTimes = new Set(message.changes?.filter(one => isPurged(facts, one)).map(({ ts }) => ts));
   const first = effective.findIndex(({ time }) => purgedTimes.has(time));
-  const hash = eventFormat.responses!.hash(event);
+  const hash = required(eventFormat.responses, 'responses').hash(event);
   const copyOf = ({ kind, subKey, payload }: CountedResponse): Response => ({
     type: RESPONSE,
     target: message.id,

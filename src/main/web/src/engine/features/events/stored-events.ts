@@ -17,7 +17,7 @@ function isEvent(message: Message): boolean {
 
 /** Finds the events of a stored chat with the search index, in pages. */
 export async function* eventsIn({ db, tables }: Store, chat: ChatId): AsyncGenerator<Message[]> {
-  const number = tables.chat.numberOf(chat)!;
+  const number = tables.chat.requiredNumber(chat);
   for await (const orders of candidatesIn(db, number, [[[EXTENSIONS_FRAGMENT]]]))
     for (const page of chunks(orders, PAGE)) yield (await messagesAt(db, number, page)).filter(isEvent);
 }

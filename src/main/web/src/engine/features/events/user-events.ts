@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { type Address, type Answer, type ChatId, type MessageId, type Person, Refusal } from '../../../model';
+import { required } from '../../base/errors';
 import { computedFor } from '../../base/signals';
 import { HOUR } from '../../base/time';
 import { contentIn, RESPONSE, type Text, TEXT } from '../../protocol/content';
@@ -31,7 +32,7 @@ function mentioningAll(words: string): Pick<Text, 'text' | 'mentions'> {
 export class UserEvents implements Events {
   private readonly stored: StoredEvents;
   private readonly isReferencedInOutbox = computedFor(id =>
-    this.tables.outgoing.ids.value.some(one => referencesOf(this.tables.outgoing.get(one)!).includes(id)),
+    this.tables.outgoing.all().some(one => referencesOf(one).includes(id)),
   );
   private readonly rowOf = computedFor(id => this.stored.byId.value.get(id));
   private readonly storedView = computedFor(id => {
@@ -80,7 +81,7 @@ export class UserEvents implements Events {
     const { contents, messages, conversationOf, isAccepted } = this.context;
     const facts = messages.facts(chatId);
     const isSent = 'author' in message;
-    if (isSent && !isVisible(this.tables.chat.get(chatId)!, facts, message)) return undefined;
+    if (isSent && !isVisible(this.tables.chat.getRequired(chatId), facts, message)) return undefined;
     const { content, responses } = isSent ? contents.view(chatId, message) : contents.viewOfOutgoing(message);
     const event = content?.type === TEXT && eventFormat.decode(content);
     if (!event) return undefined;
@@ -152,7 +153,7 @@ export class UserEvents implements Events {
       ...(role === 'admin' ? mentioningAll(notice) : { text: notice }),
       replyTo: view.id,
       timer: this.timerFor(view, chat),
-      extensions: view.isSent ? this.linkTo(view, changes[0]!.index) : undefined,
+      extensions: view.isSent ? this.linkTo(view, required(changes[0], 'change').index) : undefined,
     });
     const responses = changes.map(change => this.responseTo(view, encodeChange(change)));
     await this.enqueue([...responses, reply].map(one => ({ ...one, batch: reply.id })));
@@ -216,7 +217,7 @@ export class UserEvents implements Events {
   }
 
   private responseTo({ chat, id: target, event }: EventView, answer: Answer): Outgoing {
-    const rules = eventFormat.responses!;
+    const rules = required(eventFormat.responses, 'responses');
     if (!rules.allows(event, answer)) throw new Refusal({ code: 'refused', detail: 'invalid response' });
     return newOutgoing(this.context.session.env, chat.id, {
       type: RESPONSE,

@@ -67,7 +67,7 @@ export class Budget {
   }
 
   private notLoading(files: readonly StoredFile[]): StoredFile[] {
-    return files.filter(({ name }) => !this.loading.includes(name!));
+    return files.filter(({ name }) => name === undefined || !this.loading.includes(name));
   }
 
   /**
@@ -133,7 +133,7 @@ export class Budget {
     const chats = table.ids
       .peek()
       .map(chat => {
-        const number = table.numberOf(chat)!;
+        const number = table.requiredNumber(chat);
         return { chat, bytes: byNumber.get(number) ?? 0, expired: expired.get(number) ?? 0 };
       })
       .filter(({ bytes }) => bytes > 0)

@@ -4,7 +4,7 @@ import { type NewFile, type Problem, Refusal } from '../../../model';
 import { hex, utf8 } from '../../base/bytes';
 import { encodeContent, type Text } from '../../protocol/content';
 import { MAX_CONTENT } from '../../protocol/e2ee/sealed';
-import { isStorageFull, reportIfUnexpected, tolerate } from '../../base/errors';
+import { isStorageFull, reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { filesToSend, isEncrypted, withFiles } from '../../store/messages/outgoing';
 import { pacer } from '../../base/pace';
 import type { Session } from '../../sync/session';
@@ -32,7 +32,7 @@ function itemOf({ blob, thumbnail, ...about }: NewFile): FileItem {
 /** Rejects, before the upload, a message that would be too long once its remaining items are added. */
 function checkLength(outgoing: Outgoing): void {
   const named = <T extends EncryptedFile>(file: T): T => ({ ...file, key: ANY_ID, id: ANY_ID });
-  const files = filesToSend(outgoing)!.map(file => ({
+  const files = required(filesToSend(outgoing), 'files').map(file => ({
     ...named(file),
     ...(file.thumbnail && { thumbnail: named(file.thumbnail) }),
   }));
@@ -125,12 +125,14 @@ export class Encryptor {
     try {
       await this.held.deleteUnsent(id);
       const files: FileItem[] = [];
-      for (const [index, file] of filesToSend(outgoing)!.entries()) {
-        const { blob, thumbnail } = chosen[index]!;
+      for (const [index, file] of required(filesToSend(outgoing), 'files').entries()) {
+        const { blob, thumbnail } = required(chosen[index], 'file');
         files.push({
           ...fitted(file),
           ...(await this.encryptFile(outgoing, file, blob)),
-          ...(file.thumbnail && { thumbnail: await this.encryptFile(outgoing, file.thumbnail, thumbnail!) }),
+          ...(file.thumbnail && {
+            thumbnail: await this.encryptFile(outgoing, file.thumbnail, required(thumbnail, 'thumbnail')),
+          }),
         });
       }
       await this.table.change(id, old => old && { ...withFiles(old, files), problem: undefined });

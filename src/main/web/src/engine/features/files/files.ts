@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId, NewFile } from '../../../model';
 import { Cache } from '../../base/cache';
 import type { Cancel } from '../../base/environment';
+import { required } from '../../base/errors';
 import { filesOf } from '../../protocol/content';
 import { type EncryptedFile, type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
 import { timeOf } from '../../protocol/records';
@@ -121,9 +122,7 @@ export class Files {
     const fetched = (chat: ChatId, message: Message): void =>
       this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
     // A message's files start to count against the budget once it is sent.
-    const unsent = computed(
-      () => this.tables.outgoing.ids.value.filter(id => filesToSend(this.tables.outgoing.get(id)!)).length,
-    );
+    const unsent = computed(() => this.tables.outgoing.all().filter(filesToSend).length);
     const stops = [
       new Prefetcher({ session, downloads, held, budget, isLive, isAccepted, fetched }).start(),
       ...[budget.bytes, unsent].map(one => one.subscribe(() => session.background(budget.trim()))),
@@ -170,7 +169,7 @@ export class Files {
       this.known.set(key, file);
       this.session.background(file.refresh());
     }
-    return this.known.get(key)!;
+    return required(this.known.get(key), 'file');
   }
 
   /** Looks up an attachment without caching, so that files of an erased message are never served. */
@@ -184,8 +183,11 @@ export class Files {
       if (item && !item.id) throw new Unavailable(outgoing.problem ? 'gone' : 'arriving');
       return this.sourceOf(item, { chat, author: this.session.self, time: outgoing.time });
     }
-    const message = await this.session.store.db.message(this.tables.chat.numberOf(chat)!, this.sentAs.get(id) ?? id);
-    if (!message || isDeleted(this.tables.chat.at(chat).peek()!, message)) throw new Unavailable('gone');
+    const message = await this.session.store.db.message(
+      this.tables.chat.requiredNumber(chat),
+      this.sentAs.get(id) ?? id,
+    );
+    if (!message || isDeleted(this.tables.chat.peekRequired(chat), message)) throw new Unavailable('gone');
     const place = { chat, author: message.author, message: message.id, time: timeOf(message.hlc) };
     return this.sourceOf(partOf(filesOf(message)[index], part), place);
   }

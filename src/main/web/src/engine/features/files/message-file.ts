@@ -152,12 +152,13 @@ export class MessageFile implements ChatFile {
     const state = this.state.peek();
     const source = state.state === 'here' ? state.file : await this.withRetries(this.locate, end);
     if (source instanceof Blob) return bytesOf(source.slice(from, to));
-    const wanted = indexesOf(Math.min(to, source.item.size)).slice(Math.floor(from / SLICE_BYTES));
+    const first = Math.floor(from / SLICE_BYTES);
+    const wanted = indexesOf(Math.min(to, source.item.size)).slice(first);
     const parts: Uint8Array[] = [];
     await forEachConcurrently(wanted, MAX_BULK_REQUESTS, async index => {
       const { bytes } = await this.withRetries(() => downloads.slice(source, index, 'urgent'), end);
       const start = index * SLICE_BYTES;
-      parts[index - wanted[0]!] = bytes.subarray(Math.max(0, from - start), to - start);
+      parts[index - first] = bytes.subarray(Math.max(0, from - start), to - start);
     });
     this.parts.played(source);
     return concat(...parts);

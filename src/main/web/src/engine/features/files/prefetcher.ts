@@ -30,7 +30,7 @@ interface Parts {
 
 export class Prefetcher {
   private readonly due = computed(() =>
-    this.chats.ids.value.filter(id => this.chats.get(id)!.unfetched?.length && this.parts.isAccepted(id)),
+    this.chats.ids.value.filter(id => this.chats.getRequired(id).unfetched?.length && this.parts.isAccepted(id)),
   );
 
   constructor(private readonly parts: Parts) {}
@@ -51,7 +51,7 @@ export class Prefetcher {
   private async round(signal: AbortSignal): Promise<boolean> {
     let hasAdvanced = false;
     for (const chat of this.due.peek()) {
-      const id = this.chats.at(chat).peek()!.unfetched?.at(-1);
+      const id = this.chats.peekRequired(chat).unfetched?.at(-1);
       if (!id || signal.aborted) continue;
       const isDone = await this.fetchMessage(chat, id, signal);
       hasAdvanced ||= isDone;
@@ -67,8 +67,8 @@ export class Prefetcher {
   /** Prefetches the files of one message. Returns false if it should be retried. */
   private async fetchMessage(chat: ChatId, id: MessageId, signal: AbortSignal): Promise<boolean> {
     const { db, tables } = this.parts.session.store;
-    const message = await db.message(this.chats.numberOf(chat)!, id);
-    if (!message || isDeleted(this.chats.at(chat).peek()!, message)) return true;
+    const message = await db.message(this.chats.requiredNumber(chat), id);
+    if (!message || isDeleted(this.chats.peekRequired(chat), message)) return true;
     if (tables.person.at(message.author).peek()?.blocked) return true;
     const time = timeOf(message.hlc);
     const sources = filesOf(message)

@@ -3,6 +3,7 @@
  * a message therefore crypto-shreds whatever the browser leaves of its files.
  */
 import type { ChatId, MessageId, Time } from '../../../model';
+import { required } from '../../base/errors';
 import type { Database } from '../../store/database';
 import type { Message } from '../../store/documents';
 import { deleteStoredFiles, deleteUnsent, LIST } from '../../store/files';
@@ -32,7 +33,7 @@ export class StoredFiles {
   }
 
   private numberOf(chat: ChatId): number {
-    return this.store.tables.chat.numberOf(chat)!;
+    return this.store.tables.chat.requiredNumber(chat);
   }
 
   all(): Promise<StoredFile[]> {
@@ -86,7 +87,7 @@ export class StoredFiles {
   /** Deletes files, except those of unsent messages. */
   delete(files: readonly StoredFile[]): Promise<void> {
     return this.db.write(async ({ tx }) => {
-      for (const { number, unsent } of files) if (!unsent) await deleteStoredFiles(tx, number!);
+      for (const { number, unsent } of files) if (!unsent) await deleteStoredFiles(tx, required(number, 'number'));
     });
   }
 

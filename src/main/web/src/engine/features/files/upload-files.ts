@@ -1,4 +1,5 @@
 /** Uploads file records and their pieces to the node. */
+import { required } from '../../base/errors';
 import type { Transfer } from './file-api';
 import { type ChatId, Refusal } from '../../../model';
 import { unhex } from '../../base/bytes';
@@ -53,7 +54,7 @@ export async function uploadFiles(
     lacking[at] = known ?? EVERYTHING;
   });
   const pieces = files.flatMap((file, at) =>
-    indexesOf(file.size).flatMap(index => (lacking[at]!.piece(index) ? { file, index } : [])),
+    indexesOf(file.size).flatMap(index => (required(lacking[at], 'file').piece(index) ? { file, index } : [])),
   );
   const size = files.reduce((sum, file) => sum + file.size, 0);
   let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), size);
@@ -62,7 +63,7 @@ export async function uploadFiles(
   await forEachFile(async (file, at) => {
     const list = await read(file, LIST);
     lists.set(file, list);
-    if (lacking[at]!.list) await api.put(`${pathOf(file)}/list`, list, unhex(file.id), transfer);
+    if (required(lacking[at], 'file').list) await api.put(`${pathOf(file)}/list`, list, unhex(file.id), transfer);
   });
   await forEachConcurrently(
     pieces,
@@ -71,7 +72,7 @@ export async function uploadFiles(
       await api.put(
         `${pathOf(file)}/pieces/${index}`,
         await read(file, index),
-        idInList(lists.get(file)!, index),
+        idInList(required(lists.get(file), 'list'), index),
         transfer,
       );
       advanced?.();
@@ -91,7 +92,7 @@ export function reuploader(parts: UploadParts, end: AbortSignal): UploadAgain {
   const queued = new Set<string>();
   let last = Promise.resolve();
   const upload = async ({ chat, item }: OwnFile, done: () => void): Promise<void> => {
-    const stored = session.store.tables.chat.at(chat).peek()!;
+    const stored = session.store.tables.chat.peekRequired(chat);
     await uploadFiles(parts, stored, [item], { isUrgent: false, signal: end }, { isAnnounced: true }).finally(() =>
       queued.delete(item.id),
     );

@@ -59,8 +59,8 @@ export class Uploads {
 
   private schedule(): void {
     const { outgoing, chat } = this.tables;
-    const waiting = outgoing.ids.value
-      .map(id => outgoing.get(id)!)
+    const waiting = outgoing
+      .all()
       .filter(one => needsUpload(one) && !one.problem && !isHeld(chat.get(one.chat), one))
       .filter(one => !chat.get(one.chat)?.joinLost);
     const due = this.parts.isLive.value && !this.isStopped ? waiting : [];
@@ -86,11 +86,11 @@ export class Uploads {
   private async persist(id: string, transfer: Transfer): Promise<void> {
     const { signal } = transfer;
     const { outgoing } = this.tables;
-    if (!isEncrypted(outgoing.at(id).peek()!)) return this.parts.encryptor.settle(id);
+    if (!isEncrypted(outgoing.peekRequired(id))) return this.parts.encryptor.settle(id);
     for (let failures = 0, restarts = 0; !signal.aborted; failures++) {
       try {
         await this.parts.session.activity.track(
-          this.upload(outgoing.at(id).peek()!, transfer, () => (failures = restarts = 0)),
+          this.upload(outgoing.peekRequired(id), transfer, () => (failures = restarts = 0)),
         );
         return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
       } catch (e) {

@@ -1,6 +1,6 @@
 /** A persistent queue of withdrawals: requests that the node delete files of the user. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import { reportIfUnexpected } from '../../base/errors';
+import { reportIfUnexpected, required } from '../../base/errors';
 import { retryWhileDue } from '../../base/retry';
 import { ApiError, hasCode } from '../../sync/node/api';
 import { isRetryable } from '../../sync/node/problems';
@@ -14,9 +14,9 @@ export function sendWithdrawals(session: Session, api: FileApi, isLive: Readonly
     session,
     computed(() => isLive.value && table.ids.value.length > 0),
     async () => {
-      const id = table.ids.peek()[0]!;
+      const id = required(table.ids.peek()[0], 'withdrawal');
       try {
-        await api.record(table.at(id).peek()!, id, 0);
+        await api.record(table.peekRequired(id), id, 0);
       } catch (e) {
         reportIfUnexpected(session.env, e);
         // Only transient errors are retried. Any other rejection is final.

@@ -83,7 +83,7 @@ export class Housekeeping {
         undo: change.op === 'remove' && change.role === 'member',
       };
       try {
-        await options.beforeReferencing!(task.after.length);
+        await options.beforeReferencing(task.after.length);
         const sent = await sendOps(session.api, this.id, [change], [...plan.state.heads, ...task.after], options);
         await groups.arrived(this.id, sent);
       } catch (e) {

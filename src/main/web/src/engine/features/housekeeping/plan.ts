@@ -4,6 +4,7 @@
  * terminator. Only verified ops are used, since such a node would not report these cases.
  */
 import type { Address, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { HOUR } from '../../base/time';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
@@ -48,10 +49,10 @@ export class HousekeepingPlan {
     this.authorities = authorizeAdminOps(this.graph);
     const { adds } = authorizeLimitedOps(this.graph, this.authorities);
     this.links = state.grants.filter(
-      one => one.role === 'invitation' && !adds.get(this.indexOf(one))!.terminators.length,
+      one => one.role === 'invitation' && !required(adds.get(this.indexOf(one)), 'link').terminators.length,
     );
     for (const join of state.grants.filter(({ byLink }) => byLink).sort((a, b) => Number(a.from - b.from)))
-      append(this.joins, this.opOf(join).prev![0]!, join);
+      append(this.joins, required(this.opOf(join).prev?.[0], 'parent'), join);
     this.named = new Set(ops.flatMap(({ op_id, prev = [] }) => (state.authorized.has(op_id) ? prev : [])));
     this.authorizingAdds = state.grants.filter(one => one.role === 'admin' && !this.hasTerminator(one));
   }
@@ -71,11 +72,11 @@ export class HousekeepingPlan {
   }
 
   private indexOf({ add }: Grant): number {
-    return this.graph.indexOf.get(add)!;
+    return required(this.graph.indexOf.get(add), 'op');
   }
 
   private opOf(grant: Grant): Op {
-    return this.graph.ops[this.indexOf(grant)]!;
+    return this.graph.opAt(this.indexOf(grant));
   }
 
   /** Whether a senior admin has revoked an add as admin, or has signed an op after the admin's resignation. */
@@ -133,7 +134,7 @@ export class HousekeepingPlan {
 
   private terminateAdmin(self: Address, { user, endedBy: leave, until }: Grant): Task[] {
     if (!leave) return [];
-    const dueSince = this.clampedTime(until!);
+    const dueSince = this.clampedTime(required(until, 'time'));
     if (this.state.complete.has(leave.op_id))
       return [{ change: { op: 'configure', target: self, role: 'member' }, after: [leave.op_id], dueSince }];
     // No op can descend from a leave whose ancestors are missing. A removal or demotion also terminates the admin's

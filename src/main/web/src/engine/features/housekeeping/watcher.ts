@@ -16,10 +16,7 @@ export function watchHousekeeping(parts: HousekeepingParts & { readonly status: 
   const queue = new Queue();
   const runAll = async (): Promise<void> => {
     // Skip listed groups, which their node maintains.
-    const groups = chat.ids
-      .peek()
-      .map(id => chat.at(id).peek()!)
-      .filter(({ listed }) => !listed);
+    const groups = chat.peekAll().filter(({ listed }) => !listed);
     for (const one of [network.at('current').peek()?.roster, ...groups]) {
       if (one?.role === 'admin') await new (await import('./housekeeping')).Housekeeping(parts, one.id).run();
     }
@@ -28,10 +25,7 @@ export function watchHousekeeping(parts: HousekeepingParts & { readonly status: 
   // The ops that were signed while the device was away may come after the connection is live.
   const trigger = computed(() => {
     const { state, catchingUp } = status.value;
-    return (
-      state === 'live' &&
-      `${catchingUp} ${chat.ids.value.reduce((sum, id) => sum + (chat.get(id)!.resignations ?? 0), 0)}`
-    );
+    return state === 'live' && `${catchingUp} ${chat.all().reduce((sum, one) => sum + (one.resignations ?? 0), 0)}`;
   });
   return effect(() => {
     if (!trigger.value) return undefined;

@@ -1,7 +1,7 @@
 /** Adds a passkey to an existing account, and logs in with it. */
 import { type Address, type PasskeyRequest, Refusal, type UnlockedPasskey } from '../../../model';
-import { base64, concat, hex, unbase64, unhex, utf8 } from '../../base/bytes';
-import { tolerate } from '../../base/errors';
+import { base64, byteAt, concat, hex, unbase64, unhex, utf8 } from '../../base/bytes';
+import { required, tolerate } from '../../base/errors';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
 import { encodePasskey, hasPasskey, passkeysAt, passkeysOf, tagOf } from '../../protocol/passkeys';
@@ -36,7 +36,7 @@ export const isAdded = ({ userId }: UnlockedPasskey): boolean => userId?.length 
 /** The bearer token for `POST /recovery`: a compact signature (EIP-2098), which just fits a credential's user id. */
 async function recoveryToken(signer: Signer): Promise<Uint8Array> {
   const signature = unhex((await signer.sign('parley/recovery-token/1')).sig);
-  signature[32] = signature[32]! | (signature[64]! << 7);
+  signature[32] = byteAt(signature, 32) | (byteAt(signature, 64) << 7);
   return signature.subarray(0, TOKEN_BYTES);
 }
 
@@ -53,7 +53,7 @@ async function requireCurrent({ identity, session }: PasskeyParts): Promise<void
 }
 
 async function hasPredecessor({ session, roster, successors }: PasskeyParts): Promise<boolean> {
-  if (session.store.tables.account.at('me').peek()!.lockedOut || successors.former.peek().length > 0) return true;
+  if (session.store.tables.account.peekRequired('me').lockedOut || successors.former.peek().length > 0) return true;
   if ((await session.api.node()).access !== 'private') return false;
   return (await roster.verify()).predecessorOf(session.self) !== undefined;
 }
@@ -70,7 +70,7 @@ export async function preparePasskey(parts: PasskeyParts): Promise<PasskeyReques
 
 export async function addPasskey(parts: PasskeyParts, passkey: UnlockedPasskey): Promise<void> {
   const { env, store, self } = parts.session;
-  const { key, secret, entropy = NO_ENTROPY } = store.tables.account.at('me').peek()!;
+  const { key, secret, entropy = NO_ENTROPY } = store.tables.account.peekRequired('me');
   if (!secret) throw new Refusal({ code: 'keys_unknown' });
   const salt = env.random(SALT_BYTES);
   const passkeyEntry = encodePasskey({
@@ -89,7 +89,7 @@ export async function addPasskey(parts: PasskeyParts, passkey: UnlockedPasskey):
 }
 
 export async function startWithAddedPasskey(device: Host, passkey: UnlockedPasskey): Promise<void> {
-  const identity = await fetchIdentity(device, passkey.userId!);
+  const identity = await fetchIdentity(device, required(passkey.userId, 'user id'));
   for (const entry of passkeysOf(identityOf(identity))) {
     const plain = unwrap(passkey, entry.wrapped, identity.address);
     if (!plain) continue;

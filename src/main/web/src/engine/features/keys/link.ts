@@ -7,7 +7,7 @@ import { signal } from '@preact/signals';
 import { type Address, type DeviceOffer, type OfferState, type Problem, Refusal } from '../../../model';
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../../base/bytes';
 import { type Environment, sleep } from '../../base/environment';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { LINKING } from '../../protocol/content';
 import { openBox, publicKeyOf, sealBox } from '../../protocol/e2ee/hpke';
 import { derive, isUsable, PUBLIC_KEY_BYTES } from '../../protocol/e2ee/keys';
@@ -211,7 +211,7 @@ export class Offer implements DeviceOffer {
     if (this.state.peek().step !== 'asking') return;
     if (!this.answered) await this.poll().catch(e => refuse(this.env, e));
     if (this.state.peek().step !== 'asking') return;
-    const { address, key } = this.asker!;
+    const { address, key } = required(this.asker, 'asker');
     this.answered = true;
     const content = concat(this.seed, utf8(await this.keys()));
     const answer = await sealBox({ publicKey: key, info: this.secret, content });

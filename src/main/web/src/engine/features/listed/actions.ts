@@ -2,7 +2,7 @@
 import { type ChatId, Refusal } from '../../../model';
 import type { ListedGroup, ListedGroups } from '../../../network';
 import { hex, uint, unhex } from '../../base/bytes';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { clean } from '../../protocol/names';
 import { writeTerms } from '../../protocol/terms';
 import { isHash, require } from '../../protocol/wire';
@@ -57,7 +57,7 @@ export class ListedActions implements ListedGroups {
       if (all.length > MAX_GROUPS_FOR_EVERYONE)
         throw new Refusal({ code: 'too_many_for_everyone', limit: MAX_GROUPS_FOR_EVERYONE });
       const terms = writeTerms({ everyone: unhex(all.join('')) });
-      await changeAsAdmin(session, { id: roster.id!, kind: 'network' }, [
+      await changeAsAdmin(session, { id: required(roster.id, 'roster'), kind: 'network' }, [
         { op: 'configure', target: session.self, role: 'member', terms },
       ]);
     });

@@ -20,7 +20,7 @@ export function watchDueGroups(parts: Parts): () => void {
   /** Changes whenever a group may have become due. A node that is catching up may lack a leave or a ban. */
   const occasion = computed(() => {
     if (status.value.state !== 'live' || status.value.catchingUp || !network.get('current')?.roster) return undefined;
-    const left = chat.ids.value.filter(id => chat.get(id)!.listed && !chat.get(id)!.role);
+    const left = chat.ids.value.filter(id => chat.getRequired(id).listed && !chat.getRequired(id).role);
     return [session.store.epoch.value, roster.configures.value, ...left].join();
   });
   const handled = signal<string | undefined>(undefined);

@@ -2,6 +2,7 @@
 import type { Address, MessageId } from '../../../model';
 import type { Purge } from '../../../network';
 import { concat, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { filesOf } from '../../protocol/content';
 import { LAST } from '../../protocol/cursors';
 import { encryptedFiles } from '../../protocol/files/item';
@@ -27,8 +28,10 @@ async function recordsOf(session: Session, id: MessageId): Promise<string[]> {
 
 /** Returns the stored group messages that these authors have dated ahead, which a purge of `authors` would miss. */
 async function postdatedBy({ store: { db, tables }, env }: Session, authors: readonly Address[]): Promise<MessageId[]> {
-  const groups = authors.length > 0 ? tables.chat.ids.peek().filter(id => !tables.chat.at(id).peek()!.peer) : [];
-  const newest = await Promise.all(groups.map(id => db.messagesBefore(tables.chat.numberOf(id)!, LAST, MAX_SEARCHED)));
+  const groups = authors.length > 0 ? tables.chat.ids.peek().filter(id => !tables.chat.peekRequired(id).peer) : [];
+  const newest = await Promise.all(
+    groups.map(id => db.messagesBefore(tables.chat.requiredNumber(id), LAST, MAX_SEARCHED)),
+  );
   return newest.flat().flatMap(({ id, author, ts }) => (ts > env.now() && authors.includes(author) ? id : []));
 }
 
@@ -39,7 +42,7 @@ function pack(lists: readonly [keyof typeof Term, readonly string[]][]): string[
   for (const [name, ids] of lists) {
     for (const id of [...new Set(ids)].map(unhex)) {
       const fits = id.length <= room;
-      const values = fits ? ops.pop()! : {};
+      const values = fits ? required(ops.pop(), 'terms') : {};
       ops.push({ ...values, [name]: concat(values[name] ?? new Uint8Array(), id) });
       room = (fits ? room : MAX_ID_BYTES) - id.length;
     }

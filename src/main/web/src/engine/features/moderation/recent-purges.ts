@@ -1,5 +1,6 @@
 import type { Address } from '../../../model';
 import type { RecentPurge } from '../../../network';
+import { required } from '../../base/errors';
 import { ADMIN_DELAY_MS } from '../../protocol/conversation/message-view';
 import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
@@ -9,7 +10,9 @@ export async function recentPurges({ session, people }: { session: Session; peop
   const { store, env } = session;
   const [purges, personMap] = [store.purges.peek(), store.personMap.peek()];
   const person = (key: Address) => people.show(key, true);
-  const roster = await store.tables.group.read(store.tables.network.at('current').peek()!.roster!.id);
+  const roster = await store.tables.group.read(
+    required(store.tables.network.peekRequired('current').roster, 'roster').id,
+  );
   const recent: RecentPurge[] = [];
   for (const { id, by, until, records, chats, authors } of purges.all) {
     // The signed time can be backdated, so it is used only for the ops of the first download.

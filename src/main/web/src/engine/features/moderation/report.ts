@@ -1,6 +1,7 @@
 /** Reports a message to the admins of a private network, in an ordinary text to each of them. */
 import { type ChatId, Refusal } from '../../../model';
 import { reportFragment } from '../../../report-link';
+import { required } from '../../base/errors';
 import { TEXT } from '../../protocol/content';
 import { clean } from '../../protocol/names';
 import type { Message } from '../../store/documents';
@@ -26,13 +27,13 @@ export async function report(parts: ReportParts, chat: ChatId, message: Message,
   const { self, store, api, env } = session;
   // The recipients come from the signed ops, since a node could otherwise direct a private message to itself.
   const changes = await roster.verify();
-  const { admins, create } = resolved(await storedOps(session, roster.id!))!;
+  const { admins, create } = required(resolved(await storedOps(session, required(roster.id, 'roster'))), 'state');
   const excluded = [self, create.author, ...changes.people.chain(message.author)];
   const recipients = admins.filter(one => changes.isMember(one) && !excluded.includes(one)).slice(0, MAX_RECIPIENTS);
   if (recipients.length === 0) throw new Refusal({ code: 'no_other_admin' });
 
   const { name, profileName = name } = people.show(message.author, true);
-  const source = [profileName, store.tables.chat.at(chat).peek()!.title].filter(Boolean).join(' · ');
+  const source = [profileName, store.tables.chat.peekRequired(chat).title].filter(Boolean).join(' · ');
   const quote = [...clean(words)].slice(0, QUOTED_CHARS).join('');
   const link = api.base + reportFragment({ message: message.id, author: message.author });
   // The report has no fixed wording, since the admins' language is unknown.

@@ -19,12 +19,12 @@ export interface SweepParts {
 
 export async function sweep({ session: { store }, messages }: SweepParts): Promise<void> {
   const { chat, purges } = store.tables;
-  const { active, unswept } = purges.at('current').peek()!;
+  const { active, unswept } = purges.peekRequired('current');
   if (unswept.length === 0) return;
   const changed = new PurgeIndex(unswept);
   const activeIds = new Set(active.map(({ id }) => id));
   const hasCancelled = unswept.some(({ id }) => !activeIds.has(id));
-  for (const group of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer)) {
+  for (const group of chat.ids.peek().filter(id => !chat.peekRequired(id).peer)) {
     for await (const ids of coveredMessages(store, group, changed))
       if (ids.length > 0) await messages.reevaluate(group, ids);
     // The node restores records that this device may never have had.
@@ -34,7 +34,7 @@ export async function sweep({ session: { store }, messages }: SweepParts): Promi
 }
 
 async function* coveredMessages({ db, tables }: Store, group: ChatId, purges: PurgeIndex): AsyncGenerator<MessageId[]> {
-  const number = tables.chat.numberOf(group)!;
+  const number = tables.chat.requiredNumber(group);
   const records = purges.all.flatMap(purge => purge.records);
   const namesOnlyRecords = purges.ofChat(group).length === 0 && purges.all.every(({ authors }) => authors.length === 0);
   if (namesOnlyRecords && records.length <= MAX_LOOKUPS) {

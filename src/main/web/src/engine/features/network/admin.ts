@@ -432,9 +432,8 @@ export class AdminActions implements Admin {
    */
   private administeredGroups(): Chat[] {
     const { chat } = this.session.store.tables;
-    return chat.ids
-      .peek()
-      .map(id => chat.at(id).peek()!)
+    return chat
+      .peekAll()
       .filter(
         ({ id, role, listed, accepted }) => role === 'admin' && !listed && (accepted || this.parts.isAccepted(id)),
       );
@@ -447,10 +446,11 @@ export class AdminActions implements Admin {
     const failed = new Set<Chat>();
     for (const group of this.administeredGroups()) {
       const state = await groups.state(group.id).catch(tolerate(this.session.env));
-      for (const person of people.filter(one => state && roleOf(state, one)))
+      if (!state) continue;
+      for (const person of people.filter(one => roleOf(state, one)))
         await actions.remove(group.id, person).catch(e => {
           // The removal of a later key has included this one.
-          if (!roleOf(resolved(this.session.store.tables.group.at(group.id).peek()!.ops) ?? state!, person)) return;
+          if (!roleOf(resolved(this.session.store.tables.group.peekRequired(group.id).ops) ?? state, person)) return;
           reportIfUnexpected(this.session.env, e);
           failed.add(group);
         });
@@ -474,7 +474,7 @@ export class AdminActions implements Admin {
   async chatOf(message: MessageId): Promise<ChatId | undefined> {
     const { db, tables } = this.session.store;
     for (const id of tables.chat.ids.peek()) {
-      const stored = await db.message(tables.chat.numberOf(id)!, message);
+      const stored = await db.message(tables.chat.requiredNumber(id), message);
       if (stored && !stored.closed && !stored.erased?.hasDisappeared) return id;
     }
     return undefined;

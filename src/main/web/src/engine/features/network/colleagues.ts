@@ -2,7 +2,7 @@
 import { fold } from '../../../fold';
 import type { Address } from '../../../model';
 import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
-import { reportIfUnexpected } from '../../base/errors';
+import { reportIfUnexpected, required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { isAddress, type WireReading } from '../../protocol/wire';
 import type { Chats } from '../../sync/chats';
@@ -85,7 +85,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
       if (shown.length === 0) return [];
       const [readings] = await Promise.all([this.readingsInListedGroups(), this.verify(listing, shown)]);
       return shown.map(one => {
-        const named = listing.names.get(one.address)!.identity.ts;
+        const named = required(listing.names.get(one.address), 'name').identity.ts;
         const read = readings.map(all => all.get(one.address)?.ts ?? 0).filter(Number.isSafeInteger);
         return { ...this.show(one), active: Math.max(one.since_ts, named, ...read) };
       });
@@ -95,7 +95,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
   /** Fetches read positions as an estimate of people's last activity, which nodes do not record. */
   private readingsInListedGroups(): Promise<ReadonlyMap<Address, WireReading>[]> {
     const { chat } = this.parts.session.store.tables;
-    const groups = chat.ids.peek().filter(id => chat.at(id).peek()!.listed && chat.at(id).peek()!.role);
+    const groups = chat.ids.peek().filter(id => chat.peekRequired(id).listed && chat.peekRequired(id).role);
     return Promise.all(groups.slice(0, MAX_GROUPS_ASKED).map(id => this.parts.chats.fetchReadMarks(id)));
   }
 
@@ -108,7 +108,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'namesakes' |
         asked.then(({ authors }) => new Map(authors.map(({ address, bytes }) => [address, bytes]))),
       );
     }
-    return storages.get(listing)!;
+    return required(storages.get(listing), 'storage');
   }
 
   private inviterOf({ address, inviter, added_by: author }: WireColleague): Address | undefined {

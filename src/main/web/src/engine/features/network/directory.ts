@@ -5,6 +5,7 @@
 import { fold } from '../../../fold';
 import type { Address } from '../../../model';
 import { unbase64 } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { pacer } from '../../base/pace';
 import { nameOf, parseIdentity } from '../../protocol/identity';
 import { skeleton } from '../../protocol/names';
@@ -48,7 +49,7 @@ export class Directory {
 
   static of(parts: DirectoryParts): Directory {
     if (!directories.has(parts.session)) directories.set(parts.session, new Directory(parts));
-    return directories.get(parts.session)!;
+    return required(directories.get(parts.session), 'directory');
   }
 
   /** Returns the cached members and names. `maxAge` gives the cache lifetime for the listing's number of pages. */

@@ -93,7 +93,10 @@ export async function changeAsAdmin(
 /**
  * Send options that count the limited ops being referenced, and fail with `many_joins` if the user must confirm them.
  */
-export const withJoinConfirmation = ({ store }: Session, confirmed = false): SendOptions => ({
+export const withJoinConfirmation = (
+  { store }: Session,
+  confirmed = false,
+): Required<Pick<SendOptions, 'beforeReferencing'>> => ({
   async beforeReferencing(more) {
     const now = store.env.now();
     const known = store.tables.network.at('current').peek()?.named;

@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { type Address, type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
 import type { JoinOptions, LinkPreview } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
-import { activeUser, reportIfUnexpected, tolerate } from '../../base/errors';
+import { activeUser, reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { nameDigest, nameOf } from '../../protocol/identity';
 import { clean, isMisleading } from '../../protocol/names';
 import type { Inviter, Offer } from '../../protocol/offer';
@@ -87,7 +87,7 @@ export class Joiner {
     const known = await this.previewIfJoined(link);
     try {
       const { network, group, inviter, replaces, replaced_identity: identity } = await this.offerFor(link, api);
-      const to = (group ?? network)!;
+      const to = required(group ?? network, 'offer');
       const maker = inviter && (await this.personOf(inviter));
       if (!network && (await this.isOutside(api)))
         throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
@@ -177,10 +177,12 @@ export class Joiner {
   /** Whether a link replaces a key of the user, who has returned already. Two admins may both have sent one. */
   private async isBack(replaces: Address | undefined): Promise<boolean> {
     if (!this.isOwnKey(replaces)) return false;
-    return this.user!.network.refresh().then(
-      () => true,
-      e => (isUnknown(e) ? false : Promise.reject(e)),
-    );
+    return required(this.user, 'user')
+      .network.refresh()
+      .then(
+        () => true,
+        e => (isUnknown(e) ? false : Promise.reject(e)),
+      );
   }
 
   /**
@@ -219,8 +221,8 @@ export class Joiner {
     }));
     const isReturn = user !== undefined && offer.returning === user.session.self;
     const lockOut = (isReturn || (!!user && !!offer.replaces)) && (await import('../succession/lock-out'));
-    const plan = lockOut && (await lockOut.planByLink(user!.session));
-    const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
+    const plan = lockOut && (await lockOut.planByLink(required(user, 'user').session));
+    const entropy = unhex(plan ? plan.entropy : (attempt.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
     if (asLink.isClockWrong) throw new Refusal({ code: 'clock', ms: asLink.clockErrorMs });
     try {
@@ -231,7 +233,9 @@ export class Joiner {
       // An admin has removed the key of an earlier, unfinished attempt.
       const isKeyRemoved = hasEnded(e) && e.members['reason'] === 'removed';
       if (lockOut && isKeyRemoved && !isRetry)
-        return lockOut.renewPlannedKey(user!.session).then(() => this.enter(asLink, offer, name, true));
+        return lockOut
+          .renewPlannedKey(required(user, 'user').session)
+          .then(() => this.enter(asLink, offer, name, true));
       // Keep the new key for the next link: the roster may have accepted it before the group rejected it.
       if (hasEnded(e) || isUnknown(e))
         await tables.joining.change('current', old => ({ ...old, link: undefined, offer: undefined }));
@@ -240,7 +244,7 @@ export class Joiner {
     if (user && (isReturn || (plan && user.network.roster)))
       await requireOut({ ...user.session, api }, offer.network?.chat_id);
     if (offer.network?.approval && tables.chat.ids.peek().length === 0 && !user?.network.roster)
-      await tables.network.change('current', old => ({ ...old, asked: offer.network!.title }));
+      await tables.network.change('current', old => ({ ...old, asked: required(offer.network, 'network').title }));
     if (plan)
       await lockOut.useNewKey(this.device.store, plan, { isReturn, name: clean(name) }).then(() => this.device.start());
     if (!user) await createAccount(this.device, clean(name));

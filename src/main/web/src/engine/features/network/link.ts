@@ -1,6 +1,7 @@
 /** The code of a link, `u8 form || random[16] || lead`, and the key that derives from it. */
 import { type Address, type ChatId, Refusal, type Time } from '../../../model';
-import { base64, concat, hex, uint, unbase64, unhex } from '../../base/bytes';
+import { base64, byteAt, concat, hex, uint, unbase64, unhex } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { hash } from '../../protocol/records';
 import { keySigner, type Signer } from '../../protocol/signing';
 
@@ -19,7 +20,7 @@ export class JoinLink {
   readonly signer: Signer;
 
   private constructor(private readonly bytes: Uint8Array) {
-    this.form = FORMS[bytes[0]! - 1]!;
+    this.form = required(FORMS[byteAt(bytes, 0) - 1], 'form');
     this.lead = hex(bytes.subarray(1 + RANDOM_BYTES));
     this.signer = keySigner(hash('parley/link/1', bytes));
   }

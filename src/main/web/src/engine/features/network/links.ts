@@ -64,6 +64,8 @@ function kindOf({ replaces, for_nodes, group, admin, approval }: Partial<Invitat
   return approval ? 'poster' : 'people';
 }
 
+const isTime = (value: Time | null): value is Time => value !== null && Number.isSafeInteger(value) && value >= 0;
+
 export class LinkActions implements Omit<Links, 'revoke'> {
   constructor(private readonly parts: LinkParts) {}
 
@@ -72,7 +74,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   }
 
   private derive(form: Form, to: string, expires: Time): JoinLink {
-    return JoinLink.derive(unhex(this.session.store.tables.account.at('me').peek()!.key), form, to, expires);
+    return JoinLink.derive(unhex(this.session.store.tables.account.peekRequired('me').key), form, to, expires);
   }
 
   /** Fetches the roster with the user's current role; undefined if the node is not private. */
@@ -131,7 +133,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   /** Recomputes a poster's link; undefined if another client has derived it differently. */
   private posterAt(address: Address, expires: Time | null): JoinLink | undefined {
     const { id } = this.parts.roster;
-    const link = id && Number.isSafeInteger(expires) && expires! >= 0 ? JoinLink.poster(id, expires!) : undefined;
+    const link = id && isTime(expires) ? JoinLink.poster(id, expires) : undefined;
     return link?.address === address ? link : undefined;
   }
 
@@ -251,7 +253,7 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
     const { address, maker, created, expires, uses, used, group, state, joined, approval, replaces } = invitation;
     const person = (one: Address) => this.parts.people.at(one).peek();
-    const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
+    const title = group && this.groupAt(group) ? this.session.store.tables.chat.peekRequired(group).title : '';
     const url = (approval ? this.posterAt(address, expires) : this.ownLink(invitation))?.url(publicUrlOf(this.session));
     return {
       id: address,
@@ -272,10 +274,10 @@ export class LinkActions implements Omit<Links, 'revoke'> {
   /** Recomputes an invite link; undefined if the user has not created it. */
   private ownLink(invitation: Pick<Invitation, 'address' | 'maker' | 'expires' | 'group'>): JoinLink | undefined {
     const { address, maker, expires, group } = invitation;
-    if (maker !== this.session.self || !Number.isSafeInteger(expires) || expires! < 0) return undefined;
+    if (maker !== this.session.self || !isTime(expires)) return undefined;
     const leads = group ? { group } : { person: maker, network: this.parts.network.roster?.id };
     return Object.entries(leads)
-      .flatMap(([form, to]) => (to ? this.derive(form as Form, to, expires!) : []))
+      .flatMap(([form, to]) => (to ? this.derive(form as Form, to, expires) : []))
       .find(link => link.address === address);
   }
 

@@ -33,7 +33,7 @@ export function watchLostJoins(
     if (refusal.value) return refusal.value.lost && roster ? [roster.id] : [];
     // A node that is catching up may still get the join.
     if (status.value.state !== 'live' || status.value.catchingUp) return [];
-    return chat.ids.value.filter(id => chat.get(id)!.joinLost);
+    return chat.ids.value.filter(id => chat.getRequired(id).joinLost);
   });
   let pauseMs = INITIAL_BACKOFF_MS;
   const repair = async (id: ChatId): Promise<void> => {
@@ -61,7 +61,7 @@ export function watchLostJoins(
     effect(() => {
       const { roster, joinedBy = {} } = network.get('current') ?? {};
       const isOut = (id: ChatId): boolean =>
-        id === roster?.id ? refusal.value?.removed === true : chat.get(id) !== undefined && !chat.get(id)!.role;
+        id === roster?.id ? refusal.value?.removed === true : chat.get(id) !== undefined && !chat.getRequired(id).role;
       for (const id of Object.keys(joinedBy).filter(id => joinedBy[id] && isOut(id)))
         session.background(forgetLink(session, id));
     }),

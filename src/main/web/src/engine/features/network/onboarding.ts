@@ -33,8 +33,9 @@ const queues = new WeakMap<Session, Queue>();
 
 /** Onboards the stored newcomers who are in the roster. Returns false if it must run again. */
 export function onboard(parts: Parts): Promise<boolean> {
-  if (!queues.has(parts.session)) queues.set(parts.session, new Queue());
-  return queues.get(parts.session)!.run(() => new OnboardingRun(parts).run());
+  const queue = queues.get(parts.session) ?? new Queue();
+  queues.set(parts.session, queue);
+  return queue.run(() => new OnboardingRun(parts).run());
 }
 
 class OnboardingRun {
@@ -79,7 +80,7 @@ class OnboardingRun {
     const { session, groups, keySharer } = this.parts;
     if (!this.tables.chat.at(id).peek()?.role) return;
     await groups.refresh(id);
-    const chat = this.tables.chat.at(id).peek()!;
+    const chat = this.tables.chat.peekRequired(id);
     if (!chat.role || !chat.listed || !chat.history) return;
     // A key may be granted only once it has decrypted a message, so the backfill can yield more keys.
     if (!isComplete(session, chat)) this.isFinished = false;

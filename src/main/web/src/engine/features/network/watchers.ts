@@ -37,8 +37,8 @@ export function watchOnboarding(parts: Parts): () => void {
 /** Refreshes the quota usage whenever all file uploads and withdrawals have completed. */
 export function watchQuota({ session, status, network }: Parts): () => void {
   const { outgoing, withdrawal } = session.store.tables;
-  const isUploading = (id: string): boolean => needsUpload(outgoing.get(id)!) && !outgoing.get(id)!.problem;
-  const isBusy = computed(() => withdrawal.ids.value.length > 0 || outgoing.ids.value.some(isUploading));
+  const isUploading = (): boolean => outgoing.all().some(one => needsUpload(one) && !one.problem);
+  const isBusy = computed(() => withdrawal.ids.value.length > 0 || isUploading());
   let wasBusy = false;
   return isBusy.subscribe(busy => {
     if (wasBusy && !busy && status.peek().state === 'live') session.background(network.refreshIfPrivate());

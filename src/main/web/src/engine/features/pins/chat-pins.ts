@@ -35,7 +35,7 @@ export const chatPins = (context: ChatContext): ChatPins => ({
 
 function quoteOf({ id: chatId, session, quotes }: ChatContext, { id, ts }: Pin): PinnedQuote | undefined {
   const quote = quotes.quote(id);
-  const chat = session.store.tables.chat.get(chatId)!;
+  const chat = session.store.tables.chat.getRequired(chatId);
   if (quote.author)
     return chat.role === 'admin' && chat.pinCheck?.expired.includes(id) ? { ...quote, hasExpired: true } : quote;
   if (quote.unavailable || !quotes.isLookedUp(id)) return undefined;

@@ -3,6 +3,7 @@
  * the node then also has every later edit and delete, and this device has fetched those.
  */
 import type { MessageId, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { EDIT, TEXT } from '../../protocol/content';
 import { mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import { isSealed, parse } from '../../protocol/e2ee/sealed';
@@ -50,7 +51,7 @@ export class PinRenewer {
 
     const [current, expired]: [WireMessage[], MessageId[]] = [[], []];
     for (const pin of pins) {
-      const kept = await this.renew(pin, copies.get(pin)!);
+      const kept = await this.renew(pin, required(copies.get(pin), 'copies'));
       if (kept) current.push(...kept);
       else expired.push(pin.id);
     }
@@ -68,7 +69,7 @@ export class PinRenewer {
 
   private stored({ id }: Pick<Pin, 'id'>): Promise<Message | undefined> {
     const { db, tables } = this.parts.session.store;
-    return db.message(tables.chat.numberOf(this.chat.id)!, id);
+    return db.message(tables.chat.requiredNumber(this.chat.id), id);
   }
 
   private async stateOf(pins: readonly Pin[]): Promise<string> {

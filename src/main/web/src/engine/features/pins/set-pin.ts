@@ -15,7 +15,7 @@ export async function setPin(context: ChatContext, target: MessageId, isPinned: 
   const dropped = new Set([id, ...attempts]);
   for (const pin of (await groups.state(chat))?.pins ?? []) {
     // `find` would scan the whole chat for a message that is not stored.
-    const pinned = (await db.message(tables.chat.numberOf(chat)!, pin.id)) && (await context.find(pin.id));
+    const pinned = (await db.message(tables.chat.requiredNumber(chat), pin.id)) && (await context.find(pin.id));
     if (pinned && pinned.view.state !== 'shown') dropped.add(pin.id);
   }
   try {

@@ -18,7 +18,7 @@ export function watchPins(parts: JobContext, end: AbortSignal): () => void {
   const { store, env } = session;
   const { chat: chats } = store.tables;
   const isInSync = (id: ChatId): boolean => {
-    const chat = chats.get(id)!;
+    const chat = chats.getRequired(id);
     return (
       status.value.state === 'live' &&
       !status.value.catchingUp &&
@@ -38,17 +38,17 @@ export function watchPins(parts: JobContext, end: AbortSignal): () => void {
     const { pins = [] } = (await groups.state(id)) ?? {};
     const old = pins.filter(({ ts }) => ts < dueBefore);
     if (old.length > 0)
-      await new (await import('./renewer')).PinRenewer(parts, chats.at(id).peek()!, dueBefore).run(old);
+      await new (await import('./renewer')).PinRenewer(parts, chats.peekRequired(id), dueBefore).run(old);
     return pins.length > 0 ? HOUR : undefined;
   });
 
   // A new op may have changed the pins.
   const versions = computedList(() =>
-    chats.ids.value.filter(isInSync).map(id => `${id} ${chats.get(id)!.derivedFrom?.all}`),
+    chats.ids.value.filter(isInSync).map(id => `${id} ${chats.getRequired(id).derivedFrom?.all}`),
   );
   let known = new Set<string>();
   return versions.subscribe(all => {
-    for (const version of all) if (!known.has(version)) jobs.run(version.split(' ')[0]!);
+    for (const version of all) if (!known.has(version)) jobs.run(version.replace(/ .*/, ''));
     known = new Set(all);
   });
 }

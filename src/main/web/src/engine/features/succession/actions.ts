@@ -48,7 +48,7 @@ export class LostDeviceActions implements LostDevice {
 
   replaceIn(chat: ChatId, { before, now }: Replacement): Promise<void> {
     const { session, groups, successors } = this.user;
-    const opsOf = () => session.store.tables.group.at(chat).peek()!.ops;
+    const opsOf = () => session.store.tables.group.peekRequired(chat).ops;
     const changesOf = (state: GroupState): Change[] => {
       const vacancy = vacanciesIn(state, opsOf(), successors).find(({ old }) => old === before.address);
       if (vacancy?.next !== now.address) throw new Refusal({ code: 'group_changed' });

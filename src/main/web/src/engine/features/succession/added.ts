@@ -42,10 +42,11 @@ export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conve
   const found = [];
   for (const chat of [undefined, ...chats]) {
     const group = await session.store.tables.group.read(chat?.id ?? roster);
-    const state = group && resolved(group.ops);
+    if (!group) continue;
+    const state = resolved(group.ops);
     const grants = state ? grantsBy(state, successors.former.peek(), session.self) : [];
     for (const { user: address, role, add, from } of grants)
-      if (role !== 'invitation') found.push({ address, role, chat, since: receivedAt(group!, add, from) });
+      if (role !== 'invitation') found.push({ address, role, chat, since: receivedAt(group, add, from) });
   }
   const listed = found.sort((a, b) => b.since - a.since);
   await people.askAll(listed.slice(0, MAX_NAMED).map(({ address }) => address)).catch(tolerate(session.env));

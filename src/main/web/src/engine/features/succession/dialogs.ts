@@ -32,7 +32,7 @@ export async function continueDialogs(session: Pick<Session, 'store' | 'env'>, s
   for (const [old, { id, peer }] of successors.continuations.peek())
     edits.set(
       id,
-      known => known ?? continuing(newChat(id, { kind: 'dm', peer }, session.env.now()), chat.at(old).peek()!),
+      known => known ?? continuing(newChat(id, { kind: 'dm', peer }, session.env.now()), chat.peekRequired(old)),
     );
   await chat.changeAll(edits);
 }

@@ -1,5 +1,6 @@
 /** Finds the groups in which a successor key can replace an old key. An admin must confirm each replacement. */
 import type { Address, Role } from '../../../model';
+import { required } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
 import { isLimited, timeOf } from '../../protocol/records';
@@ -42,13 +43,13 @@ export function vacanciesIn(state: GroupState, ops: readonly Op[], successors: S
   if (state.listed) return [];
   return successors.replaced.value.flatMap(old => {
     const leave = lastLeave(state, ops, old);
-    const hasJustLeft = leave && timeOf(leave.hlc) >= successors.of(old)!.time - HANDOVER_MS;
+    const hasJustLeft = leave && timeOf(leave.hlc) >= required(successors.of(old), 'succession').time - HANDOVER_MS;
     if (!roleOf(state, old) && !hasJustLeft) return [];
     const chain = successors.chain(old);
-    const next = chain.at(-1)!;
+    const next = required(chain.at(-1), 'key');
     if (successors.of(next) || chain.slice(1).some(one => state.byUser.has(one))) return [];
-    const admins = chain.slice(0, -1).map(one => successors.of(one)!.confirmedBy);
-    const role = roleOf(state, old) ?? membershipsOf(state, old).at(-1)!.role;
+    const admins = chain.slice(0, -1).map(one => required(successors.of(one), 'succession').confirmedBy);
+    const role = roleOf(state, old) ?? required(membershipsOf(state, old).at(-1), 'membership').role;
     return { old, next, role, confirmedBy: admins.every(Boolean) ? admins.at(-1) : undefined };
   });
 }

@@ -6,7 +6,7 @@
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
 import { type Environment, sleep, within } from '../../base/environment';
-import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { reportIfUnexpected, required, tolerate } from '../../base/errors';
 import { roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
@@ -103,7 +103,7 @@ export function resume(parts: LockOutParts): Promise<void> {
       parts.session,
       executePlan(parts).finally(() => running.delete(parts.session)),
     );
-  return running.get(parts.session)!;
+  return required(running.get(parts.session), 'lock-out');
 }
 
 function executePlan(parts: LockOutParts): Promise<void> {
@@ -160,10 +160,9 @@ async function withRetries(env: Environment, work: () => Promise<unknown>): Prom
 async function fetchDialogs({ session, history }: LockOutParts): Promise<void> {
   const { chat } = session.store.tables;
   const until = session.env.now() + FETCH_MS;
-  const isIncomplete = (id: ChatId): boolean => !isComplete(session, chat.at(id).peek()!);
-  let left = chat.ids
-    .peek()
-    .map(id => chat.at(id).peek()!)
+  const isIncomplete = (id: ChatId): boolean => !isComplete(session, chat.peekRequired(id));
+  let left = chat
+    .peekAll()
     .filter(({ peer, last }) => peer && last)
     .sort((a, b) => b.time - a.time)
     .map(({ id }) => id);
@@ -192,9 +191,8 @@ async function groupsOf(session: Session): Promise<ChatId[]> {
 /** Hands over all groups, starting with those that the user has administered longest, which may have no other admin. */
 async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
   const { chat } = parts.session.store.tables;
-  const led = chat.ids
-    .peek()
-    .map(id => chat.at(id).peek()!)
+  const led = chat
+    .peekAll()
     .filter(({ role }) => role === 'admin')
     .sort((a, b) => compareHlc(a.joined ?? '0', b.joined ?? '0'));
   const { env } = parts.session;
@@ -272,7 +270,7 @@ export async function planByLink(session: Session): Promise<LockOutPlan> {
   const stored = await plan(session, { byLink: true });
   const { chat, group } = session.store.tables;
   const left: Record<ChatId, 'waiting'> = {};
-  for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer && !chat.at(id).peek()!.listed)) {
+  for (const id of chat.ids.peek().filter(id => !chat.peekRequired(id).peer && !chat.peekRequired(id).listed)) {
     const ops = (await group.read(id))?.ops ?? [];
     const state = resolved(ops);
     const leave = state && lastLeave(state, ops, session.self);

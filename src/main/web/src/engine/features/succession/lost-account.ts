@@ -1,7 +1,7 @@
 /** Summarizes a lost account for the admin who replaces it, and reverts a thief's ops. */
 import type { Address, Time } from '../../../model';
 import type { LostAccount, UndoPreview } from '../../../succession';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { membersOf } from '../../protocol/group';
 import type { KeyChanges } from '../../protocol/rules/key-changes';
 import type { Groups } from '../../sync/groups';
@@ -27,7 +27,7 @@ export async function describeLost(parts: LostAccountParts, key: Address): Promi
     earlier.add(old);
   const keys = [key, ...changes.followersOf(key)];
   const others = keys.flatMap(one => changes.invitedBy(one)).filter(one => !keys.includes(one));
-  const { log } = (await parts.session.store.tables.group.read(parts.roster.id!)) ?? {};
+  const { log } = (await parts.session.store.tables.group.read(required(parts.roster.id, 'roster'))) ?? {};
   const admitted = new Map(log?.access.map(({ user, received }) => [user, received]));
   const invitees = (await Directory.of(parts).removable(others))
     .map(({ address, since_ts }) => ({ address, since: admitted.get(address) ?? since_ts }))
@@ -71,7 +71,7 @@ export async function previewUndoLost(parts: LostAccountParts, key: Address, sin
 /** Invalidates the ops that a key and its successors have signed as network admins. They must be removed already. */
 export async function undoLost(parts: LostAccountParts, key: Address, since: Time): Promise<void> {
   const { session, groups } = parts;
-  const { id } = parts.network.roster!;
+  const { id } = required(parts.network.roster, 'roster');
   const changes = await parts.roster.verify();
   for (const admin of formerAdminKeys(changes, key, session.self)) {
     const roster = await groups.fetchOps(id);

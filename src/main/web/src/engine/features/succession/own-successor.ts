@@ -6,6 +6,7 @@ import { type GroupState, membershipsOf } from '../../protocol/group';
 import { resolved } from '../../protocol/rules/resolve';
 import { keySigner } from '../../protocol/signing';
 import { writeTerms } from '../../protocol/terms';
+import { require } from '../../protocol/wire';
 import { sendAndStoreOps, storedOps } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 import { changeAsAdmin, firstPage, type GroupRef, invitationsOf } from '../network/invitations';
@@ -25,9 +26,11 @@ export async function addNextInRank(
 ): Promise<void> {
   const own =
     state && membershipsOf(state, session.self).find(({ role, until }) => role === 'admin' && until === undefined);
-  const parent = own?.add ?? (await firstPage(session, id)).own_adds[0]!;
+  const parent = own?.add ?? (await firstPage(session, id)).own_adds[0];
+  require(parent !== undefined, 'an add');
+  const depth = state?.complete.get(parent);
   const [idBelow] = (state?.memberships ?? [])
-    .filter(({ role, add }) => role === 'admin' && state!.complete.get(add) === state!.complete.get(parent)! + 1)
+    .filter(({ role, add }) => role === 'admin' && depth !== undefined && state?.complete.get(add) === depth + 1)
     .map(({ add }) => add)
     .sort();
   await sendAndStoreOps(session, id, [{ op: 'add', target: next, role: 'admin', kind }], [parent], {

@@ -4,6 +4,7 @@
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Time } from '../../../model';
+import { required } from '../../base/errors';
 import { append } from '../../base/lists';
 import { computedFor, computedList } from '../../base/signals';
 import { DAY } from '../../base/time';
@@ -32,7 +33,8 @@ export class Successors {
       if (this.replaced.value.length + this.former.value.length === 0) return new Map();
       return new Map(
         this.tables.chat.ids.value.flatMap(old => {
-          const peer = this.peerOf(old).value && this.accepted(this.peerOf(old).value!);
+          const oldPeer = this.peerOf(old).value;
+          const peer = oldPeer && this.accepted(oldPeer);
           const id = peer && this.dialogWith(peer).value;
           return id && id !== old ? [[old, { id, peer }] as const] : [];
         }),
@@ -69,13 +71,13 @@ export class Successors {
   }
 
   of(address: Address): Succession | undefined {
-    return this.hasSuccession(address).value ? this.tables.person.get(address)!.succession : undefined;
+    return this.hasSuccession(address).value ? this.tables.person.getRequired(address).succession : undefined;
   }
 
   /** Returns the old key that has named a key in a lock-out, while its owner awaits a link. Reactive. */
   lockedKeyNaming(key: Address): Address | undefined {
     return this.replaced.value.find(old => {
-      const { next, named, time } = this.of(old)!;
+      const { next, named, time } = required(this.of(old), 'succession');
       return !next && named?.includes(key) && this.session.store.env.now() - time < STAND_IN_MS;
     });
   }
@@ -83,10 +85,10 @@ export class Successors {
   /** Returns the retired keys that have neither a next key nor a live replacement link. Reactive. */
   withoutLink(clock: { isBefore(time: Time): boolean }): Address[] {
     const all = this.replaced.value;
-    const rivals = new Set(all.flatMap(old => this.of(old)!.rivals));
+    const rivals = new Set(all.flatMap(old => required(this.of(old), 'succession').rivals));
     return all.filter(old => {
-      const { next, linkExpires = 0 } = this.of(old)!;
-      const isSettled = next || rivals.has(old) || this.tables.person.get(old)!.isLockOutDismissed;
+      const { next, linkExpires = 0 } = required(this.of(old), 'succession');
+      const isSettled = next || rivals.has(old) || this.tables.person.getRequired(old).isLockOutDismissed;
       return !isSettled && !clock.isBefore(linkExpires);
     });
   }
@@ -96,7 +98,7 @@ export class Successors {
     if (this.former.value.includes(old)) return true;
     const { next, isCosigned } = this.of(old) ?? {};
     if (next === undefined) return false;
-    const { continuedAs, checked } = this.tables.person.get(old)!;
+    const { continuedAs, checked } = this.tables.person.getRequired(old);
     return continuedAs === next || (isCosigned === true && !checked);
   }
 

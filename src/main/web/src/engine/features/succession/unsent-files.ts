@@ -1,7 +1,7 @@
 /** Re-encrypts the files in the outbox for the user's new key, since a piece is bound to its author and its chat. */
 import { type Address, Refusal } from '../../../model';
 import { hex } from '../../base/bytes';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import {
   type EncryptedFile,
   encryptedFiles,
@@ -50,15 +50,15 @@ async function reencrypt(store: Store, message: Outgoing, old: FileContext, next
     return copied;
   }
 
-  const originals = filesToSend(message)!;
+  const originals = required(filesToSend(message), 'files');
   const files: FileItem[] = [];
   for (const file of originals)
     files.push({ ...file, ...(await copy(file)), ...(file.thumbnail && { thumbnail: await copy(file.thumbnail) }) });
   // Without the Web Locks API, several carry-overs can run at once. The first one to finish wins.
   const has = (one: Outgoing | undefined, [first]: readonly FileItem[]): boolean =>
-    one !== undefined && filesToSend(one)![0]?.id === first?.id;
+    one !== undefined && required(filesToSend(one), 'files')[0]?.id === first?.id;
   const kept = await store.tables.outgoing.change(message.id, one =>
-    has(one, originals) ? withFiles(one!, files) : one,
+    one && has(one, originals) ? withFiles(one, files) : one,
   );
   const [unused, context] = has(kept, files) ? [originals, old] : [files, next];
   await store.db.write(async ({ tx }) => {

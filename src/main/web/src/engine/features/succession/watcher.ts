@@ -18,7 +18,7 @@ export function watchSuccessions(parts: Parts): () => void {
   // A node that accepts a locked key has lost the lock-out, for example in a restore.
   const resumes = computed(() => {
     const isAccepted = status.value.state === 'live' && !isOutside.value;
-    return plan()?.isLocked ? isAccepted : plan() && !plan()!.byLink && (isAccepted || isOutside.value);
+    return plan()?.isLocked ? isAccepted : plan() && !plan()?.byLink && (isAccepted || isOutside.value);
   });
   const stops = [
     effect(() => {

@@ -23,7 +23,7 @@ export async function* recordsFrom(
   { cursor: from, movesTo }: Transfer,
 ): AsyncGenerator<{ record: ArchiveRecord; cursor?: TransferCursor }> {
   const { db, tables } = parts.session.store;
-  const chats = tables.chat.ids.peek().map(id => ({ id, chat: tables.chat.numberOf(id)! }));
+  const chats = tables.chat.ids.peek().map(id => ({ id, chat: tables.chat.requiredNumber(id) }));
   const rest = chats.filter(({ chat }) => chat >= (from?.chat ?? 0));
   const isAtFiles = from?.message !== undefined;
   let cursor = from;
@@ -45,7 +45,7 @@ export async function* recordsFrom(
         }
   }
   for (const id of movesTo ? tables.chat.ids.peek() : []) {
-    const { draft: text, draftMentions: mentions = [] } = tables.chat.at(id).peek()!;
+    const { draft: text, draftMentions: mentions = [] } = tables.chat.peekRequired(id);
     if (text) yield { record: { ...chatOf(parts, id), unsent: { text, mentions } }, cursor };
   }
   // The account record comes last, since it declares for which periods the history is complete.

@@ -12,8 +12,9 @@ const MAX_BACKOFF_MS = 4_000;
 /** Runs a transfer while the device is connected and has free space, until it completes or `end` aborts. */
 export function runTransfer(parts: TransferParts, id: string, end: AbortSignal): void {
   const transfer = parts.session.store.tables.transfer.at(id);
-  if (end.aborted || !transfer.peek()) return;
-  const side = transfer.peek()!.role === 'old' ? new Sender(parts, id) : new Receiver(parts, id);
+  const role = transfer.peek()?.role;
+  if (end.aborted || !role) return;
+  const side = role === 'old' ? new Sender(parts, id) : new Receiver(parts, id);
   const isDue = computed(() => {
     const { secret, outcome } = transfer.value ?? {};
     return (

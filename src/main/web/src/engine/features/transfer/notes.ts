@@ -1,6 +1,7 @@
 /** The messages that the two devices of a transfer exchange in the user's own dialog. Only they can read them. */
 import type { Time, TransferOutcome } from '../../../model';
 import { base64, concat, fromUtf8, unbase64, unhex, utf8 } from '../../base/bytes';
+import { required } from '../../base/errors';
 import { LINKING } from '../../protocol/content';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
@@ -36,7 +37,7 @@ export class Notes {
   ) {}
 
   private cipherOf(author: Transfer['role'], salt: Uint8Array) {
-    return cipher(derive(salt, unhex(this.transfer.secret!), `history ${author}`, [], 44));
+    return cipher(derive(salt, unhex(required(this.transfer.secret, 'secret')), `history ${author}`, [], 44));
   }
 
   async send(note: Omit<Note, 'time'>): Promise<void> {

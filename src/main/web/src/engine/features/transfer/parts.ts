@@ -1,6 +1,7 @@
 /**
  * The history is transferred in parts, each as files in the user's own dialog. Only one part is in memory at a time.
  */
+import { required } from '../../base/errors';
 import type { Files } from '../files/files';
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address } from '../../../model';
@@ -69,7 +70,7 @@ export async function upload(parts: Carrier, { file, list, pieces }: SealedFile,
   await api.record(ownDialog(self), file.id, recordSize(file.size));
   await api.put(`${path}/list`, list, unhex(file.id), how);
   await forEachConcurrently(indexesOf(file.size), MAX_BULK_REQUESTS, at =>
-    api.put(`${path}/pieces/${at}`, pieces[at]!, idInList(list, at), how),
+    api.put(`${path}/pieces/${at}`, required(pieces[at], 'piece'), idInList(list, at), how),
   );
 }
 

@@ -34,7 +34,7 @@ export class Receiver extends Side {
     const next = () => this.known.find(note => note.part && note.count === count + 1)?.part;
     if (!next()) this.known = await this.notes.since(count);
     const [part, last] = [next(), this.known.find(({ end }) => end)];
-    if (last) return this.end(last.end!);
+    if (last?.end) return this.end(last.end);
     if (!part) return false;
     try {
       require(isPart(part), 'a part');

@@ -2,6 +2,7 @@
  * The sending side of a history transfer. It does not wait for the receiver, since a phone runs only one tab at a time.
  */
 import { concat } from '../../base/bytes';
+import { required } from '../../base/errors';
 import type { TransferCursor } from '../../store/documents';
 import { hasCode } from '../../sync/node/api';
 import { encodeRecord } from '../archive/records';
@@ -40,7 +41,7 @@ export class Sender extends Side {
 
     const notes = await this.notes.since(count);
     const last = notes.find(({ end }) => end);
-    if (last) return this.end(last.end!, last.time);
+    if (last?.end) return this.end(last.end, last.time);
     const stored = Math.max(0, ...notes.map(note => note.count - (count - parts.length)));
     if (stored > 0 && parts.length > 0) {
       await withdraw(this.parts, fileIds(parts.slice(0, stored)));
@@ -103,7 +104,7 @@ export class Sender extends Side {
   private async nextRecords(limit: number): Promise<Queued[]> {
     for (let count = 0, size = 0; ; count++) {
       if (count === this.queue.length && !(await this.readRecord())) return [...this.queue];
-      size += this.queue[count]!.bytes.length;
+      size += required(this.queue[count], 'record').bytes.length;
       if (count > 0 && size > limit) return this.queue.slice(0, count);
     }
   }

@@ -44,7 +44,7 @@ export abstract class Side {
   }
 
   protected get state(): Transfer {
-    return this.tables.transfer.at(this.id).peek()!;
+    return this.tables.transfer.peekRequired(this.id);
   }
 
   protected async change(fields: Partial<Transfer>): Promise<void> {

@@ -77,10 +77,12 @@ export class Notices {
 
   /** Returns a notice for each reader's change of encryption key that was seen within the window's time range. */
   private resets(stored: readonly Stored[]): Message[] {
-    if (!stored[0]) return [];
-    const [first, last] = [timeOf(stored[0].hlc), this.scope.view.later.value ? timeOf(stored.at(-1)!.hlc) : Infinity];
+    const [oldest, newest] = [stored[0], stored.at(-1)];
+    if (!oldest || !newest) return [];
+    const [first, last] = [timeOf(oldest.hlc), this.scope.view.later.value ? timeOf(newest.hlc) : Infinity];
     return this.resetBy.value.flatMap((address): Message | [] => {
-      const time = this.parts.session.store.tables.person.get(address)!.keyChanged!;
+      const time = this.parts.session.store.tables.person.getRequired(address).keyChanged;
+      if (time === undefined) return [];
       const author = this.parts.people.at(address).value;
       const line = { id: `reset-${address}`, author, own: false, time, encrypted: false };
       return first < time && time <= last ? { ...line, content: { type: 'reset' } } : [];
@@ -95,7 +97,7 @@ export class Notices {
     const last = this.scope.view.later.value ? timeOf(stored.at(-1)?.hlc ?? '0') : Infinity;
     const shown = (name: string): string => (isMisleading(name) ? '' : name);
     return this.renamed.value.flatMap(address => {
-      const { formerNames = [], blocked } = this.parts.session.store.tables.person.get(address)!;
+      const { formerNames = [], blocked } = this.parts.session.store.tables.person.getRequired(address);
       const author = this.parts.people.at(address).value;
       return formerNames.flatMap(({ name, until: time }, i): Message | [] => {
         if (blocked || time < timeOf(start) || time > last) return [];

@@ -1,4 +1,5 @@
 import type { MessageId } from '../../../model';
+import { required } from '../../base/errors';
 import { computedList } from '../../base/signals';
 import { orderAfter } from '../../protocol/cursors';
 import { compareHlc } from '../../protocol/records';
@@ -48,7 +49,7 @@ export class ReadPosition {
     const isNew = (message: Stored): boolean =>
       isUnread(chat, message, this.parts.session.self) && this.scope.isVisible(message);
     if (messages.filter(isNew).length > FEW)
-      this.firstUnread = idOf(this.scope.window.messages.peek().find(isNew) ?? messages[0]!);
+      this.firstUnread = idOf(this.scope.window.messages.peek().find(isNew) ?? required(messages[0], 'message'));
   }
 
   async showMention(): Promise<MessageId | undefined> {
@@ -78,8 +79,9 @@ export class ReadPosition {
       one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0,
     );
     const message = incoming.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
-    if (seen.length === 0) return;
-    const shown = (old: StoredChat): StoredChat => withShown(session, old, seen.at(-1)!.hlc);
+    const newest = seen.at(-1);
+    if (!newest) return;
+    const shown = (old: StoredChat): StoredChat => withShown(session, old, newest.hlc);
     if (shown(chat) !== chat) session.background(this.scope.change(old => shown(old)));
     session.background(chats.moveTo(this.scope.id, message?.hlc ?? position).then(() => chats.sendReadReceipts()));
     this.markSeen([id]);

@@ -56,16 +56,16 @@ export class ChatScope {
 
   /** The chat's key in the database. */
   get number(): number {
-    return this.chats.numberOf(this.id)!;
+    return this.chats.requiredNumber(this.id);
   }
 
   /** Reads the document reactively. */
   get(): StoredChat {
-    return this.chats.get(this.id)!;
+    return this.chats.getRequired(this.id);
   }
 
   peek(): StoredChat {
-    return this.chats.at(this.id).peek()!;
+    return this.chats.peekRequired(this.id);
   }
 
   change(edit: (old: StoredChat) => StoredChat): Promise<unknown> {

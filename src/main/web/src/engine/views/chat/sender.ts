@@ -40,7 +40,7 @@ export class Sender {
   private failedChanges(id: MessageId): string[] {
     const { session } = this.parts;
     const target = this.scope.window.messages.peek().find(message => idOf(message) === id)?.id ?? id;
-    return changesOf(session, target).filter(one => session.store.tables.outgoing.at(one).peek()!.problem);
+    return changesOf(session, target).filter(one => session.store.tables.outgoing.peekRequired(one).problem);
   }
 
   async retry(message: MessageId): Promise<void> {

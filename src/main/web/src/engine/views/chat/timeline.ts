@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Message } from '../../../model';
+import { required } from '../../base/errors';
 import type { QuoteSource } from '../../features/feature';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
@@ -39,8 +40,8 @@ export class Timeline {
       const shown = this.viewOf(message).value;
       return shown && this.gaps.before.value.has(message.id) ? [missingBefore(shown), shown] : (shown ?? []);
     });
-    const waiting = outgoing.ids.value
-      .map(id => outgoing.get(id)!)
+    const waiting = outgoing
+      .all()
       .filter(one => one.chat === this.scope.id && isShown(one.content) && !sent.has(one.id) && !isHeld(chat, one));
     const lines = this.notices.among(stored);
     const all = lines.length > 0 ? [...past, ...lines].sort((a, b) => a.time - b.time) : past;
@@ -70,7 +71,7 @@ export class Timeline {
         computed(() => this.showStored(message, unsent.value)),
       );
     }
-    return this.views.get(message)!;
+    return required(this.views.get(message), 'view');
   }
 
   private showStored(message: Stored, unsent: readonly Outgoing[]): Message | undefined {

@@ -6,7 +6,7 @@ import type { Address, ChatId, Conversation, Message, MessageId, Person, Time } 
 import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
-import { tolerate } from '../../base/errors';
+import { required, tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { subscribe, uploadStoredMutes } from '../../features/push/subscription';
 import { targetsOf, TEXT } from '../../protocol/content';
@@ -200,10 +200,7 @@ export class PushReader {
     const { self } = this.session;
     if (peer !== undefined) {
       require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
-      return (await this.tables.chat.change(
-        id,
-        old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()),
-      ))!;
+      return this.tables.chat.change(id, old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()));
     }
     const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
     const { kind } = state.create;
@@ -216,7 +213,7 @@ export class PushReader {
         self,
         this.session.env.now(),
       );
-    return (await this.tables.chat.change(id, update))!;
+    return this.tables.chat.change(id, update);
   }
 
   private async isKnown(user: Address): Promise<boolean> {
@@ -264,9 +261,9 @@ export class PushReader {
       all = await opener.open(chat, all);
     }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
-    if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), id!);
+    if (!fetched) return isMuted ? undefined : this.erasedAmong(all.map(postedOf), required(id, 'id'));
     // The local database may have a delete that the node omits.
-    const find = (one: string) => store.db.message(this.tables.chat.numberOf(chat.id)!, one);
+    const find = (one: string) => store.db.message(this.tables.chat.requiredNumber(chat.id), one);
     const stored = await find(fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
     if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
