@@ -348,9 +348,10 @@ class LinkContractTest {
       }
       wiring.run(there::finish);
       wiring.run(back::finish);
-      wiring.until("all is read", () -> there.isComplete() && back.isComplete());
       wiring.until("both are closed", () -> ends.near.closed == 1 && ends.far.closed == 1);
       assertThat(ends.near.cause).isNull();
+      assertThat(ends.far.cause).isNull();
+      assertThat(wiring.on(() -> there.isComplete() && back.isComplete())).isTrue();
     }
   }
 

@@ -8,6 +8,9 @@ import java.util.Random;
 /** Writes a running number of bytes, and reads them with pauses, in parts, by changing readers. */
 final class RandomTraffic {
 
+  /** A connection is aborted if its reader leaves much more than one Noise message unread. */
+  private static final int MAX_LEFT = 64 << 10;
+
   private final Duplex from;
   private final Duplex to;
   private final Random random;
@@ -58,7 +61,8 @@ final class RandomTraffic {
   }
 
   private void read(ByteBuf bytes) {
-    int count = finished ? bytes.readableBytes() : random.nextInt(bytes.readableBytes() + 1);
+    int left = finished ? 0 : random.nextInt(Math.min(bytes.readableBytes(), MAX_LEFT) + 1);
+    int count = bytes.readableBytes() - left;
     for (int i = 0; i < count; i++) {
       wrong |= bytes.readByte() != (byte) (read++ * 31 >> 3);
     }
