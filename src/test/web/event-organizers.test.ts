@@ -27,7 +27,7 @@ const TRAINING = withText(
 );
 
 async function viewAt(one: Parley, id: ChatId) {
-  const all = await (await one.features.events()).all();
+  const all = await (await one.features.events()).upcoming();
   const find = () => all.value.find(({ chat, isSent }) => chat.id === id && isSent);
   await until(find, 'the event');
   return find()!;

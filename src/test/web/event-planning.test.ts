@@ -37,7 +37,7 @@ const CANCEL = { type: 'cancel', index: 1, andFollowing: false, isCancelled: tru
 /** Waits until a user's only event meets a condition. */
 async function eventAt(one: Parley, condition = (view: EventView): unknown => view.isSent) {
   const events = await one.features.events();
-  const all = await events.all();
+  const all = await events.upcoming();
   await until(() => all.value.length === 1 && condition(all.value[0]!), 'the event');
   const view = all.value[0]!;
   return { events, all, view, first: view.occurrences[0]! };
@@ -86,6 +86,22 @@ test('readers answer without opening the chat, and only those without an answer 
     messages.value.flatMap(({ content }) => (content.type === 'text' && decodeLink(content)) || []);
   await until(() => reminders().length > 0, 'the reminder');
   assert.deepEqual(reminders(), [{ chat: id, event: view.id, index: 0 }]);
+});
+
+test('a past series is not expanded for the upcoming events, unless a date is moved into the future', async () => {
+  const ada = await person('Ada');
+  const id = await ada.groups.create('group', 'Crew', []);
+  const past = withText({ ...TRAINING, start: Date.UTC(2020, 2, 14, 9) }, 'Saturdays');
+  const local = await (await openGroup(ada, id)).send(eventFormat.encode(past));
+  const events = await ada.features.events();
+  const [upcoming, watched] = [await events.upcoming(), await events.watch(id, local)];
+  await until(() => watched.value?.isSent && !watched.value.hasUnsent, 'the event');
+  assert.equal(upcoming.value.length, 0);
+
+  const move = { type: 'move', index: 3, andFollowing: false, start: TRAINING.start, minutes: 90 } as const;
+  await events.change(watched.value!, [move], 'Moved');
+
+  await until(() => upcoming.value.length === 1, 'the moved date');
 });
 
 test('a cancellation survives a crash, passes a mute, and outlasts its notice', async () => {

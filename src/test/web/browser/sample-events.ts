@@ -45,7 +45,7 @@ const viewsIn = ({ conversation: chat, messages }: Scene): EventView[] =>
   });
 
 export const sampleEvents = (scenes: ReadonlyMap<string, Scene>): Events => ({
-  all: async () => signal([...scenes.values()].flatMap(viewsIn)),
+  upcoming: async () => signal([...scenes.values()].flatMap(viewsIn)),
   watch: async (chat, id) => signal(viewsIn(scenes.get(chat)!).find(view => view.id === id)),
   attendance({ chat }, { answers, changes }) {
     const members = scenes.get(chat.id)!.members.map(({ person }) => person);

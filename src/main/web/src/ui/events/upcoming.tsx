@@ -18,7 +18,7 @@ export function Upcoming({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
   const { value: loaded, problem } = useLoad(async () => {
     const events = await parley.features.events();
-    return { events, views: await events.all() };
+    return { events, views: await events.upcoming() };
   }, []);
   return (
     <Sheet title={t('event.upcoming')} onClose={onClose}>

@@ -32,8 +32,8 @@ export interface Attendance extends Readonly<Record<Choice | 'unanswered', reado
 }
 
 export interface Events {
-  /** The events of all chats that the user is in. */
-  all(): Promise<ReadonlySignal<readonly EventView[]>>;
+  /** The events of all chats that the user is in, except those that are certainly over. */
+  upcoming(): Promise<ReadonlySignal<readonly EventView[]>>;
   /** The signal is undefined while the event is not on this device, or is deleted. */
   watch(chat: ChatId, id: MessageId): Promise<ReadonlySignal<EventView | undefined>>;
   /** Reactive. */

@@ -91,6 +91,16 @@ function occurrenceOf(
 export const isOver = ({ start, minutes }: Schedule, now: Time): boolean =>
   start + (minutes * MINUTE || OPEN_END_MS) <= now;
 
+/** Returns an upper bound for the end of an event's last occurrence, without expanding the series. */
+export function endBoundOf(event: CalendarEvent, responses: readonly CountedResponse[] = []): Time {
+  const moves = responses.flatMap(response => {
+    const change = decodeResponse(event, response);
+    return change?.type === 'move' ? change : [];
+  });
+  const ends = [event, ...moves].map(({ start, minutes }) => start + (minutes * MINUTE || OPEN_END_MS));
+  return ends.reduce((a, b) => Math.max(a, b)) + event.count * 7 * DAY;
+}
+
 export const byStart = (a: Occurrence, b: Occurrence): number => a.start - b.start || a.index - b.index;
 
 /** Returns the first occurrence that is not over, or else the last one. */

@@ -17,7 +17,7 @@ import type { UserContext } from '../feature';
 import type { Attendance, Events, EventView } from './api';
 import { calendarOf } from './calendar';
 import { type Choice, encodeChange, encodeLink, encodeRsvp, type EventChange, eventFormat } from './format';
-import { type Occurrence, occurrencesOf } from './occurrences';
+import { endBoundOf, type Occurrence, occurrencesOf } from './occurrences';
 import { StoredEvents } from './stored-events';
 
 const REMINDER_INTERVAL_MS = HOUR;
@@ -39,6 +39,12 @@ export class UserEvents implements Events {
     const row = this.rowOf(id).value;
     return row && this.viewOf(row.chat, row.message);
   });
+  private readonly endBound = computedFor(id => {
+    const row = this.rowOf(id).value;
+    const { content, responses } = row ? this.context.contents.view(row.chat, row.message) : {};
+    const event = content?.type === TEXT && eventFormat.decode(content);
+    return event ? endBoundOf(event, responses) : 0;
+  });
 
   constructor(private readonly context: UserContext) {
     this.stored = new StoredEvents(context.session.store);
@@ -48,12 +54,14 @@ export class UserEvents implements Events {
     return this.context.session.store.tables;
   }
 
-  async all(): Promise<ReadonlySignal<readonly EventView[]>> {
-    const { messages, isAccepted } = this.context;
+  async upcoming(): Promise<ReadonlySignal<readonly EventView[]>> {
+    const { messages, isAccepted, session } = this.context;
     for (const chat of this.tables.chat.ids.peek().filter(isAccepted)) await this.stored.load(chat);
     for (const { chat } of this.stored.byId.peek().values()) await messages.loadFacts(chat);
     return computed(() => {
-      const sent = [...this.stored.byId.value.keys()].map(id => this.storedView(id).value);
+      const sent = [...this.stored.byId.value.keys()]
+        .filter(id => this.endBound(id).value > session.env.now())
+        .map(id => this.storedView(id).value);
       const unsent = this.tables.outgoing.ids.value.map(id => this.unsentView(id));
       return [...sent, ...unsent]
         .flatMap(view => view ?? [])
