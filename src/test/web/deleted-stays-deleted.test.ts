@@ -97,6 +97,22 @@ story('an admin restores what a former admin has deleted, but not what a current
   for (const device of [ada, cem, java]) assert.deepEqual(shown(verdict, device, club), [text.name]);
 });
 
+story('an admin restores all that one former admin has deleted, and nothing that another has', 1, async cast => {
+  const { world, ada, ben, cem, club } = cast;
+  const texts = [await say(ada, club), await say(ada, club), await say(ada, club)];
+  for (const { person } of [ben, cem]) await userActions.setRole(ada, club, person, 'admin');
+  await endRound(world);
+  for (const [i, deleter] of [ben, ben, cem].entries()) assert.ok(await userActions.erase(deleter, texts[i]!));
+  await endRound(world);
+  for (const { person } of [ben, cem]) await userActions.setRole(ada, club, person, 'member');
+  await endRound(world);
+
+  assert.ok(await restoreText(ada, texts[0]!, true));
+
+  await world.settle();
+  assert.deepEqual(await linesOn(cem, club), [texts[0]!.name, texts[1]!.name, 'deleted']);
+});
+
 story('a device that was off for a week does not erase a text that was restored meanwhile', 1, async cast => {
   const { world, ada, ben, cem, club } = cast;
   const text = await deletedByBen(cast);

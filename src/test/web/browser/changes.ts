@@ -31,7 +31,7 @@ type Changes = Pick<
   | 'respond'
   | 'edit'
   | 'delete'
-  | 'restorableText'
+  | 'restorable'
   | 'restore'
   | 'deleteForMe'
   | 'report'
@@ -70,8 +70,8 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
         forward: isText,
       };
     },
-    restorableText: async () => 'The regatta starts at nine',
-    restore: async id => call('restore', id),
+    restorable: async () => ({ text: 'The regatta starts at nine', others: 12 }),
+    restore: async (id, withOthers) => call('restore', id, String(withOthers)),
     react: async (id, emoji) => {
       call('react', emoji);
       replace(id, old => ({ ...old, reactions: withOwnReaction(old.reactions ?? [], emoji) }));

@@ -57,15 +57,15 @@ export async function cancelEvent(device: Device, event: Text, name: string): Pr
 }
 
 /** Restores a text whose placeholder offers that. */
-export async function restoreText(device: Device, text: Text): Promise<boolean> {
+export async function restoreText(device: Device, text: Text, withOthers = false): Promise<boolean> {
   const { room } = text;
   const opened = await enterInPage(device, room);
   for (const message of opened?.view.messages.value.filter(one => opened.view.can(one).restore) ?? []) {
-    const words = await device.app?.finish(opened!.view.restorableText(message.id));
+    const words = (await device.app?.finish(opened!.view.restorable(message.id)))?.text;
     if (!words || nameIn({ content: { type: 'text', text: words } }) !== text.name) continue;
     const action = actionIn(device, room, opened!.chat);
     text.restores.push(action);
-    await attempt(action, `restores ${text.name}`, { room, text }, () => opened!.view.restore(message.id));
+    await attempt(action, `restores ${text.name}`, { room, text }, () => opened!.view.restore(message.id, withOthers));
     return true;
   }
   return false;

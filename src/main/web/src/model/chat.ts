@@ -99,10 +99,13 @@ export interface Chat {
   edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
   /** Deletes messages for everybody: the user's own, or as an admin those of others. */
   delete(messages: readonly MessageId[]): Promise<void>;
-  /** Returns the text that `restore` would bring back. */
-  restorableText(message: MessageId): Promise<string | undefined>;
-  /** Shows everybody a message again that a former admin, who may have been a thief, has deleted. */
-  restore(message: MessageId): Promise<void>;
+  /** Describes what `restore` would bring back. */
+  restorable(message: MessageId): Promise<Restorable | undefined>;
+  /**
+   * Undoes a former admin's delete for everybody.
+   * @param withOthers also restores `Restorable.others`
+   */
+  restore(message: MessageId, withOthers?: boolean): Promise<void>;
   /** Erases a message on the user's devices only. */
   deleteForMe(message: MessageId): Promise<void>;
   /** Sends a message's text to the network's admins, except its author, with a link by which they can purge it. */
@@ -153,4 +156,11 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 export interface RefusedChange {
   readonly change: 'reaction' | 'timer' | 'delete' | 'restore' | keyof ResponseNames;
   readonly problem: Problem;
+}
+
+/** A message that a former admin has deleted. */
+export interface Restorable {
+  readonly text: string;
+  /** The number of the chat's other restorable messages that the same account has deleted. */
+  readonly others: number;
 }

@@ -25,9 +25,10 @@ test('an admin sees what a former admin has deleted before she restores it', () 
 
     await button(page, 'Restore').tap();
     await page.getByRole('dialog').getByText('The regatta starts at nine').waitFor();
+    await page.getByRole('dialog').getByText('everything else that this account deleted here (12)').tap();
     await button(page.getByRole('dialog'), 'Restore').tap();
 
-    await expect.poll(() => callsOf(page, 'restore')).toHaveLength(1);
+    await expect.poll(() => callsOf(page, 'restore')).toEqual([expect.stringMatching(/ true$/)]);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
   }));
 

@@ -1,7 +1,9 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { Confirm } from '../components/confirm';
 import { Card, Row } from '../components/row';
+import { CheckRow } from '../components/switch';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
 
@@ -15,18 +17,28 @@ interface Props {
 
 /** Shows an admin what a former admin has deleted, before she brings it back for everybody. */
 export function RestoreMessage({ chat, message, onClose }: Props): JSX.Element {
-  const { value: text } = useLoad(() => chat.restorableText(message.id), []);
+  const { text = '', others = 0 } = useLoad(() => chat.restorable(message.id), []).value ?? {};
+  const [withOthers, setWithOthers] = useState(false);
   return (
     <Confirm
       title={t('restoreMessage.title')}
       text={t('restoreMessage.text')}
       action={t('restoreMessage')}
-      onConfirm={() => chat.restore(message.id)}
+      onConfirm={() => chat.restore(message.id, withOthers)}
       onClose={onClose}
     >
       {text && (
         <Card>
           <Row label={<bdi class="clipped">{text.length > MAX_QUOTED ? `${text.slice(0, MAX_QUOTED)}…` : text}</bdi>} />
+        </Card>
+      )}
+      {others > 0 && (
+        <Card>
+          <CheckRow
+            label={t('restoreMessage.others', { number: others })}
+            checked={withOthers}
+            onChange={setWithOthers}
+          />
         </Card>
       )}
     </Confirm>

@@ -12,6 +12,7 @@ import {
   type MessageId,
   type NewFile,
   Refusal,
+  type Restorable,
 } from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
@@ -130,15 +131,31 @@ export class MessageActions {
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
   }
 
-  restorableText(target: Target): string | undefined {
+  async restorable(target: Target): Promise<Restorable | undefined> {
     if (!isStored(target) || !this.viewOf(target).isRestorable) return undefined;
     const { content } = this.viewOf({ ...target, changes: target.changes?.filter(({ type }) => type !== DELETE) });
-    return content?.type === TEXT ? this.parts.contents.withNames(content, false) : undefined;
+    const text = content?.type === TEXT ? this.parts.contents.withNames(content, false) : '';
+    return { text, others: (await this.deletedWith(target)).length };
   }
 
-  async restore(target: Target): Promise<void> {
-    if (isStored(target) && this.viewOf(target).isRestorable)
-      await this.enqueue({ type: RESTORE, targets: attemptsOf(target).slice(0, MAX_TARGETS) });
+  async restore(target: Target, withOthers: boolean): Promise<void> {
+    if (!isStored(target) || !this.viewOf(target).isRestorable) return;
+    const all = [target, ...(withOthers ? await this.deletedWith(target) : [])];
+    for (const targets of chunks(all.flatMap(attemptsOf), MAX_TARGETS)) await this.enqueue({ type: RESTORE, targets });
+  }
+
+  /** Returns the chat's other restorable messages that the same key has deleted. */
+  private async deletedWith(message: Message): Promise<Message[]> {
+    const { db, tables } = this.parts.session.store;
+    const { admin } = this.viewOf(message);
+    const found: Message[] = [];
+    for await (const page of db.allPages(tables.chat.requiredNumber(this.chat))) {
+      for (const one of page.filter(({ id, changes }) => changes && id !== message.id)) {
+        const view = this.viewOf(one);
+        if (view.isRestorable && view.admin === admin) found.push(one);
+      }
+    }
+    return found;
   }
 
   async deleteForMe(target: Target): Promise<void> {

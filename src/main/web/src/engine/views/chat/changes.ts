@@ -1,4 +1,4 @@
-import type { Answer, Chat, Draft, Message, MessageId } from '../../../model';
+import type { Answer, Chat, Draft, Message, MessageId, Restorable } from '../../../model';
 import type { FoundMessage } from '../../features/feature';
 import { knownExtensions } from '../../protocol/extensions';
 import type { MessageActions, Target } from '../../features/actions/messages';
@@ -78,12 +78,12 @@ export class Changes {
     await this.withTargets(ids, (actions, targets) => actions.delete(targets));
   }
 
-  restorableText(id: MessageId): Promise<string | undefined> {
-    return this.withTargets([id], (actions, [target]) => actions.restorableText(target));
+  restorable(id: MessageId): Promise<Restorable | undefined> {
+    return this.withTargets([id], (actions, [target]) => actions.restorable(target));
   }
 
-  async restore(id: MessageId): Promise<void> {
-    await this.withTargets([id], (actions, [target]) => actions.restore(target));
+  async restore(id: MessageId, withOthers: boolean): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.restore(target, withOthers));
   }
 
   async deleteForMe(id: MessageId): Promise<void> {

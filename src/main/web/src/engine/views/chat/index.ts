@@ -9,6 +9,7 @@ import type {
   Message,
   MessageId,
   QuoteOutcome,
+  Restorable,
   SearchFilter,
   Time,
   Written,
@@ -220,12 +221,12 @@ export class ChatView implements Chat {
     return this.changes.delete(ids);
   }
 
-  restorableText(id: MessageId): Promise<string | undefined> {
-    return this.changes.restorableText(id);
+  restorable(id: MessageId): Promise<Restorable | undefined> {
+    return this.changes.restorable(id);
   }
 
-  restore(id: MessageId): Promise<void> {
-    return this.changes.restore(id);
+  restore(id: MessageId, withOthers = false): Promise<void> {
+    return this.changes.restore(id, withOthers);
   }
 
   deleteForMe(id: MessageId): Promise<void> {
