@@ -33,6 +33,7 @@ import {
 import { apiOf } from './private-network';
 import { idle, until } from './wait.mjs';
 import { WebLocks } from './web-locks';
+import { TEXT } from 'engine/protocol/content';
 
 const locks = new WebLocks();
 Object.defineProperty(globalThis, 'navigator', { value: { locks, languages: ['en'], userAgent: '' } });
@@ -121,6 +122,21 @@ test('the key is rotated if a member was removed while the tab was closed', asyn
     one => parse(unbase64(messages.find(({ msg_id }) => msg_id === one)!.control!)).keyId,
   );
   assert.notEqual(newKey, oldKey);
+});
+
+test('the worker also sends the hint by which a mention passes a mute', async context => {
+  const { ada, ben, handler, writeOffline } = await scene(context);
+  const id = await ben.groups.create('group', 'Crew', [addressOf(ada)]);
+  const atAda = await openGroup(ada, id);
+  await say(atAda, 'before');
+  await writeOffline(atAda, { text: '@Ben', mentions: [{ start: 0, end: 4, address: addressOf(ben) }] });
+
+  await handler.handle(false);
+
+  const { messages } = await (
+    await apiOf(ben, localNode)
+  ).get<{ messages: WireMessage[] }>(`/groups/${id}/messages?to=${addressOf(ben)}`);
+  assert.ok(messages.some(({ msg_type }) => msg_type === TEXT));
 });
 
 test('a sender who was removed is told that the message was not sent', async context => {
