@@ -1,11 +1,12 @@
 /** A story for each exemption of the histories' oracle that no other file asserts. If one is no longer needed, delete both. */
 import assert from 'node:assert/strict';
+import * as accountActions from './histories/account-actions';
 import { MINUTE } from './histories/clock';
 import * as userActions from './histories/user-actions';
 import { runOracle } from './histories/oracle';
 import type { Exemption } from './histories/guarantees';
 import { say, story, storyOfBoth } from './histories/story';
-import { killBeforeResponse, MESSAGE } from './histories/wire';
+import { badGateway, killBeforeResponse, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
 
 async function assertOnlyExemption(world: World, exemption: Exemption): Promise<void> {
@@ -60,4 +61,27 @@ storyOfBoth('a device that has only its user’s second join counts no earlier t
   await userActions.anotherDevice(dora, kind, a);
 
   await assertOnlyExemption(world, 'the nodes have lost its reader’s first join');
+});
+
+story('a reaction goes with its author’s account', 1, async ({ world, ada, cem, club }) => {
+  await userActions.react(cem, await say(ada, club));
+  await world.settle();
+  await accountActions.leaveClub(cem);
+
+  await assertOnlyExemption(world, 'its author has deleted the account');
+});
+
+story('a new key does not get a text that its predecessor has missed', 1, async ({ world, ada, cem, club }) => {
+  cem.trap(/messages|^GET \/events|^POST \/compare/, Infinity, badGateway);
+  cem.app.streams.forEach(stream => stream.cut());
+  await userActions.write(ada, club);
+  await world.quiet();
+  await accountActions.lockOut(cem);
+  await accountActions.makeReplacementLink(ada, cem.person);
+  await accountActions.replaceKey(cem, cem.person.replacementLink!);
+  await userActions.add(ada, club, cem.person);
+  await world.heal();
+  await world.settle();
+
+  await assertOnlyExemption(world, 'it was written for a key that its reader has replaced');
 });

@@ -35,7 +35,7 @@ export const inChat =
   (world, rng, newText) => {
     const mayWrite = (device: Device, room: Room) =>
       room.admin ? device.rowOf(room)?.role : world.record.wasIn(room, device.person);
-    const devices = world.devices.filter(device => device.isRunning && !device.person.isOut);
+    const devices = world.devices.filter(device => device.isRunning && !device.person.isOut && !device.person.lockOut);
     const writer = rng.pick(
       devices.flatMap(device =>
         world.record.rooms.filter(room => mayWrite(device, room) && fits(device, room)).map(room => ({ device, room })),
@@ -90,6 +90,27 @@ const asColleague =
     const device = rng.pick(devices.filter(one => one.isLive && Boolean(one.rowOf(room)?.role) === isMember));
     return device && { action, device: device.name, chat: room.name };
   };
+
+/** Chooses for a connected page of the network's admin, and one of the people who fit. */
+const onPerson =
+  (action: 'approval' | 'replacement link', fits: (person: Person) => unknown): Chooser =>
+  ({ devices, record }, rng) => {
+    const device = devices.find(one => one.isLive && isNetworkAdminPage(one));
+    const person = rng.pick(record.people.filter(fits));
+    return device && person && { action, device: device.name, person: person.name };
+  };
+
+/** Chooses for a connected page of somebody who has created no group. It prefers junior admins, who may have deleted texts. */
+const asLeaver =
+  (action: 'leave the club' | 'lock-out'): Chooser =>
+  ({ nonAdmins, groups }, rng) => {
+    const devices = nonAdmins.flatMap(person => person.devices).filter(one => one.isLive && isPage(one));
+    const device = rng.pick(devices.filter(one => groups.some(room => isJuniorAdmin(one, room)))) ?? rng.pick(devices);
+    return device && { action, device: device.name };
+  };
+
+const unusedName = ({ record, devices }: World): string | undefined =>
+  devices.length < MAX_DEVICES ? NEWCOMERS.find(one => !record.people.some(({ name }) => name === one)) : undefined;
 
 export const ACTIONS: Table<Chooser> = {
   text: [40, write('text')],
@@ -186,7 +207,9 @@ export const ACTIONS: Table<Chooser> = {
     2,
     ({ record }) => {
       const purges = [...record.texts.values()].flatMap(text =>
-        text.deletes.flatMap(({ isPurge, device, time }) => (isPurge ? { text, device, time } : [])),
+        text.deletes.flatMap(({ isPurge, device, time }) =>
+          isPurge && isNetworkAdminPage(device) ? { text, device, time } : [],
+        ),
       );
       const latest = purges.sort((a, b) => a.time - b.time).at(-1);
       return latest && { action: 'undo purge', device: latest.device.name, text: latest.text.name };
@@ -235,8 +258,8 @@ export const ACTIONS: Table<Chooser> = {
   newcomer: [
     2,
     (world, rng) => {
-      const name = NEWCOMERS.find(one => !world.record.people.some(person => person.name === one));
-      if (!name || world.devices.length >= MAX_DEVICES) return undefined;
+      const name = unusedName(world);
+      if (!name) return undefined;
       return {
         action: 'newcomer',
         name,
@@ -253,6 +276,24 @@ export const ACTIONS: Table<Chooser> = {
       const device = rng.pick(world.record.people[0]!.devices.filter(one => one.isLive));
       const person = rng.pick(world.nonAdmins);
       return device && person && { action: 'removal from the network', device: device.name, person: person.name };
+    },
+  ],
+  applicant: [
+    2,
+    (world, rng) => {
+      const name = unusedName(world);
+      return name ? { action: 'applicant', name, node: rng.pick(reachableIn(world))!.name } : undefined;
+    },
+  ],
+  approval: [10, onPerson('approval', ({ isApplicant, approval }) => isApplicant && !approval?.done)],
+  'leave the club': [1, asLeaver('leave the club')],
+  'lock-out': [3, asLeaver('lock-out')],
+  'replacement link': [12, onPerson('replacement link', ({ lockOut, replacementLink }) => lockOut && !replacementLink)],
+  replacement: [
+    16,
+    ({ devices }, rng) => {
+      const device = rng.pick(devices.filter(one => one.isRunning && one.person.replacementLink));
+      return device && { action: 'replacement', device: device.name };
     },
   ],
   'another device': [

@@ -10,9 +10,10 @@ import type { Action } from './steps';
 const LOCAL = 'It only reads, or changes only this device.';
 const INDIRECT = 'The setup, the oracle or another step does it.';
 const BROWSER = 'It needs a browser.';
-const ONE_KEY = 'The oracles identify a person by one key and one set of recovery words.';
+const ONE_SECRET = 'The oracles assume that a key keeps its recovery words, and that a device keeps its account.';
 const ADMISSION =
-  'The oracles assume that nobody enters the network without a link, and that nobody leaves it unasked.';
+  'The oracles assume that the network has one admin, and that links end only by expiry or a replacement.';
+const OLD_DIALOGS = 'The oracles stop following a dialog when one of its keys is locked out.';
 const SAME_GROUP = 'The oracles assume that a group keeps its creator, its history setting and its id.';
 const HIDES = 'The oracles expect every member to show every text that was not deleted for everybody.';
 const SAME_PATH = 'It is sent like the action of another step, and no oracle looks at its result.';
@@ -22,7 +23,8 @@ type Reason =
   | typeof LOCAL
   | typeof INDIRECT
   | typeof BROWSER
-  | typeof ONE_KEY
+  | typeof ONE_SECRET
+  | typeof OLD_DIALOGS
   | typeof ADMISSION
   | typeof SAME_GROUP
   | typeof HIDES
@@ -46,7 +48,7 @@ export const COVERAGE = {
   chat: {
     ...all(LOCAL, 'showLater', 'show', 'showQuoted', 'showMention', 'attachments', 'photos', 'search', 'excess'),
     ...all(LOCAL, 'can', 'reactors', 'dismissRefused', 'saveDraft', 'checkCopies', 'readersOf', 'watchReaders'),
-    ...all(INDIRECT, 'showEarlier', 'showNewest', 'file', 'restorableText'),
+    ...all(INDIRECT, 'showEarlier', 'showNewest', 'file', 'restorable'),
     ...all(SAME_PATH, 'retry', 'report', 'forward', 'typed'),
     ...all(HIDES, 'discard', 'deleteForMe'),
     send: 'text',
@@ -87,7 +89,7 @@ export const COVERAGE = {
     ...all(LOCAL, 'isPrepared', 'backupLock', 'createBackup', 'confirmWords', 'lock', 'unlock', 'verifyPassphrase'),
     ...all(INDIRECT, 'prepare', 'start', 'words'),
     ...all(BROWSER, 'startWithPasskey', 'preparePasskey', 'addPasskey', 'wordsOfPasskey', 'discardUnreadable'),
-    ...all(ONE_KEY, 'useWords', 'resetEncryptionKey', 'checkBackup', 'offerDevice', 'joinDevice', 'remove'),
+    ...all(ONE_SECRET, 'useWords', 'resetEncryptionKey', 'checkBackup', 'offerDevice', 'joinDevice', 'remove'),
     ...all(SAME_PATH, 'rename', 'setPicture'),
     startWithWords: 'another device',
   } satisfies Decisions<Account>,
@@ -98,8 +100,8 @@ export const COVERAGE = {
   } satisfies Decisions<Parley['joining']>,
   links: {
     ...all(LOCAL, 'poster', 'list'),
-    ...all(INDIRECT, 'forGroup', 'forNetwork'),
-    ...all(ADMISSION, 'forPoster', 'revoke'),
+    ...all(INDIRECT, 'forGroup', 'forNetwork', 'forPoster'),
+    revoke: ADMISSION,
     forNode: NODES,
   } satisfies Decisions<Parley['links']>,
   listed: {
@@ -110,24 +112,27 @@ export const COVERAGE = {
   } satisfies Decisions<Parley['listed']>,
   colleagues: {
     ...all(LOCAL, 'find', 'namesakes', 'dismissLockOut', 'dismissNotice'),
-    deleteAccount: ADMISSION,
+    deleteAccount: 'leave the club',
   } satisfies Decisions<Parley['colleagues']>,
   lostDevice: {
     ...all(LOCAL, 'added', 'dismiss'),
-    ...all(ONE_KEY, 'lockOut', 'accept', 'replaceIn'),
+    lockOut: 'lock-out',
+    accept: OLD_DIALOGS,
+    replaceIn: SAME_PATH,
   } satisfies Decisions<Parley['lostDevice']>,
   admin: {
     ...all(LOCAL, 'overview', 'soleAdminGroups', 'leftovers', 'lostAccount', 'previewUndo', 'chatOf'),
-    ...all(ADMISSION, 'add', 'approve', 'decline', 'setRole', 'handOver'),
+    ...all(ADMISSION, 'add', 'decline', 'setRole', 'handOver'),
+    approve: 'approval',
     ...all(NODES, 'configure', 'removeNode'),
     rename: SAME_PATH,
     remove: 'removal from the network',
-    replace: ONE_KEY,
+    replace: 'replacement link',
     purge: 'purge',
     undoPurge: 'undo purge',
   } satisfies Decisions<Awaited<ReturnType<Parley['admin']>>>,
   events: {
-    ...all(LOCAL, 'all', 'watch', 'attendance', 'calendarFile'),
+    ...all(LOCAL, 'upcoming', 'watch', 'attendance', 'calendarFile'),
     ...all(SAME_PATH, 'answer', 'remind'),
     change: 'cancellation',
   } satisfies Decisions<Events>,

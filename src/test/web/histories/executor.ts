@@ -3,6 +3,7 @@
  * so any subsequence of a history is a valid history.
  */
 import type { Node } from '../nodes.mjs';
+import * as accountActions from './account-actions';
 import { addBackdated, lieTo } from './adversaries';
 import { nameIn } from './app';
 import { SECOND } from './clock';
@@ -11,7 +12,7 @@ import type { Device } from './device';
 import { endRound } from './oracle';
 import { passMonths } from './months';
 import * as pageActions from './page-actions';
-import type { Person, Room, Text } from './record';
+import { isColleague, type Person, type Room, type Text } from './record';
 import type { Action, Step } from './steps';
 import { Tab } from './tab';
 import { badGateway, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
@@ -61,7 +62,7 @@ function runningDevice(world: World, step: { device: string }): Device {
 
 function writer(world: World, step: { device: string }): Device {
   const device = runningDevice(world, step);
-  skipUnless(!device.person.isOut);
+  skipUnless(!device.person.isOut && !device.person.lockOut);
   return device;
 }
 
@@ -79,7 +80,7 @@ async function asAdmin(world: World, step: { device: string }, room: Room) {
 function asColleague(world: World, step: { device: string; chat: string }) {
   const device = runningDevice(world, step);
   const room = roomOf(world, step);
-  skipUnless(device.isLive && !device.person.removal && room.admin && room.admin !== device.person);
+  skipUnless(device.isLive && isColleague(device.person) && room.admin && room.admin !== device.person);
   return { device, room, isMember: Boolean(device.rowOf(room)?.role) };
 }
 
@@ -106,6 +107,14 @@ type Executors = { [A in Action]: (world: World, step: Step<A>) => Promise<void>
 function networkAdmin(world: World, step: { device: string }): Device {
   const device = runningDevice(world, step);
   skipUnless(device.isLive && device.person === world.record.people[0]);
+  return device;
+}
+
+/** Returns a connected device with the page, of somebody who may leave the network. */
+function leaver(world: World, step: { device: string }): Device {
+  const device = runningDevice(world, step);
+  skipUnless(device.isLive && device.kind === 'page');
+  skipUnless(world.nonAdmins.includes(device.person) && world.nonAdmins.length > 1);
   return device;
 }
 
@@ -218,10 +227,39 @@ const USER_EXECUTORS = {
     skipUnless(world.nonAdmins.length > 1);
     await userActions.expel(networkAdmin(world, step), named(world.nonAdmins, step.person));
   },
-  async 'another device'(world, step) {
-    const { devices } = named(world.colleagues, step.person);
+  async applicant(world, step) {
     const node = nodeOf(world, step);
-    skipUnless(devices.length === 1 && world.servers.isReachable(node));
+    skipUnless(world.servers.isReachable(node) && !world.record.people.some(({ name }) => name === step.name));
+    await accountActions.apply(world, step.name, node);
+  },
+  async approval(world, step) {
+    const [device, person] = [networkAdmin(world, step), named(world.record.people, step.person)];
+    skipUnless(device.kind === 'page' && person.isApplicant && !person.approval?.done);
+    await accountActions.approve(device, person);
+  },
+  'leave the club': (world, step) => accountActions.leaveClub(leaver(world, step)),
+  async 'lock-out'(world, step) {
+    const device = leaver(world, step);
+    skipUnless(device.person.devices.length === 1);
+    await accountActions.lockOut(device);
+  },
+  async 'replacement link'(world, step) {
+    // The link's revocation undoes the joins that the admin's node has not seen.
+    skipUnless(world.servers.isolated.size === 0);
+    await world.rest();
+    const [device, person] = [networkAdmin(world, step), named(world.record.people, step.person)];
+    skipUnless(device.kind === 'page' && person.lockOut && (person.lockOut.done || person.isOut));
+    await accountActions.makeReplacementLink(device, person);
+  },
+  async replacement(world, step) {
+    const device = runningDevice(world, step);
+    skipUnless(device.isOnline && device.person.replacementLink);
+    await accountActions.replaceKey(device, device.person.replacementLink);
+  },
+  async 'another device'(world, step) {
+    const { devices, formerKeys } = named(world.colleagues, step.person);
+    const node = nodeOf(world, step);
+    skipUnless(devices.length === 1 && formerKeys.length === 0 && world.servers.isReachable(node));
     await userActions.anotherDevice(devices[0]!, step.kind, node);
   },
   async 'new group'(world, step) {
@@ -316,7 +354,7 @@ const EXECUTORS: Executors = {
 
   backup: (world, step) => world.servers.backUp(nodeOf(world, step)),
   restore: (world, step) => world.servers.restore(nodeOf(world, step)),
-  'node restart': (world, step) => world.servers.restart(nodeOf(world, step)),
+  'node killed': (world, step) => world.servers.kill(nodeOf(world, step)),
   'node clock': (world, step) => world.servers.setClockError(nodeOf(world, step), step.seconds * SECOND),
   split: (world, step) => world.servers.isolate(nodeOf(world, step)),
   async failover(world, step) {

@@ -2,6 +2,7 @@
 import { type Choice, type Chooser, inChat } from './actions';
 import { type Lie, LIES } from './adversaries';
 import type { Device } from './device';
+import { isColleague } from './record';
 import type { SeededRandom, Table } from './seeded-random';
 import type { Step } from './steps';
 
@@ -71,13 +72,13 @@ export const DEVICE_FAULTS: Table<Chooser> = {
 };
 
 const ofNode =
-  (action: 'backup' | 'restore' | 'node restart' | 'split' | 'failover' | 'lost disk'): Chooser =>
+  (action: 'backup' | 'restore' | 'node killed' | 'split' | 'failover' | 'lost disk'): Chooser =>
   ({ servers }, rng) => ({ action, node: rng.pick(servers.nodes)!.name });
 
 export const NODE_FAULTS: Table<Chooser> = {
   backup: [1, ofNode('backup')],
   restore: [2, ofNode('restore')],
-  'node restart': [1, ofNode('node restart')],
+  'node killed': [1, ofNode('node killed')],
   'node clock': [
     2,
     ({ servers }, rng) => {
@@ -103,7 +104,7 @@ export const NETWORK_FAULTS: Table<Chooser> = {
     4,
     (world, rng, newText) => {
       const room = rng.pick(world.groups.filter(({ hasHistory }) => hasHistory));
-      const live = world.devices.filter(device => device.isLive && !device.person.removal);
+      const live = world.devices.filter(device => device.isLive && isColleague(device.person));
       const admin = live.find(({ person }) => person === room?.admin);
       if (!room || !admin) return undefined;
       const writer = rng.pick(live.filter(one => one.node !== admin.node && one.rowOf(room)?.role));

@@ -18,6 +18,8 @@ export type Exemption =
   | 'its author was no member'
   | 'its author was no admin'
   | 'an admin has undone it'
+  | 'its author has deleted the account'
+  | 'it was written for a key that its reader has replaced'
   | 'the nodes have lost it, and its author is out'
   | 'the nodes have lost its file, and Java keeps no copy'
   | 'the nodes have lost its first attempt'
@@ -53,8 +55,9 @@ export class Guarantees {
   }
 
   isPermanentlyLost(action: UserAction | Text): boolean {
+    const isRetired = action.device.person.formerKeys.some(({ replaced }) => replaced.time >= action.time);
     return (
-      !this.needed(action).every(person => this.members.has(person)) &&
+      (isRetired || !this.needed(action).every(person => this.members.has(person))) &&
       this.record.mayBeLost(action, this.world.servers.nodes, 'timestamps' in action ? action.timestamps : [])
     );
   }
@@ -108,6 +111,9 @@ export class Guarantees {
     if (!change.done) return 'it was never shown as sent';
     const deletion = text.deletes.find(one => one === change);
     if (deletion?.isPurge) return deletion.undo ? 'an admin has undone it' : undefined;
+    // Deleted stays deleted, whatever happens to the deleter later.
+    if (change.device.person.accountDeletion && !(deletion && text.wasDeleted))
+      return 'its author has deleted the account';
     if (this.isPermanentlyLost(change)) return 'the nodes have lost it, and its author is out';
     // An author's delete is not encrypted.
     const isPlain = deletion && change.device.person === text.device.person;
@@ -115,7 +121,6 @@ export class Guarantees {
     if (notCounted) return notCounted;
     if (deletion && !isPlain && this.isByJuniorAdmin(change)) {
       if (text.restores.length > 0) return 'an admin has undone it';
-      // Deleted stays deleted, whatever happens to the deleter later.
       if (text.wasDeleted) return undefined;
       if (this.mayHaveLostRole(change)) return 'its author was no admin';
     }
@@ -136,7 +141,11 @@ export class Guarantees {
   private notCounted(action: UserAction, text: Text, reader: Person): Exemption | undefined {
     if (this.isShared(text) || reader === action.device.person) return undefined;
     const membership = this.membership(reader, action);
-    if (membership === 'in') return undefined;
+    const wasForFormerKey = reader.formerKeys.some(
+      ({ retired, replaced }) => action.round >= retired.round && action.time <= replaced.time,
+    );
+    if (membership === 'in')
+      return wasForFormerKey ? 'it was written for a key that its reader has replaced' : undefined;
     return membership === 'out' ? 'it was written for others' : 'its writer did not know of the reader';
   }
 }

@@ -1,4 +1,5 @@
 /** Runs a history in a new world: the setup, the steps, and then the oracle. */
+import { makePoster } from './account-actions';
 import { anotherDevice, createGroup, createListed, dialogOf, found, join, makeLink } from './user-actions';
 import { execute } from './executor';
 import { endRound, inWorld, runOracleAfterRestart } from './oracle';
@@ -14,6 +15,7 @@ async function setUp(world: World, { Ada, Ben, Cem, Dora }: Setup): Promise<void
   await makeLink(ben!, (await createGroup(ben!, 'Board', [ada!.person, cem!, dora!], false))!);
   // With several nodes, its node is one that may lose its disk.
   const juniors = await createListed(laptop!, 'Juniors');
+  await makePoster(ada!.kind === 'page' ? ada! : laptop!);
   await world.rest();
   await join(ben!, juniors);
   await join(dora!.devices[0]!, juniors);

@@ -9,11 +9,11 @@ import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
 import type { Op } from 'engine/protocol/group';
 import { dialogId } from 'engine/protocol/records';
 import { controlOf, type WireMessage } from 'engine/protocol/wire';
-import type { ChatId } from 'model';
+import type { Address, ChatId } from 'model';
 import { keysIn } from '../dialogs';
 import { Access, type KeyException } from './access';
 import type { Device } from './device';
-import type { Person, Room } from './record';
+import { type Key, keysOf, type Person, type Room } from './record';
 import type { Finding } from './verdict';
 import { jsonIn, type Request } from './wire';
 import type { World } from './world';
@@ -28,7 +28,12 @@ interface Posted {
   readonly before: number;
   readonly after: number;
   /** The keys that each addressee of a grant finds in it. Filled on demand, because opening a box is slow. */
-  readonly keys: Map<Person, Map<string, ChatKey>>;
+  readonly keys: Map<Address, Map<string, ChatKey>>;
+}
+
+/** A current or former key of a person. */
+interface Account extends Key {
+  readonly person: Person;
 }
 
 export interface KeyVerdict {
@@ -83,13 +88,16 @@ export class KeyOracle {
     const posted = [...this.posted.values()];
     await this.sample();
     const verdict: KeyVerdict = { findings: [], keyExceptions: new Map() };
+    const accounts = this.world.record.people.flatMap(person =>
+      keysOf(person).map(({ address, recoveryWords }) => ({ person, address, recoveryWords })),
+    );
     for (const room of this.world.record.rooms) {
       const records = posted.filter(({ wire }) => wire.chat_id === room.id);
       const messages = records.filter(({ wire }) => isSealed(wire.text, controlOf(wire)));
-      for (const person of this.world.record.people) {
-        const grants = records.filter(({ wire }) => wire.msg_type === GRANT && wire.to?.includes(person.address));
-        for (const grant of grants) this.checkGrant(grant, room, person, verdict);
-        for (const message of messages) await this.checkMessage(message, grants, room, person, verdict);
+      for (const account of accounts) {
+        const grants = records.filter(({ wire }) => wire.msg_type === GRANT && wire.to?.includes(account.address));
+        for (const grant of grants) this.checkGrant(grant, room, account, verdict);
+        for (const message of messages) await this.checkMessage(message, grants, room, account, verdict);
       }
     }
     return verdict;
@@ -100,48 +108,59 @@ export class KeyOracle {
     return new Access(samples[before]!.get(id) ?? [], (samples[after] ?? samples.at(-1)!).get(id) ?? []);
   }
 
-  /** Returns the removals of a person from the chat and from the network that the writer's device had. */
-  private removalsAt(record: Posted, room: Room, person: Person) {
+  /** Returns the removals of an account from the chat and from the network that the writer's device had. */
+  private removalsAt(record: Posted, room: Room, account: Account) {
     return [room.id, 'roster'].flatMap(id => {
       const access = this.accessAt(record, id);
-      return access.removalsOf(person.address).map(op => ({ id, op, readmission: access.readmissionAfter(op) }));
+      return access.removalsOf(account.address).map(op => ({ id, op, readmission: access.readmissionAfter(op) }));
     });
   }
 
-  private checkGrant(grant: Posted, room: Room, person: Person, { findings, keyExceptions }: KeyVerdict): void {
+  private checkGrant(grant: Posted, room: Room, account: Account, { findings, keyExceptions }: KeyVerdict): void {
     const leak = (why: string) =>
-      findings.push({ kind: 'key', device: grant.device, room, what: `it granted a key to ${person.name}, ${why}` });
+      findings.push({
+        kind: 'key',
+        device: grant.device,
+        room,
+        what: `it granted a key to ${account.person.name}, ${why}`,
+      });
     const wasAdded = room.admin
-      ? this.accessAt(grant, room.id).addsOf(person.address).length > 0
-      : room.members.get(0)!.has(person);
+      ? this.accessAt(grant, room.id).addsOf(account.address).length > 0
+      : room.members.get(0)!.has(account.person);
     if (!wasAdded) leak('who has no authorized add');
-    for (const readmission of new Set(this.removalsAt(grant, room, person).map(one => one.readmission))) {
+    for (const readmission of new Set(this.removalsAt(grant, room, account).map(one => one.readmission))) {
       if (!readmission) leak('whose removal it had');
       else if (readmission !== 'readmitted') keyExceptions.set(readmission, (keyExceptions.get(readmission) ?? 0) + 1);
     }
   }
 
-  private async checkMessage(message: Posted, grants: Posted[], room: Room, person: Person, { findings }: KeyVerdict) {
-    const removals = this.removalsAt(message, room, person).filter(({ readmission }) => !readmission);
-    if (removals.length === 0 || person === message.device.person) return;
+  private async checkMessage(
+    message: Posted,
+    grants: Posted[],
+    room: Room,
+    account: Account,
+    { findings }: KeyVerdict,
+  ) {
+    const removals = this.removalsAt(message, room, account).filter(({ readmission }) => !readmission);
+    if (removals.length === 0 || account.address === message.wire.author) return;
     const sealed = parse(controlOf(message.wire));
     for (const grant of grants) {
-      const key = (await keysFor(person, grant)).get(sealed.keyId);
+      const key = (await keysFor(account, grant)).get(sealed.keyId);
       if (!key) continue;
       // Somebody who returns gets the shared history, as any new member does.
       if (key.shared && removals.every(({ id, op }) => this.accessAt(grant, id).readmissionAfter(op))) continue;
       const { text, type } = open(sealed, key, { chat: room.id, author: message.wire.author });
       const content = text ? `"${text}"` : `message of type ${type}`;
-      const what = `${person.name}, whose removal it had, decrypts its ${content} with a key from ${grant.device.name}`;
+      const what = `${account.person.name}, whose removal it had, decrypts its ${content} with a key from ${grant.device.name}`;
       findings.push({ kind: 'key', device: message.device, room, what });
       return;
     }
   }
 }
 
-async function keysFor(person: Person, { wire, keys }: Posted): Promise<Map<string, ChatKey>> {
-  const { address, recoveryWords } = person;
-  if (!keys.has(person))
-    keys.set(person, await keysIn([wire], { address, secret: secretOf(entropyOf(recoveryWords)) }));
-  return keys.get(person)!;
+async function keysFor(account: Account, { wire, keys }: Posted): Promise<Map<string, ChatKey>> {
+  const { address, recoveryWords } = account;
+  if (!keys.has(address))
+    keys.set(address, await keysIn([wire], { address, secret: secretOf(entropyOf(recoveryWords)) }));
+  return keys.get(address)!;
 }

@@ -71,8 +71,9 @@ function aimed(world: World, rng: SeededRandom, newText: () => string): Step[] {
     fault,
     step,
     rng.oneIn(6) && { action: 'lost database', device },
+    rng.oneIn(20) && { action: 'node killed', node },
     { action: 'time passes', seconds: 0 },
-    isRestored ? { action: 'restore', node } : rng.oneIn(30) && { action: 'node restart', node },
+    isRestored && { action: 'restore', node },
     // A device that stays away meanwhile must send again with another key.
     !rng.oneIn(4) && { action: 'recovery', device },
     isSplit && { action: 'reunion', node },

@@ -3,16 +3,43 @@ import type { Address, ChatId, Role, Time } from 'model';
 import type { Node } from '../nodes.mjs';
 import type { Device } from './device';
 
-export interface Person {
-  readonly name: string;
-  readonly devices: Device[];
+export interface Key {
   address: Address;
   recoveryWords: string;
-  /** The removal from the network, once an admin has tried it. Nobody comes back from that. */
+}
+
+/** A key that a person has locked out and replaced. */
+export interface FormerKey extends Key {
+  readonly retired: Moment;
+  readonly replaced: Moment;
+}
+
+export interface Person extends Key {
+  readonly name: string;
+  readonly devices: Device[];
+  readonly formerKeys: FormerKey[];
+  /** The removal from the network, once an admin or the person has tried it. Nobody comes back from that. */
   removal?: Change;
+  /** Set if that removal is the person's own leave, which deletes all her records. */
+  accountDeletion?: Delete;
+  /** The lock-out of the current key, once the person has tried it. */
+  lockOut?: UserAction | undefined;
+  replacementLink?: string | undefined;
+  /** Whether the person has asked to join, and no verdict has found her approved. */
+  isApplicant?: boolean;
+  /** An admin's latest attempt to approve her. */
+  approval?: UserAction;
   /** Whether the last verdict found the person out of the network. */
   isOut?: boolean;
 }
+
+/** Whether a person is in the network, and nobody has tried to change that. */
+export const isColleague = ({ removal, lockOut, isApplicant, approval }: Person): boolean =>
+  !removal && !lockOut && (!isApplicant || approval?.done !== undefined);
+
+export const keysOf = (person: Person): Key[] => [...person.formerKeys, person];
+
+export const isKeyOf = (person: Person, key: Address): boolean => keysOf(person).some(({ address }) => address === key);
 
 export interface Moment {
   readonly round: number;
@@ -29,7 +56,7 @@ export interface Loss extends Moment {
 export interface UserAction extends Moment {
   readonly device: Device;
   /** The members that the device showed then. */
-  readonly shown: ReadonlySet<Address>;
+  readonly shown: ReadonlySet<Person>;
   /** Set if the engine said that it was done. After a refusal or a kill it may have been done all the same. */
   done?: { readonly time: Time; readonly node: Node };
 }
@@ -209,7 +236,7 @@ export class HistoryLog {
 
   private membershipAt(room: Room, person: Person, action: UserAction, timestamp: Time): MembershipStatus {
     const wasIn = this.wasIn(room, person, action.round);
-    const isShown = action.shown.has(person.address);
+    const isShown = action.shown.has(person);
     const { node, time = timestamp, hadConditions } = this.receiptOf(action, timestamp);
     const changes = this.changesOf(room, person, action.round).filter(change => change.time <= time);
     const last = changes.at(-1);

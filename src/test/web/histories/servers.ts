@@ -1,5 +1,5 @@
 /** The nodes of a history, and what can go wrong with them. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { directory, Node, privateNetwork, quickCommand } from '../nodes.mjs';
 import { until } from '../wait.mjs';
@@ -11,6 +11,20 @@ import type { World } from './world';
 const LIVE_EDGE_MS = 11 * SECOND;
 const OPS_DOMAIN = 1;
 
+/** Copies a folder that is in use. Returns false if a file has appeared or vanished meanwhile, as in a compaction. */
+function copyUnlessChanged(from: string, to: string): boolean {
+  const list = () => readdirSync(from, { recursive: true }).join();
+  rmSync(to, { recursive: true, force: true });
+  try {
+    const before = list();
+    cpSync(from, to, { recursive: true });
+    return list() === before;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
+    throw error;
+  }
+}
+
 export class Servers {
   readonly nodes: Node[];
   /** When a node last stored something. */
@@ -19,6 +33,9 @@ export class Servers {
   readonly isolated = new Set<Node>();
   /** They reach nobody, so they might as well be off. */
   private readonly down = new Set<Node>();
+  /** The node that is being killed. */
+  private dying: Node | undefined;
+  private readonly kills = new Map<Node, number>();
   private readonly clockErrors = new Map<Node, number>();
   /** The latest time that a node's wrong clock has shown. */
   private furthestTime = 0;
@@ -53,7 +70,7 @@ export class Servers {
   }
 
   isReachable(node: Node): boolean {
-    return !this.down.has(node);
+    return !this.down.has(node) && node !== this.dying;
   }
 
   /** Whether another node is reachable. */
@@ -98,8 +115,7 @@ export class Servers {
     this.world.tell(`node ${node.name} goes away`);
     this.down.add(node);
     this.isolated.add(node);
-    for (const { streams } of this.world.devices.flatMap(device => device.apps))
-      streams.forEach(stream => stream.node === node.name && stream.cut());
+    this.cutStreams(node);
     await this.link(node);
   }
 
@@ -125,12 +141,32 @@ export class Servers {
     });
   }
 
-  /** Its connections end, and what it had only in memory is gone. */
-  async restart(node: Node): Promise<void> {
-    this.world.tell(`node ${node.name} restarts`);
+  /**
+   * Restarts a node from its files as they are now, as after a SIGKILL. The nodes share a JVM, so this one still shuts
+   * down, but devices get no more answers, and what it writes meanwhile is discarded.
+   */
+  async kill(node: Node): Promise<void> {
+    this.world.tell(`node ${node.name} is killed, and starts again`);
+    this.kills.set(node, this.killsOf(node) + 1);
+    this.dying = node;
+    this.cutStreams(node);
+    const image = join(this.folder, 'killed');
+    await until(() => copyUnlessChanged(node.data, image), `a consistent copy of node ${node.name}`);
     await node.stop();
+    rmSync(node.data, { recursive: true });
+    renameSync(image, node.data);
     await node.start();
+    this.dying = undefined;
     await this.link(node);
+  }
+
+  killsOf(node: Node): number {
+    return this.kills.get(node) ?? 0;
+  }
+
+  private cutStreams(node: Node): void {
+    for (const { streams } of this.world.devices.flatMap(device => device.apps))
+      streams.forEach(stream => stream.node === node.name && stream.cut());
   }
 
   /** The node keeps its key, and starts without any record. */

@@ -54,6 +54,14 @@ export const ARGUMENTS = {
   /** Joins by the link of `chat`, or by the link of the network if `chat` is null. */
   newcomer: { name, kind, node: name, chat: nameOrNull, lostAnswers: count },
   'removal from the network': { device: name, person: name },
+  /** Asks to join, by the link with approval. */
+  applicant: { name, node: name },
+  approval: { device: name, person: name },
+  'leave the club': { device: name },
+  'lock-out': { device: name },
+  /** The admin makes the link by which `person` can replace a key that is locked out. */
+  'replacement link': { device: name, person: name },
+  replacement: { device: name },
   /** The device is named "Ben's laptop" or "Ben's Java laptop". */
   'another device': { person: name, kind, node: name },
   /** The device picks `members` from its group `from`. */
@@ -77,7 +85,7 @@ export const ARGUMENTS = {
 
   backup: { node: name },
   restore: { node: name },
-  'node restart': { node: name },
+  'node killed': { node: name },
   'node clock': { node: name, seconds: integer },
   split: { node: name },
   failover: { node: name },

@@ -5,7 +5,7 @@ import type { Node } from '../nodes.mjs';
 import { type App, isSent, nameIn, type OpenChat, type Shown } from './app';
 import { MINUTE } from './clock';
 import { Device, type Kind } from './device';
-import type { UserAction, Person, Room, Text } from './record';
+import { isKeyOf, type Person, type Room, type Text, type UserAction } from './record';
 import type { About, World } from './world';
 
 /** The only timer that people set. */
@@ -19,8 +19,8 @@ export const reactionIn = (world: World, { reactions = [] }: Shown, person: Pers
   reactions.find(({ emoji }) => emojiOf(world, person).includes(emoji))?.emoji ?? '';
 
 /** The indexes of the options that a person has chosen, with commas. */
-export const voteIn = ({ voters = [] }: Shown, { address }: Person): string =>
-  voters.flatMap((people, option) => (people.includes(address) ? option : [])).join();
+export const voteIn = ({ voters = [] }: Shown, person: Person): string =>
+  voters.flatMap((keys, option) => (keys.some(key => isKeyOf(person, key)) ? option : [])).join();
 
 /** Logs an action and performs it. It counts as not done if the program refuses it, or is killed first. */
 export async function attempt(action: UserAction, what: string, about: About, work: (app: App) => Promise<unknown>) {
@@ -41,7 +41,7 @@ export async function attempt(action: UserAction, what: string, about: About, wo
 export const actionOf = (device: Device, shown: readonly Address[] = []): UserAction => ({
   device,
   ...device.world.moment,
-  shown: new Set(shown),
+  shown: new Set(device.world.record.people.filter(({ address }) => shown.includes(address))),
 });
 
 const peopleIn = (dialog: Room): Person[] => [...dialog.members.get(0)!];
@@ -77,6 +77,7 @@ export function recordText(
     ...{ isPoll: false, isEvent: false, replyTo: undefined, file: undefined },
     ...about,
   };
+  if (device.person.accountDeletion) text.deletes.push(device.person.accountDeletion);
   device.world.record.texts.set(text.name, text);
   return text;
 }
@@ -305,7 +306,7 @@ export async function newcomer(
   room?: Room,
   prepare?: (device: Device) => void,
 ) {
-  const person: Person = { name, address: '', recoveryWords: '', devices: [] };
+  const person: Person = { name, address: '', recoveryWords: '', formerKeys: [], devices: [] };
   const device = new Device(world, person, home, kind);
   await device.start();
   prepare?.(device);

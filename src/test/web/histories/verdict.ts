@@ -1,13 +1,23 @@
 /** Compares what each device shows with what was promised. */
 import { inspect } from 'node:util';
 import { DAY } from 'engine/base/time';
+import { noteNewKey } from './account-actions';
 import { firstWordOf, isSent, nameIn, type Shown } from './app';
 import { MINUTE } from './clock';
 import { reactionIn, voteIn } from './user-actions';
 import type { Device } from './device';
 import type { KeyVerdict } from './key-oracle';
 import { type Exemption, possibleValues, Guarantees } from './guarantees';
-import type { Delete, Person, Reading, ReadReceipt, Room, Text, UserAction } from './record';
+import {
+  type Delete,
+  isKeyOf,
+  type Person,
+  type Reading,
+  type ReadReceipt,
+  type Room,
+  type Text,
+  type UserAction,
+} from './record';
 import { type View, viewOf } from './view';
 import type { About, World } from './world';
 
@@ -27,6 +37,7 @@ export interface Verdict extends KeyVerdict {
 }
 
 export async function verdictOn(world: World): Promise<Verdict> {
+  for (const device of world.devices) await noteNewKey(device);
   const verdict: Verdict = {
     ...(await world.keys.verdict()),
     exemptions: new Map(),
@@ -45,15 +56,24 @@ export async function verdictOn(world: World): Promise<Verdict> {
   return verdict;
 }
 
-/** A device is connected and has no problem, unless it says rightly that its user was removed. */
+/** A device is connected and has no problem, unless it says rightly why its user is out of the network. */
 function checkMembership(device: Device, { findings }: Verdict): void {
   const { person } = device;
   const { problems, connection } = device.app;
-  const isRemoved = problems.some(one => one.code === 'not_invited' && one.removed);
-  if (device === person.devices[0]) person.isOut = person.removal && (person.removal.done !== undefined || isRemoved);
-  if (person.isOut ? isRemoved : device.isLive && problems.length === 0) return;
+  const { removal, lockOut, isApplicant, approval } = person;
+  const reason = removal ? 'removed' : lockOut ? 'replaced' : isApplicant ? 'waiting' : undefined;
+  const isRefused = problems.some(one => one.code === 'not_invited' && reason && one[reason]);
+  if (device === person.devices[0]) {
+    // An action that was interrupted may or may not have taken effect.
+    person.isOut =
+      isApplicant && !removal && !lockOut
+        ? !approval || (!approval.done && isRefused)
+        : !!(removal ?? lockOut)?.done || isRefused;
+    if (!person.isOut) Object.assign(person, { lockOut: undefined, isApplicant: false });
+  }
+  if (person.isOut ? isRefused : device.isLive && problems.length === 0) return;
   const what = `it is ${connection}, with the problems ${JSON.stringify(problems)}`;
-  findings.push({ kind: 'stuck', device, what: person.isOut ? `its user was removed, but ${what}` : what });
+  findings.push({ kind: 'stuck', device, what: person.isOut ? `its user is ${reason}, but ${what}` : what });
 }
 
 /** The largest error of a node's clock in a history, and a margin. */
@@ -68,6 +88,7 @@ const SAME_EVERYWHERE: readonly Exemption[] = [
   'it was never shown as sent',
   'its author was no member',
   'its author was no admin',
+  'its author has deleted the account',
 ];
 
 class RoomVerdict {
@@ -191,12 +212,15 @@ class RoomVerdict {
     if (!possibleValues(text.words, text.edits, mustCount).includes(words)) differs(`reads "${words}"`);
     for (const other of world.record.people) {
       const emoji = reactionIn(world, message, other);
-      const reactions = text.reactions.filter(({ device }) => device.person === other);
+      const isErased = other.accountDeletion && other.isOut;
+      const reactions = text.reactions.filter(({ device }) => !isErased && device.person === other);
+      if (isErased && [...text.reactions, ...text.votes].some(({ device }) => device.person === other))
+        this.exempt('its author has deleted the account', text);
       if (!possibleValues('', reactions, mustCount).includes(emoji))
         differs(`has the reaction "${emoji}" of ${other.name}`);
       const vote = voteIn(message, other);
       const isMember = !this.room.admin || view.members.includes(other.address);
-      const votes = text.votes.filter(({ device }) => isMember && device.person === other);
+      const votes = text.votes.filter(({ device }) => isMember && !isErased && device.person === other);
       if (!possibleValues('', votes, mustCount).includes(vote)) differs(`has the vote "${vote}" of ${other.name}`);
     }
     if (message.isCancelled === false && text.cancellations.some(mustCount)) differs('is not cancelled');
@@ -290,7 +314,7 @@ class RoomVerdict {
     for (const author of this.world.record.people) {
       const texts = this.texts.filter(({ device }) => device.person === author);
       const lines = (...types: string[]) =>
-        view.messages.filter(one => one.author.address === author.address && types.includes(one.content.type)).length;
+        view.messages.filter(one => isKeyOf(author, one.author.address) && types.includes(one.content.type)).length;
       const gone = texts.filter(({ name }) => !view.texts.has(name));
       if (lines('deleted') > gone.filter(({ deletes }) => deletes.length > 0).length)
         this.find('doubled', view, `it shows ${lines('deleted')} deleted texts of ${author.name}`);

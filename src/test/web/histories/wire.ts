@@ -46,9 +46,11 @@ export async function send({ app, url, init, line }: Request): Promise<Response>
   const trace = (result: string) => world.trace(`${name} at ${node.name}: ${line}${new URL(url).search} ${result}`);
   const end = world.clock.begin();
   const sent = world.clock.now();
+  const kills = world.servers.killsOf(node);
   const mayBeStored = world.keys.observe({ app, url, init, line });
   try {
     const answer = await exchange(url, init);
+    if (world.servers.killsOf(node) !== kills) throw (answer.destroy(), new Error('the node was killed'));
     const head = { status: answer.statusCode!, headers: answer.headers as Record<string, string> };
     if (line === 'GET /events' && head.status === 200)
       return (trace('200'), new Response(streamOf(answer, app, url), head));

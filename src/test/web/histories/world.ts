@@ -4,7 +4,7 @@ import type { Device } from './device';
 import { Jvm } from './jvm';
 import { KeyOracle } from './key-oracle';
 import type { Exemption } from './guarantees';
-import { HistoryLog, type Moment, type Person, type Room, type Text } from './record';
+import { HistoryLog, isColleague, type Moment, type Person, type Room, type Text } from './record';
 import { Servers } from './servers';
 import type { Action } from './steps';
 import type { Filter } from './wire';
@@ -42,6 +42,8 @@ export class World {
   /** How many actions of each kind a fault has interrupted. */
   readonly interruptions = new Map<Action, number>();
   networkLink = '';
+  /** The network's link with approval. */
+  poster = '';
   private readonly began = this.clock.now();
 
   constructor(nodes: number) {
@@ -52,9 +54,8 @@ export class World {
     return this.record.people.flatMap(person => person.devices);
   }
 
-  /** The people whom nobody has tried to remove from the network. */
   get colleagues(): Person[] {
-    return this.record.people.filter(person => !person.removal);
+    return this.record.people.filter(isColleague);
   }
 
   /** The colleagues who have created no group. */
@@ -109,7 +110,7 @@ export class World {
   /** Lets time pass until the devices that can be are connected, and none has written for `calmMs`. */
   async settle(calmMs = STEP_MS): Promise<void> {
     const isWaiting = (device: Device) =>
-      device.isRunning && device.isOnline && !device.person.removal && (!device.isLive || device.app.isFetching);
+      device.isRunning && device.isOnline && isColleague(device.person) && (!device.isLive || device.app.isFetching);
     const began = this.clock.now();
     await this.rest();
     for (let steps = 0; steps < MAX_STEPS + calmMs / STEP_MS; steps++) {
