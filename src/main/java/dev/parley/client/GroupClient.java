@@ -48,6 +48,10 @@ public interface GroupClient {
   /**
    * Removes a member and revokes the member's invite links; their invitees stay. The future may
    * fail with {@link ManyJoinsException}.
+   *
+   * <p>A removal or a leave hides the member's texts that are dated after it. If a chat client has
+   * such a text, it waits up to 30 seconds for the node's clock, or else fails with a {@link
+   * RefusedException}.
    */
   Future<Receipt> remove(Hash chat, Address target);
 

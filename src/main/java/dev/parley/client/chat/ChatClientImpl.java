@@ -105,7 +105,8 @@ public final class ChatClientImpl implements ChatClient {
             plain.reportingTo(this::keepSigned),
             storage.keys(),
             storage.groups(),
-            this::isAccepted);
+            this::isAccepted,
+            storage.history()::newestHlcBy);
     this.reader = new ChatReader(client, storage);
     this.devices =
         new DevicesClient(client, storage.shared(), () -> procedures.call(reader::blocking));

@@ -49,6 +49,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,8 +91,9 @@ public final class EncryptedClient {
       ParleyClientImpl given,
       DeviceStore store,
       GroupCache groupCache,
-      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
-    groups = new VerifiedGroups(given, groupCache, this::added);
+      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted,
+      ToLongBiFunction<Hash, Address> newestText) {
+    groups = new VerifiedGroups(given, groupCache, this::added, newestText);
     client = groups.client();
     procedures = client.procedures();
     roster = new VerifiedRoster(client, groups, groupCache);
@@ -111,19 +113,22 @@ public final class EncryptedClient {
 
   /** Creates a client that persists group ops, to avoid downloading them at every start. */
   public static EncryptedClient of(ParleyClientImpl client, DeviceStore store, GroupCache groups) {
-    return of(client, store, groups, EncryptedClient::isAccepted);
+    return of(client, store, groups, EncryptedClient::isAccepted, (chat, user) -> 0);
   }
 
   /**
    * @param isAccepted whether the user has accepted a chat. Keys are requested and shared only in
    *     accepted chats. A procedure blocks on the result.
+   * @param newestText returns the HLC timestamp of a user's newest stored text in a group, or 0. It
+   *     may block.
    */
   public static EncryptedClient of(
       ParleyClientImpl client,
       DeviceStore store,
       GroupCache groups,
-      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
-    return new EncryptedClient(client, store, groups, isAccepted);
+      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted,
+      ToLongBiFunction<Hash, Address> newestText) {
+    return new EncryptedClient(client, store, groups, isAccepted, newestText);
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
@@ -30,6 +31,7 @@ final class VerifiedGroups {
   private final GroupCache disk;
   private final ReaderLog readers;
   private final BiConsumer<Hash, Address> added;
+  private final ToLongBiFunction<Hash, Address> newestText;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
@@ -39,9 +41,15 @@ final class VerifiedGroups {
 
   /**
    * @param added see {@link OpStore#added}
+   * @param newestText see {@link OpStore#newestText}
    */
-  VerifiedGroups(ParleyClientImpl client, GroupCache disk, BiConsumer<Hash, Address> added) {
+  VerifiedGroups(
+      ParleyClientImpl client,
+      GroupCache disk,
+      BiConsumer<Hash, Address> added,
+      ToLongBiFunction<Hash, Address> newestText) {
     this.added = added;
+    this.newestText = newestText;
     this.client = client.keeping(new CachedOps());
     this.disk = disk;
     this.readers = new ReaderLog(disk, client::nowMs);
@@ -57,6 +65,11 @@ final class VerifiedGroups {
     public Future<Void> added(Hash chat, Address user) {
       forget(chat);
       return client.procedures().start(() -> added.accept(chat, user)).otherwiseEmpty();
+    }
+
+    @Override
+    public Future<Long> newestText(Hash chat, Address user) {
+      return client.procedures().spawn(() -> newestText.applyAsLong(chat, user));
     }
 
     @Override

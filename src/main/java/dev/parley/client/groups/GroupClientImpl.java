@@ -145,6 +145,9 @@ public final class GroupClientImpl implements GroupClient {
 
     /** Called after the user has added a member, or has joined. Never fails. */
     Future<Void> added(Hash chat, Address user);
+
+    /** Returns the HLC timestamp of a user's newest text on this device; 0 if there is none. */
+    Future<Long> newestText(Hash chat, Address user);
   }
 
   public GroupClientImpl(
@@ -406,7 +409,10 @@ public final class GroupClientImpl implements GroupClient {
    * restored, and added members are removed. Changes by others stay.
    */
   public Future<Undo> prepareUndo(Hash chat, Address admin) {
-    return ops(chat).compose(ops -> new UndoPlan(requests, admin, ops).sign());
+    return sender
+        .awaitTextsOf(chat, admin)
+        .compose(passed -> ops(chat))
+        .compose(ops -> new UndoPlan(requests, admin, ops).sign());
   }
 
   public Future<Receipt> send(Undo undo) {

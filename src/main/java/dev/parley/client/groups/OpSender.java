@@ -1,5 +1,8 @@
 package dev.parley.client.groups;
 
+import static dev.parley.client.RefusedException.Reason.CONFLICT;
+import static java.util.Objects.requireNonNull;
+
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Chunks;
 import dev.parley.base.async.AsyncLoop;
@@ -7,16 +10,19 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage;
 import dev.parley.client.Receipt;
+import dev.parley.client.RefusedException;
 import dev.parley.client.groups.GroupClientImpl.History;
 import dev.parley.client.groups.GroupClientImpl.OpStore;
 import dev.parley.client.http.RecordJson;
 import dev.parley.client.http.RequestSigner;
 import dev.parley.client.http.ResponseReader;
 import dev.parley.client.http.SignedRequests;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.OpType;
 import dev.parley.protocol.records.Signed;
@@ -47,6 +53,9 @@ public final class OpSender {
   /** A smaller batch size for ops with terms or many parents, to keep requests small. */
   private static final int LARGE_OPS_PER_REQUEST = 25;
 
+  /** How long a removal waits for the node's clock. */
+  private static final long MAX_WAIT_MS = 30_000;
+
   private final SignedRequests requests;
   private final OpVerifier verifier;
   private final Function<Hash, Future<MemberPage>> heads;
@@ -73,8 +82,41 @@ public final class OpSender {
 
   /** Sends a change that invalidates no other op. May fail with {@link ManyJoinsException}. */
   public Future<Receipt> send(Hash chat, Change change) {
-    return ownAdds(chat, change)
+    Future<Void> texts =
+        change.type() == OpType.REMOVE && change.role() == Role.MEMBER
+            ? awaitTextsOf(chat, requireNonNull(change.target()))
+            : Future.succeededFuture();
+    return texts
+        .compose(passed -> ownAdds(chat, change))
         .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
+  }
+
+  /**
+   * Waits until the node's clock has passed the newest text of a user who leaves or is removed. The
+   * node dates the removal, and readers hide that user's later texts.
+   */
+  Future<Void> awaitTextsOf(Hash chat, Address removed) {
+    if (store == null) {
+      return Future.succeededFuture();
+    }
+    return store
+        .newestText(chat, removed)
+        .compose(
+            hlc ->
+                hlc == 0 ? Future.succeededFuture(0L) : requests.aheadOfNodeMs(Hlc.physicalMs(hlc)))
+        .compose(
+            aheadMs ->
+                aheadMs > MAX_WAIT_MS
+                    ? Future.failedFuture(textsAhead(aheadMs))
+                    : requests.pause(aheadMs));
+  }
+
+  private static RefusedException textsAhead(long aheadMs) {
+    return new RefusedException(
+        CONFLICT,
+        "this would hide messages that are dated "
+            + aheadMs / 1_000
+            + " seconds ahead of the node's clock; try again then, and have that clock checked");
   }
 
   /**

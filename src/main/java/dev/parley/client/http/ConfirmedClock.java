@@ -39,6 +39,13 @@ final class ConfirmedClock {
     return Math.abs(clock.millis() - last.deviceMs) > TOLERANCE_MS / 2;
   }
 
+  /** Returns how far a time is ahead of the node's clock; 0 if that is within the tolerance. */
+  long aheadOfNodeMs(long timeMs) {
+    Reading reading = last;
+    long aheadMs = timeMs - (reading.nodeMs + clock.millis() - reading.deviceMs);
+    return aheadMs > TOLERANCE_MS ? aheadMs : 0;
+  }
+
   long nowMs() {
     long deviceMs = clock.millis();
     return Math.max(deviceMs - maxLagMs, Math.min(deviceMs, last.nodeMs + TOLERANCE_MS));

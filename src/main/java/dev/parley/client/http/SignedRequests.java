@@ -477,6 +477,13 @@ public final class SignedRequests {
         : Future.succeededFuture();
   }
 
+  /** Returns how far a time is ahead of the node's clock, which may differ from the device's. */
+  public Future<Long> aheadOfNodeMs(long timeMs) {
+    return confirmTime()
+        .otherwiseEmpty()
+        .map(done -> transport.confirmedClock().aheadOfNodeMs(timeMs));
+  }
+
   /** Whether an HLC timestamp is not in the future, allowing for clock drift. */
   public boolean isDue(long hlc) {
     return Hlc.physicalMs(hlc) <= nowMs() + Limits.MAX_DRIFT_MS;

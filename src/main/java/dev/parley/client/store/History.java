@@ -540,6 +540,12 @@ public final class History {
     return rows.newestHlc();
   }
 
+  /** The HLC timestamp of an author's newest user-visible message in a chat; 0 if there is none. */
+  public long newestHlcBy(Hash chat, Address author) {
+    List<StoredMessage> newest = rows.newest(chat, Kind.SHOWN, author, 1);
+    return newest.isEmpty() ? 0 : newest.get(0).posted().hlc();
+  }
+
   /** Returns the next batch of messages stored after a {@link #lastArrival} value, oldest first. */
   public List<StoredMessage> arrivedAfter(long arrival, Position from) {
     return rows.arrivedAfter(arrival, from, BATCH);
