@@ -505,7 +505,7 @@ public final class ChatClientImpl implements ChatClient {
     return procedures.call(
         () -> {
           Hash id = chat.chat(address());
-          long after = Math.max(storage.chats().get(chat).readPosition, reader.view().joined(chat));
+          long after = reader.view().unreadAfter(storage.chats().get(chat));
           List<StoredMessage> skipped = storage.history().skippedBy(id, after, position);
           long published = ReadReceipts.before(skipped, position, reader.nowMs());
           Receipt receipt = await(client.plain().markRead(chat, published));
@@ -567,11 +567,7 @@ public final class ChatClientImpl implements ChatClient {
   @Override
   public Future<GroupDetails> group(Hash chat) {
     return procedures.call(
-        () -> {
-          GroupState state =
-              reader.sync.inGroup(new Recipient.Group(chat), () -> await(client.groupState(chat)));
-          return detailsOf(chat, state);
-        });
+        () -> detailsOf(chat, reader.sync.groupState(new Recipient.Group(chat))));
   }
 
   @Override

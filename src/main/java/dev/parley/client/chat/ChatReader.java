@@ -213,8 +213,8 @@ final class ChatReader {
    */
   CatchUp catchUp(Recipient chat, boolean beginsWithPage, int limit, Supplier<Position> needed) {
     prepare();
-    if (chat instanceof Recipient.Group group) {
-      sync.inGroup(chat, () -> await(client.groupState(group.chat())));
+    if (chat instanceof Recipient.Group) {
+      sync.groupState(chat);
     }
     sync.decryptWaiting(chat);
     Long keysBefore = client.keyArrivals().get(chat);

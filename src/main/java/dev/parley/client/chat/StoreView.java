@@ -337,6 +337,11 @@ final class StoreView {
         : requireNonNull(facts(chat).group()).membership(self).since();
   }
 
+  /** Returns the HLC timestamp after which the messages of a chat can be unread. */
+  long unreadAfter(StoredChat chat) {
+    return Math.max(chat.readPosition, chat.membershipStart(joined(chat.recipient)));
+  }
+
   /** Whether the user has accepted a chat, on any device. */
   boolean isAccepted(StoredChat chat) {
     SharedSettings settings = blocking.settings();
@@ -389,8 +394,7 @@ final class StoreView {
   /** Counts the unread messages of a chat, using the node's count for those not fetched yet. */
   private int unread(StoredChat chat) {
     Recipient with = chat.recipient;
-    long after =
-        Math.max(chat.readPosition, Math.max(joined(with), blocking.settings().deletedUpTo(with)));
+    long after = Math.max(unreadAfter(chat), blocking.settings().deletedUpTo(with));
     History.Range later = new History.Range(new Position(after, -1).next(), Position.END, false);
     List<FullMessage> stored =
         unreadAmong(with, history.scan(with.chat(self), later).limit(MAX_HIDDEN))

@@ -465,6 +465,11 @@ public final class SignedRequests {
     return options.clock().instant().plus(correction.get()).toEpochMilli();
   }
 
+  /** Returns the earlier of the device's own time and {@link #nowMs}, which follows the node. */
+  public long earliestNowMs() {
+    return Math.min(options.clock().millis(), nowMs());
+  }
+
   /** Returns the time by which messages are erased. See {@link ConfirmedClock}. */
   public long confirmedNowMs() {
     return transport.confirmedClock().nowMs();

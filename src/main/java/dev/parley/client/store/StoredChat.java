@@ -52,6 +52,12 @@ public final class StoredChat {
   /** Whether the node listed nothing before {@link #completeFrom}. */
   public boolean hasBeginning;
 
+  /** The HLC timestamp of the user's join of a group, if this device saw it in the future. */
+  private long futureJoin;
+
+  /** When this device first saw the {@link #futureJoin}, as an HLC timestamp. */
+  private long joinReceived;
+
   public StoredChat(Recipient recipient) {
     this.recipient = recipient;
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
@@ -99,12 +105,30 @@ public final class StoredChat {
     }
   }
 
+  /** Records the receipt of a join that is dated in the future, unless it is already known. */
+  public void addFutureJoin(long joined, long nowMs) {
+    if (joined != futureJoin) {
+      futureJoin = joined;
+      joinReceived = Hlc.of(nowMs, 0);
+    }
+  }
+
+  /**
+   * Returns when the user's membership began, but no later than this device learned of it. A node
+   * with a fast clock dates an add after the texts that follow it.
+   */
+  public long membershipStart(long joined) {
+    return joined == futureJoin ? joinReceived : joined;
+  }
+
   Bytes encode() {
     CborOutput out = new CborOutput(160).text(recipient.toString()).uint(kind.ordinal());
     out.bool(isAccepted).bool(isRemoved).uint(readPosition);
     out.uint(listedHlc).uint(listedUnread).bool(isListedUnreadCapped);
     out.uint(previewedHlc).uint(activity).uint(completeFrom).uint(completeTo).bool(hasBeginning);
-    if (peerRead != null) {
+    if (recipient instanceof Recipient.Group) {
+      out.uint(futureJoin).uint(joinReceived);
+    } else if (peerRead != null) {
       out.uint(peerRead.position()).uint(Math.max(0, peerRead.ts()));
     }
     return Bytes.of(out.toArray());
@@ -125,7 +149,14 @@ public final class StoredChat {
     chat.completeFrom = in.uint();
     chat.completeTo = in.uint();
     chat.hasBeginning = in.bool();
-    chat.peerRead = in.atEnd() ? null : new ReadPosition(in.uint(), in.uint());
+    if (in.atEnd()) {
+      return chat;
+    } else if (chat.recipient instanceof Recipient.Group) {
+      chat.futureJoin = in.uint();
+      chat.joinReceived = in.uint();
+    } else {
+      chat.peerRead = new ReadPosition(in.uint(), in.uint());
+    }
     return chat;
   }
 }

@@ -30,6 +30,7 @@ import dev.parley.protocol.membership.Grant;
 import dev.parley.protocol.membership.GroupState;
 import dev.parley.protocol.records.MemberOp;
 import dev.parley.protocol.records.Message;
+import dev.parley.protocol.records.OpType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -185,8 +186,25 @@ public final class DeviceSync {
     }
   }
 
+  /** Returns the state of a group, fetching its new ops unless that was done within a minute. */
+  public GroupState groupState(Recipient group) {
+    return noteJoin(group, inGroup(group, () -> await(client.groupState(group.chat(self)))));
+  }
+
   GroupState readGroup(Recipient group) {
-    return inGroup(group, () -> await(client.readGroup(group.chat(self))));
+    return noteJoin(group, inGroup(group, () -> await(client.readGroup(group.chat(self)))));
+  }
+
+  private GroupState noteJoin(Recipient group, GroupState state) {
+    noteJoin(group, state.membership(self).since());
+    return state;
+  }
+
+  private void noteJoin(Recipient group, long joined) {
+    long nowMs = plain.requests().earliestNowMs();
+    if (Hlc.physicalMs(joined) > nowMs) {
+      storage.chats().update(group, stored -> stored.addFutureJoin(joined, nowMs));
+    }
   }
 
   /**
@@ -313,6 +331,12 @@ public final class DeviceSync {
                 stored.isAccepted |= op.author().equals(self);
               });
       setRemoved(group, change.standing() == null);
+      if (op.type() == OpType.ADD && op.target().equals(self)) {
+        // Prefers the known state, since an add may only change the role of a member.
+        GroupState known = client.knownGroupState(op.chat());
+        long joined = known == null ? 0 : known.membership(self).since();
+        noteJoin(group, joined == 0 ? op.hlc() : joined);
+      }
     }
     boolean isWanted =
         change.isOfNetwork() || change.standing() != null && storage.chats().get(group).isAccepted;

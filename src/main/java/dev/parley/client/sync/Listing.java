@@ -117,7 +117,7 @@ public final class Listing {
 
   /** Fetches a group's new ops, which also detects that the user is no longer a member. */
   public void fetchOps(Recipient.Group group) {
-    GroupState state = sync.inGroup(group, () -> await(sync.client.groupState(group.chat())));
+    GroupState state = sync.groupState(group);
     if (!has(group)
         || !state.membership(plain.address()).isMember()
         || !requireNonNull(listed.get(group)).title().equals(state.requireGroup().title())) {

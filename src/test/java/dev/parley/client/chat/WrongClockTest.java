@@ -4,10 +4,14 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.RefusedException;
 import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -69,5 +73,36 @@ class WrongClockTest {
     chatters.clock.advance(Duration.ofMinutes(5));
     await(ada.chat.groups().remove(chat, ben.address));
     assertThat(ada.reads(group)).map(ChatMessage::text).containsExactly("last words");
+  }
+
+  @Test
+  void a_text_is_unread_for_a_member_whose_add_is_dated_after_it() {
+    User cem = chatters.user();
+    chatters.clock.advance(Duration.ofHours(1));
+    await(ada.chat.groups().add(chat, cem.address, Role.MEMBER));
+    chatters.clock.advance(Duration.ofHours(-1));
+    cem.inbox();
+
+    ben.says(group, "welcome");
+
+    assertThat(cem.inbox()).map(Conversation::unread).containsExactly(1);
+    chatters.clock.advance(Duration.ofHours(2));
+    assertThat(cem.inbox()).map(Conversation::unread).containsExactly(1);
+  }
+
+  @Test
+  void a_text_is_unread_on_a_listening_device_that_had_followed_the_wrong_clock() throws Exception {
+    User cem = chatters.user();
+    ClientOptions correctClock = ClientOptions.of(chatters.node.url(), cem.key);
+    chatters.clock.advance(Duration.ofHours(1));
+    Chatters.Events events =
+        new Chatters.Events(ChatClientImpl.create(chatters.vertx, correctClock, cem.storage));
+    await(ada.chat.groups().add(chat, cem.address, Role.MEMBER));
+    await().until(() -> events.next(ChatEvent.Other.class).event() instanceof GroupChangeImpl);
+    chatters.clock.advance(Duration.ofHours(-1));
+
+    ben.says(group, "welcome");
+
+    assertThat(cem.inbox()).map(Conversation::unread).containsExactly(1);
   }
 }
