@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /** Passes requests on to a node. It can lose the answers to writes, which the node has done. */
@@ -29,6 +31,8 @@ public final class LossyProxy {
   private final AtomicReference<Runnable> afterLostWrite = new AtomicReference<>();
   private final AtomicReference<Runnable> afterLostAnswer = new AtomicReference<>();
   private final Map<String, Supplier<Future<?>>> beforeAnswer = new ConcurrentHashMap<>();
+  private volatile BiFunction<String, Buffer, Future<?>> gate =
+      (path, body) -> Future.succeededFuture();
   private volatile boolean losing;
   private volatile boolean losingLookups;
 
@@ -66,6 +70,11 @@ public final class LossyProxy {
     beforeAnswer.put(path, task);
   }
 
+  /** Holds the matching requests back, before they reach the node, until a future completes. */
+  public void hold(BiPredicate<String, Buffer> pathAndBody, Future<?> until) {
+    gate = (path, body) -> pathAndBody.test(path, body) ? until : Future.succeededFuture();
+  }
+
   private Future<?> runTask(String path) {
     Supplier<Future<?>> task = beforeAnswer.remove(path);
     return task == null ? Future.succeededFuture() : task.get();
@@ -86,6 +95,7 @@ public final class LossyProxy {
     }
     request
         .body()
+        .compose(body -> gate.apply(request.path(), body).map(body))
         .compose(
             body ->
                 client

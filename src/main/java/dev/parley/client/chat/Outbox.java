@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A persistent queue of outgoing messages. It retries with backoff until a node has committed each
  * entry, also after a restart of the program, and readers see each message once. The entries of a
- * chat are sent in order, and a chat that has to wait does not delay the others.
+ * chat are sent in order, except that those without files overtake an upload. A chat that has to
+ * wait does not delay the others.
  *
  * <p>Thread-safe. Several programs may share one storage. Sending stops when the client is closed.
  *

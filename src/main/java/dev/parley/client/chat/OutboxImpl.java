@@ -4,6 +4,8 @@ import dev.parley.base.Backoff;
 import dev.parley.client.ClosedException;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.OutboxStore.Item;
+import dev.parley.client.chat.OutboxStore.Lane;
 import dev.parley.client.content.Content;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.files.FileUpload;
@@ -26,12 +28,15 @@ import java.util.function.UnaryOperator;
 /** Implements {@link Outbox}, and adds the methods that only Parley itself uses. */
 public final class OutboxImpl implements Outbox {
 
-  /** The maximum number of concurrent sends, which bounds the threads and the files in memory. */
+  /**
+   * The maximum number of concurrent uploads, and of other sends. It bounds the threads and the
+   * files in memory.
+   */
   private static final int MAX_CONCURRENT_SENDS = 2;
 
   private static final Backoff BACKOFF = new Backoff(250, 15_000);
 
-  /** The consecutive failures of a chat, and the cause of the last one. */
+  /** The consecutive failures of a lane, and the cause of the last one. */
   private record Delay(int failures, Throwable cause) {}
 
   public record EntryImpl(Hash id, Recipient chat, Content content) implements Outbox.Entry {}
@@ -40,14 +45,16 @@ public final class OutboxImpl implements Outbox {
   private final Listener listener;
   private final OutboxStore store;
   private final OutboxSender sender;
+  private final boolean overtakesUploads;
 
-  private final Set<Recipient> ready = new LinkedHashSet<>();
-  private final Set<Recipient> sending = new HashSet<>();
-  private final Map<Recipient, Delay> delays = new ConcurrentHashMap<>();
+  private final Set<Lane> ready = new LinkedHashSet<>();
+  private final Set<Lane> sending = new HashSet<>();
+  private final Map<Lane, Delay> delays = new ConcurrentHashMap<>();
   private Promise<Void> idle = Promise.promise();
 
   /**
-   * Creates an outbox whose entries are separate from those of the user's other programs.
+   * Creates an outbox whose entries are separate from those of the user's other programs. Nothing
+   * overtakes an upload in it, since later entries may refer to that upload.
    *
    * @param resolver returns the content to sign, which may refer to messages that were sent
    *     meanwhile
@@ -57,6 +64,16 @@ public final class OutboxImpl implements Outbox {
       Listener listener,
       DeviceStore document,
       UnaryOperator<Content> resolver) {
+    this(chat, listener, document, resolver, false);
+  }
+
+  private OutboxImpl(
+      ChatClientImpl chat,
+      Listener listener,
+      DeviceStore document,
+      UnaryOperator<Content> resolver,
+      boolean overtakesUploads) {
+    this.overtakesUploads = overtakesUploads;
     this.client = chat.encrypted().plain();
     if (client.isBlocking()) {
       throw new IllegalArgumentException("an outbox needs a client that runs on Vert.x");
@@ -69,7 +86,7 @@ public final class OutboxImpl implements Outbox {
   static OutboxImpl create(ChatClient chat, Listener listener) {
     ChatClientImpl client = (ChatClientImpl) chat;
     return new OutboxImpl(
-        client, listener, client.storage().document("outbox"), content -> content);
+        client, listener, client.storage().document("outbox"), content -> content, true);
   }
 
   @Override
@@ -79,7 +96,10 @@ public final class OutboxImpl implements Outbox {
         .run(
             () -> {
               store.migrate();
-              store.chats().forEach(this::schedule);
+              for (Recipient chat : store.chats()) {
+                schedule(Lane.main(chat));
+                schedule(Lane.uploads(chat));
+              }
             });
   }
 
@@ -116,13 +136,17 @@ public final class OutboxImpl implements Outbox {
       boolean isEncrypted,
       Supplier<Hash> newId) {
     Entry entry = store.add(chat, sender.withKnownTimer(chat, content), files, isEncrypted, newId);
-    Delay delay = delays.get(chat);
+    added(Lane.main(chat), entry);
+    return entry;
+  }
+
+  private void added(Lane lane, Entry entry) {
+    Delay delay = delays.get(lane);
     if (delay == null) {
-      schedule(chat);
+      schedule(lane);
     } else {
       listener.delayed(entry, delay.cause);
     }
-    return entry;
   }
 
   /**
@@ -172,45 +196,61 @@ public final class OutboxImpl implements Outbox {
     return delays.keySet().containsAll(sending) && delays.keySet().containsAll(ready);
   }
 
-  private synchronized void schedule(Recipient chat) {
-    ready.add(chat);
+  private synchronized void schedule(Lane lane) {
+    ready.add(lane);
     dispatch();
   }
 
   private void dispatch() {
-    for (Recipient chat : List.copyOf(ready)) {
-      if (sending.size() < MAX_CONCURRENT_SENDS && !sending.contains(chat) && ready.remove(chat)) {
-        sending.add(chat);
+    for (Lane lane : List.copyOf(ready)) {
+      long running = sending.stream().filter(one -> one.isUploads() == lane.isUploads()).count();
+      if (running < MAX_CONCURRENT_SENDS && !sending.contains(lane) && ready.remove(lane)) {
+        sending.add(lane);
         client
             .procedures()
-            .spawn(() -> sender.sendFirst(chat))
-            .onComplete(result -> finished(chat, result));
+            .spawn(() -> processFirst(lane))
+            .onComplete(result -> finished(lane, result));
       }
     }
   }
 
-  private void finished(Recipient chat, AsyncResult<Boolean> hadEntry) {
+  /**
+   * Sends the first entry of a lane, or moves it to the uploads. Returns false if there is none.
+   */
+  private boolean processFirst(Lane lane) {
+    Item item = store.first(lane);
+    if (item == null) {
+      return false;
+    } else if (overtakesUploads && !lane.isUploads() && item.needsUpload()) {
+      sender.moveToUploads(item);
+      added(Lane.uploads(lane.chat()), item.entry());
+    } else {
+      sender.sendFirst(item);
+    }
+    return true;
+  }
+
+  private void finished(Lane lane, AsyncResult<Boolean> hadEntry) {
     // Completes the promise of flush() here, so that its handlers run outside the lock.
-    advance(chat, hadEntry).ifPresent(Promise::complete);
+    advance(lane, hadEntry).ifPresent(Promise::complete);
   }
 
   /**
    * Schedules the next send attempts. Returns the promise of {@link #flush} once the outbox is
    * idle.
    */
-  private synchronized Optional<Promise<Void>> advance(
-      Recipient chat, AsyncResult<Boolean> hadEntry) {
-    sending.remove(chat);
+  private synchronized Optional<Promise<Void>> advance(Lane lane, AsyncResult<Boolean> hadEntry) {
+    sending.remove(lane);
     if (hadEntry.succeeded()) {
-      // Reschedules a delayed chat, since an entry added during the delay has not been scheduled.
-      boolean wasDelayed = delays.remove(chat) != null;
+      // Reschedules a delayed lane, since an entry added during the delay has not been scheduled.
+      boolean wasDelayed = delays.remove(lane) != null;
       if (wasDelayed || hadEntry.result()) {
-        ready.add(chat);
+        ready.add(lane);
       }
     } else if (hadEntry.cause() instanceof ClosedException) {
       ready.clear();
     } else {
-      retryLater(chat, hadEntry.cause());
+      retryLater(lane, hadEntry.cause());
     }
     dispatch();
     if (!isIdle()) {
@@ -221,19 +261,19 @@ public final class OutboxImpl implements Outbox {
     return Optional.of(reached);
   }
 
-  private void retryLater(Recipient chat, Throwable cause) {
-    Delay earlier = delays.get(chat);
+  private void retryLater(Lane lane, Throwable cause) {
+    Delay earlier = delays.get(lane);
     int failures = earlier == null ? 0 : earlier.failures;
     Delay delay = new Delay(failures + 1, cause);
-    delays.put(chat, delay);
-    ready.remove(chat);
+    delays.put(lane, delay);
+    ready.remove(lane);
     client
         .requests()
         .pause(BACKOFF.jittered(failures, SharedRandom.INSTANCE))
         .onComplete(
             paused -> {
-              if (delays.get(chat) == delay) {
-                schedule(chat);
+              if (delays.get(lane) == delay) {
+                schedule(lane);
               }
             });
   }

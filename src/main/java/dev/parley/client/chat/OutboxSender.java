@@ -101,27 +101,28 @@ final class OutboxSender {
   }
 
   /**
-   * Tries to send the first entry of a chat. Throws if the attempt must be retried later.
-   *
-   * @return false if the chat has no entry
+   * Lets later entries overtake a text with files. The text gets the chat's current timer first,
+   * since one of them may turn the timer off.
    */
-  boolean sendFirst(Recipient chat) {
-    Item item = store.first(chat);
-    if (item == null) {
-      return false;
-    }
+  void moveToUploads(Item item) {
+    Content.Text text = (Content.Text) item.entry().content();
+    store.moveToUploads(
+        item, text.timer().isZero() ? text.withTimer(knownTimer(item.chat())) : text);
+  }
+
+  /** Tries to send the first entry of a lane. Throws if the attempt must be retried later. */
+  void sendFirst(Item item) {
     Hash messageId;
     try {
       messageId = send(item);
     } catch (StaleEntryException e) {
-      return true;
+      return;
     } catch (RuntimeException failure) {
       handleFailure(item, failure);
-      return true;
+      return;
     }
     listener.sent(item.entry(), messageId);
     store.remove(item);
-    return true;
   }
 
   /** Sends an entry. Only a text returns its message id; a change does not. */
@@ -159,7 +160,7 @@ final class OutboxSender {
   private void handleFailure(Item item, RuntimeException failure) {
     if (failure instanceof ClosedException || Thread.currentThread().isInterrupted()) {
       throw failure;
-    } else if (!store.isFirst(item)) {
+    } else if (!store.has(item)) {
       // Ignores the failure of an entry that was cancelled, or sent by another program.
       return;
     } else if (isTransient(item.entry().chat(), failure)) {

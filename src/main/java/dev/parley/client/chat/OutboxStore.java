@@ -1,7 +1,6 @@
 package dev.parley.client.chat;
 
 import static dev.parley.client.RefusedException.Reason.CONFLICT;
-import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Recipient;
@@ -32,15 +31,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the entries of an {@link Outbox}, as one FIFO queue for each chat. The documents are:
+ * Stores the entries of an {@link Outbox}, as one FIFO queue for each chat. An entry with files can
+ * move from the head of that queue to the chat's queue of uploads. The documents are:
  *
  * <ul>
- *   <li>{@code queues}: the range of sequence numbers and the size of each chat's queue
+ *   <li>{@code queues}: the sequence numbers and the size of each chat's entries
  *   <li>{@code CHAT/SEQUENCE}: an entry, and its first attempt once it is signed
  *   <li>{@code CHAT/SEQUENCE/INDEX}: the content of a file that has no path
  * </ul>
@@ -58,6 +59,18 @@ final class OutboxStore {
 
   /** A minimal JSON codec, since Vert.x's default one initializes all of Jackson, which is slow. */
   private static final JacksonCodec JSON = new JacksonCodec();
+
+  /** One of the two queues of a chat. Each is sent in order, and independently of the other. */
+  record Lane(Recipient chat, boolean isUploads) {
+
+    static Lane main(Recipient chat) {
+      return new Lane(chat, false);
+    }
+
+    static Lane uploads(Recipient chat) {
+      return new Lane(chat, true);
+    }
+  }
 
   record Item(Recipient chat, long sequence, JsonObject json) {
 
@@ -78,6 +91,10 @@ final class OutboxStore {
       return json.getBoolean("encrypted", true);
     }
 
+    boolean needsUpload() {
+      return !paths().isEmpty() && attempt() == null;
+    }
+
     private Hash id() {
       return RecordJson.hash(json, "id");
     }
@@ -91,13 +108,36 @@ final class OutboxStore {
     }
   }
 
-  /** The sequence numbers from {@code head} to before {@code tail}. */
-  private record Queue(long head, long tail, long bytes) {
+  /**
+   * The sequence numbers of a chat's uploads, and those from {@code head} to before {@code tail}.
+   */
+  private record Queue(List<Long> uploads, long head, long tail, long bytes) {
 
-    static final Queue EMPTY = new Queue(0, 0, 0);
+    static final Queue EMPTY = new Queue(List.of(), 0, 0, 0);
 
     long size() {
-      return tail - head;
+      return uploads.size() + tail - head;
+    }
+
+    boolean has(long sequence) {
+      return head <= sequence && sequence < tail || uploads.contains(sequence);
+    }
+
+    Queue with(Item last) {
+      return new Queue(uploads, head, tail + 1, bytes + last.bytes());
+    }
+
+    /** Returns a copy without the first entry of one of the lanes. */
+    Queue without(Item first) {
+      long left = bytes - first.bytes();
+      return first.sequence == head
+          ? new Queue(uploads, head + 1, tail, left)
+          : new Queue(uploads.subList(1, uploads.size()), head, tail, left);
+    }
+
+    Queue withHeadAsUpload() {
+      return new Queue(
+          Stream.concat(uploads.stream(), Stream.of(head)).toList(), head + 1, tail, bytes);
     }
   }
 
@@ -176,7 +216,7 @@ final class OutboxStore {
         fileDocument(item, i).update(none -> Bytes.of(file.readAll()));
       }
     }
-    setQueue(chat, new Queue(queue.head, queue.tail + 1, queue.bytes + item.bytes()));
+    setQueue(chat, queue.with(item));
     return item;
   }
 
@@ -205,13 +245,16 @@ final class OutboxStore {
     return queues().keySet();
   }
 
-  @Nullable Item first(Recipient chat) {
-    return storage.write(() -> items(chat).findFirst().orElse(null));
+  @Nullable Item first(Lane lane) {
+    return storage.write(() -> items(lane).findFirst().orElse(null));
   }
 
-  boolean isFirst(Item item) {
-    Item first = first(item.chat);
-    return first != null && first.id().equals(item.id());
+  /** Whether an entry is still queued. A sequence number is reused once its chat has no entries. */
+  boolean has(Item item) {
+    return storage.write(
+        () ->
+            queue(item.chat).has(item.sequence)
+                && item(item.chat, item.sequence).id().equals(item.id()));
   }
 
   List<Entry> entries(Recipient chat) {
@@ -219,9 +262,35 @@ final class OutboxStore {
   }
 
   private Stream<Item> items(Recipient chat) {
-    Queue queue = queue(chat);
-    return LongStream.range(queue.head, queue.tail)
-        .mapToObj(sequence -> new Item(chat, sequence, read(document(chat, sequence))));
+    return Stream.concat(items(Lane.uploads(chat)), items(Lane.main(chat)));
+  }
+
+  private Stream<Item> items(Lane lane) {
+    Queue queue = queue(lane.chat);
+    return (lane.isUploads
+            ? queue.uploads.stream()
+            : LongStream.range(queue.head, queue.tail).boxed())
+        .map(sequence -> item(lane.chat, sequence));
+  }
+
+  private Item item(Recipient chat, long sequence) {
+    return new Item(chat, sequence, read(document(chat, sequence)));
+  }
+
+  /**
+   * Moves the first entry of a chat's main queue to its uploads, with new content. Does nothing if
+   * another program has moved, signed or removed the entry.
+   */
+  void moveToUploads(Item item, Content content) {
+    storage.write(
+        () -> {
+          if (item.equals(first(Lane.main(item.chat)))) {
+            write(
+                document(item.chat, item.sequence), item.json.copy().mergeIn(contentJson(content)));
+            setQueue(item.chat, queue(item.chat).withHeadAsUpload());
+          }
+          return null;
+        });
   }
 
   /** Opens the files of a text that is not signed yet. */
@@ -270,8 +339,7 @@ final class OutboxStore {
             .put("ts", attempt.ts());
     return storage.write(
         () -> {
-          if (!isFirst(item)
-              || !Objects.equals(requireNonNull(first(item.chat)).attempt(), expected)) {
+          if (!has(item) || !Objects.equals(item(item.chat, item.sequence).attempt(), expected)) {
             return false;
           }
           write(document(item.chat, item.sequence), json);
@@ -279,34 +347,41 @@ final class OutboxStore {
         });
   }
 
-  /** Removes the first entry of a chat. Idempotent. */
+  /** Removes the first entry of a lane. Idempotent. */
   void remove(Item item) {
     storage.write(
         () -> {
-          if (isFirst(item)) {
-            Queue queue = queue(item.chat);
+          if (has(item)) {
             delete(item);
-            setQueue(item.chat, new Queue(queue.head + 1, queue.tail, queue.bytes - item.bytes()));
+            setQueue(item.chat, queue(item.chat).without(item));
           }
           return null;
         });
   }
 
-  /** Removes and returns the entries at the end of a chat's queue that were never signed. */
+  /** Removes and returns the entries at the end of a chat's two queues that were never signed. */
   List<Entry> removeUnsigned(Recipient chat) {
     return storage.write(
         () -> {
           Queue queue = queue(chat);
           long tail =
-              items(chat)
+              items(Lane.main(chat))
                   .filter(item -> item.attempt() != null)
                   .mapToLong(item -> item.sequence + 1)
                   .max()
                   .orElse(queue.head);
-          List<Item> removed = items(chat).filter(item -> item.sequence >= tail).toList();
+          List<Item> removed =
+              items(chat)
+                  .filter(
+                      item ->
+                          item.sequence >= tail
+                              || item.sequence < queue.head && item.attempt() == null)
+                  .toList();
           removed.forEach(this::delete);
+          List<Long> uploads = new ArrayList<>(queue.uploads);
+          uploads.removeAll(removed.stream().map(Item::sequence).toList());
           long freed = removed.stream().mapToLong(Item::bytes).sum();
-          setQueue(chat, new Queue(queue.head, tail, queue.bytes - freed));
+          setQueue(chat, new Queue(uploads, queue.head, tail, queue.bytes - freed));
           return removed.stream().map(Item::entry).toList();
         });
   }
@@ -322,9 +397,10 @@ final class OutboxStore {
     Map<Recipient, Queue> all = new LinkedHashMap<>();
     for (Map.Entry<String, Object> field : read(index)) {
       JsonArray queue = (JsonArray) field.getValue();
+      List<Long> uploads = IntStream.range(3, queue.size()).mapToObj(queue::getLong).toList();
       all.put(
           Recipient.parse(field.getKey()),
-          new Queue(queue.getLong(0), queue.getLong(1), queue.getLong(2)));
+          new Queue(uploads, queue.getLong(0), queue.getLong(1), queue.getLong(2)));
     }
     return all;
   }
@@ -338,7 +414,9 @@ final class OutboxStore {
     if (queue.size() == 0) {
       all.remove(chat.toString());
     } else {
-      all.put(chat.toString(), JsonArray.of(queue.head, queue.tail, queue.bytes));
+      all.put(
+          chat.toString(),
+          JsonArray.of(queue.head, queue.tail, queue.bytes).addAll(new JsonArray(queue.uploads)));
     }
     write(index, all);
   }

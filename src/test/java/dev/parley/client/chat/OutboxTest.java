@@ -14,6 +14,7 @@ import dev.parley.client.store.StorageException;
 import dev.parley.client.store.TestStorage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -128,6 +129,70 @@ class OutboxTest {
         });
 
     assertThat(ben.reads(ada.dialog)).map(ChatMessage::text).containsExactly("passes");
+  }
+
+  /** Runs a program of Ada whose uploads do not end. */
+  private void whileUploading(Consumer<Outbox> program) {
+    LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
+    proxy.hold((path, body) -> path.startsWith("/files/"), Promise.promise().future());
+    runAt(proxy.url(), program);
+  }
+
+  private void addFile(Outbox outbox, String caption) {
+    FileUpload file = FileUpload.of("a.bin", new byte[] {7});
+    await(outbox.add(ben.dialog, Outgoing.of(caption).withFile(file)));
+  }
+
+  private static void awaitOnly(Outbox outbox, String... texts) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(await(outbox.entries()))
+                    .map(entry -> entry.content().text())
+                    .containsExactly(texts));
+  }
+
+  @Test
+  void texts_overtake_uploads_which_the_next_run_sends_once_and_in_order() {
+    whileUploading(
+        outbox -> {
+          add(outbox, "one");
+          addFile(outbox, "photo");
+          add(outbox, "two");
+          addFile(outbox, "video");
+          add(outbox, "three");
+          awaitOnly(outbox, "photo", "video");
+        });
+
+    assertThat(delivered())
+        .map(ChatMessage::text)
+        .containsExactly("one", "two", "three", "photo", "video");
+  }
+
+  @Test
+  void an_overtaken_upload_can_be_cancelled() {
+    whileUploading(
+        outbox -> {
+          addFile(outbox, "photo");
+          add(outbox, "text");
+          awaitOnly(outbox, "photo");
+          assertThat(await(outbox.cancel(ben.dialog))).hasSize(1);
+        });
+
+    assertThat(delivered()).map(ChatMessage::text).containsExactly("text");
+  }
+
+  @Test
+  void an_upload_keeps_its_timer_although_the_end_of_the_timer_overtakes_it() {
+    offline(
+        outbox -> {
+          await(outbox.add(ben.dialog, new Content.Timer(Duration.ofDays(1))));
+          addFile(outbox, "photo");
+          await(outbox.add(ben.dialog, new Content.Timer(Duration.ZERO)));
+        });
+    whileUploading(outbox -> awaitOnly(outbox, "photo"));
+
+    assertThat(delivered().get(0).disappearsAt()).isNotNull();
   }
 
   @Test
