@@ -79,7 +79,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChatClientImpl implements ChatClient {
 
-  /** How long {@link #close} waits for the exchange of keys. */
+  /** How long {@link #close} waits for the exchange of keys, and for mention hints. */
   private static final long SETTLE_SECONDS = 10;
 
   private final EncryptedClient client;
@@ -685,7 +685,7 @@ public final class ChatClientImpl implements ChatClient {
 
   @Override
   public Future<Void> close() {
-    Future<?> settled = client.flushKeyExchange();
+    Future<?> settled = Future.join(client.flushKeyExchange(), writer.hints.flush());
     return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
         .transform(done -> nodes.saveWrites())
         .transform(saved -> procedures.start(storage::release))

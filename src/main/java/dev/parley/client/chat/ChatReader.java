@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
+import dev.parley.client.ClosedException;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
@@ -25,6 +26,7 @@ import dev.parley.client.sync.CatchUp;
 import dev.parley.client.sync.DeviceSync;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The client's read path. Each read first syncs the needed range of a chat from the node into the
@@ -123,6 +126,22 @@ final class ChatReader {
         | StorageException e) {
       return e;
     }
+  }
+
+  /** Runs best-effort requests in a procedure of their own, and logs only unexpected failures. */
+  Future<Void> inBackground(Runnable requests) {
+    return client
+        .plain()
+        .procedures()
+        .start(() -> tryToFetch(requests))
+        .onFailure(
+            cause -> {
+              if (!(cause instanceof ClosedException)) {
+                LoggerFactory.getLogger(ChatClient.class)
+                    .warn("A background task has failed: {}", cause.toString());
+              }
+            })
+        .otherwiseEmpty();
   }
 
   /**

@@ -71,6 +71,8 @@ final class ChatWriter {
   /** How often one call may sign a text again after the node's response was lost. */
   private static final int MAX_ATTEMPTS = 8;
 
+  final MentionHints hints;
+
   private final EncryptedClient client;
   private final FileClient files;
   private final DevicesClient devices;
@@ -106,6 +108,7 @@ final class ChatWriter {
     this.files = files;
     this.devices = devices;
     this.reader = reader;
+    this.hints = new MentionHints(reader);
     this.history = reader.storage.history();
     this.self = client.plain().address();
   }
@@ -122,7 +125,7 @@ final class ChatWriter {
     } else if (!hasArrived(to, attempts.first)) {
       send(to, text, how, attempts);
     } else {
-      MentionHints.send(reader, to, text, attempts.first.id(self));
+      hints.send(to, text, attempts.first.id(self));
     }
   }
 
@@ -180,7 +183,7 @@ final class ChatWriter {
     for (int left = MAX_ATTEMPTS; ; left--) {
       try {
         Sent sent = attempt(to, text, how, attempts);
-        MentionHints.send(reader, to, text, sent.receipt().key());
+        hints.send(to, text, sent.receipt().key());
         if (to instanceof Recipient.Peer peer && peer.address().equals(self)) {
           // Accepts the note-to-self dialog, so that it appears in the chat list once it has a
           // message.

@@ -16,28 +16,48 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.Directive;
 import dev.parley.protocol.records.MentionHint;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * Sends the {@link MentionHint}s of a text, so that it passes the mute of those whom it mentions or
- * answers. The methods block.
+ * answers. They are sent in the background and best-effort, so that they neither hold up a text nor
+ * make it fail. Thread-safe.
  */
 final class MentionHints {
 
-  private MentionHints() {}
+  /** The number of texts whose hints can be under way. Further texts get none. */
+  private static final int MAX_RUNNING = 32;
 
-  /** Sends the hints of a stored text, best-effort: the text has arrived in any case. */
-  static void send(ChatReader reader, Recipient chat, Content.Text text, Hash id) {
+  private final ChatReader reader;
+  private final Set<Future<?>> running = ConcurrentHashMap.newKeySet();
+
+  MentionHints(ChatReader reader) {
+    this.reader = reader;
+  }
+
+  /** Starts to send the hints of a stored text. */
+  void send(Recipient chat, Content.Text text, Hash id) {
     boolean addressesSomebody = !text.markup().mentions().isEmpty() || text.replyTo() != null;
-    if (chat instanceof Recipient.Group && addressesSomebody) {
-      ChatReader.tryToFetch(
-          () -> reader.view().find(chat, id).ifPresent(sent -> post(reader, chat, sent)));
+    if (chat instanceof Recipient.Group && addressesSomebody && running.size() < MAX_RUNNING) {
+      Future<Void> hints =
+          reader.inBackground(
+              () -> reader.view().find(chat, id).ifPresent(sent -> post(chat, sent)));
+      running.add(hints);
+      hints.onComplete(done -> running.remove(hints));
     }
   }
 
-  private static void post(ChatReader reader, Recipient chat, ChatMessage sent) {
+  /** Completes when the hints that are under way have been sent, or have failed. */
+  Future<?> flush() {
+    return Future.join(List.copyOf(running));
+  }
+
+  private void post(Recipient chat, ChatMessage sent) {
     if (!(sent.view().content() instanceof Content.Text text)) {
       return;
     }

@@ -3,6 +3,8 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ClientOptions;
+import dev.parley.client.LossyProxy;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.content.Markup;
@@ -12,7 +14,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.records.MentionHint;
 import dev.parley.protocol.records.Message;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,8 +65,7 @@ class MentionHintsTest {
     Hash question = await(ben.chat.send(group, Outgoing.of("Who rows?"))).receipt().key();
     ada.reads(group);
 
-    Hash reply =
-        await(ada.chat.send(group, Outgoing.of("I do").withReplyTo(question))).receipt().key();
+    Hash reply = send(ada, Outgoing.of("I do").withReplyTo(question));
 
     assertThat(hintsTo(ben.address)).map(MentionHint::targetOf).containsExactly(reply);
   }
@@ -74,9 +78,38 @@ class MentionHintsTest {
     assertThat(hintsTo(Mention.ALL)).map(MentionHint::targetOf).containsExactly(id);
   }
 
+  @Test
+  void a_hint_does_not_hold_up_its_text_and_is_sent_before_the_client_closes() {
+    LossyProxy proxy = new LossyProxy(chatters.vertx, chatters.node.url());
+    Promise<Void> released = Promise.promise();
+    proxy.hold((path, body) -> body.toString().contains("\"until\""), released.future());
+    ClientOptions options = ClientOptions.of(proxy.url(), ada.key).withClock(chatters.clock);
+    ChatClient client = ChatClient.create(chatters.vertx, options, ada.storage);
+
+    Hash id =
+        await(client.send(group, mentioning(ben.address)), Duration.ofSeconds(10)).receipt().key();
+    Future<Void> closed = client.close();
+    assertThat(hintsTo(ben.address)).isEmpty();
+    released.complete();
+    await(closed);
+
+    assertThat(hintsTo(ben.address)).map(MentionHint::targetOf).containsExactly(id);
+  }
+
+  private static Outgoing mentioning(Address user) {
+    return Outgoing.of("@you").withMarkup(Markup.of(false, List.of(new Mention(0, 4, user))));
+  }
+
   private Hash mention(Chatters.User author, Address user) {
-    Markup markup = Markup.of(false, List.of(new Mention(0, 4, user)));
-    return await(author.chat.send(group, Outgoing.of("@you").withMarkup(markup))).receipt().key();
+    return send(author, mentioning(user));
+  }
+
+  /** Sends a text from a program that then ends, which waits for the hints. */
+  private Hash send(Chatters.User author, Outgoing text) {
+    ChatClient client = author.start(author.storage);
+    Hash id = await(client.send(group, text)).receipt().key();
+    await(client.close());
+    return id;
   }
 
   private List<Message> hintsTo(Address user) {
