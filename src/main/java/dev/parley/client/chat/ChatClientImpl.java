@@ -90,6 +90,7 @@ public final class ChatClientImpl implements ChatClient {
   private final ChatWriter writer;
   private final DevicesClient devices;
   private final HousekeepingSchedule housekeeping;
+  private final PurgedDeletes purgedDeletes;
   private final KnownNodes nodes;
   private final AtomicBoolean isErasing = new AtomicBoolean();
 
@@ -113,6 +114,7 @@ public final class ChatClientImpl implements ChatClient {
     this.files = FileClient.of(client, storage.document("uploads"));
     this.writer = new ChatWriter(reader, files, devices);
     this.housekeeping = new HousekeepingSchedule(reader);
+    this.purgedDeletes = new PurgedDeletes(reader, writer);
     this.nodes = KnownNodes.keep(client.plain(), storage.document("nodes"));
     client.onKeys(chat -> List.copyOf(streams).forEach(ChatStream::wake));
     procedures.start(reader::eraseExpired);
@@ -345,14 +347,18 @@ public final class ChatClientImpl implements ChatClient {
   void runPeriodicTasks(LiveEvent event) {
     if (!(event instanceof LiveEvent.Interrupted)) {
       housekeeping.runIfDue();
+      purgedDeletes.note(event);
       eraseDue();
       devices.tick();
     }
   }
 
-  /** Terminates expired links and departed admins, for applications that have no event stream. */
+  /**
+   * Terminates expired links and departed admins, and copies purged deletes, for applications that
+   * have no event stream.
+   */
   public Future<Void> runHousekeepingIfDue() {
-    return housekeeping.runIfDue();
+    return housekeeping.runIfDue().compose(done -> purgedDeletes.runIfDue());
   }
 
   /** Erases expired and deleted messages in the background, unless such a run is in progress. */

@@ -424,6 +424,21 @@ final class ChatWriter {
     return sent;
   }
 
+  /** Signs copies of the deletes of other users' texts. See {@link PurgedDeletes}. */
+  void copyDeletes(Recipient group, List<FullMessage> texts) {
+    for (boolean isShared : List.of(false, true)) {
+      List<Hash> ids =
+          texts.stream()
+              .filter(text -> text.posted().isShared() == isShared)
+              .flatMap(text -> text.ids().stream())
+              .distinct()
+              .toList();
+      for (List<Hash> some : Chunks.of(ids, Content.Delete.MAX_TARGETS)) {
+        post(group, new Content.Delete(some, true).toDraft(), 0, isShared, signed -> {});
+      }
+    }
+  }
+
   private Sent setTimer(Recipient chat, Content.Timer timer, Consumer<Message> check) {
     if (!(chat instanceof Recipient.Peer dialog)) {
       return new SentImpl(

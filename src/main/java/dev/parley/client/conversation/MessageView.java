@@ -125,6 +125,15 @@ public record MessageView(
     return !Deletes.of(text, facts).inForce(List.of(delete)).isEmpty();
   }
 
+  /** Whether new devices would show a deleted text, because purges cover all of its deletes. */
+  public static boolean hasLostItsDeletes(Posted text, Collection<Posted> all, ChatFacts facts) {
+    List<Posted> changes = all.stream().filter(one -> !facts.isAfterRetirement(one)).toList();
+    List<Posted> deletes = Deletes.of(text, facts).inForce(changes);
+    return !deletes.isEmpty()
+        && deletes.stream().allMatch(facts::isPurged)
+        && !facts.isPurged(text);
+  }
+
   private static MessageView gone(
       State state, @Nullable Address admin, long disappearsAt, long eraseAt) {
     return new MessageView(

@@ -2,14 +2,15 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.network.SignedPurge;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +23,9 @@ public final class PurgeIndex {
 
   private record Entry(Takedown takedown, long until) {}
 
-  private final Map<Bytes, List<Entry>> byMessage = new HashMap<>();
-  private final Map<Bytes, List<Entry>> byChat = new HashMap<>();
-  private final Map<Bytes, List<Entry>> byAuthor = new HashMap<>();
+  private final Map<Hash, List<Entry>> byMessage = new HashMap<>();
+  private final Map<Hash, List<Entry>> byChat = new HashMap<>();
+  private final Map<Address, List<Entry>> byAuthor = new HashMap<>();
 
   /** Indexes purges, given the time at which this device first saw each. */
   public PurgeIndex(List<SignedPurge> purges, ToLongFunction<SignedPurge> receivedAt) {
@@ -37,8 +38,18 @@ public final class PurgeIndex {
     }
   }
 
-  private static void add(Map<Bytes, List<Entry>> index, List<? extends Bytes> keys, Entry entry) {
+  private static <K> void add(Map<K, List<Entry>> index, List<K> keys, Entry entry) {
     keys.forEach(key -> index.computeIfAbsent(key, any -> new ArrayList<>(1)).add(entry));
+  }
+
+  /** Returns the authors under the purges that this device first saw after a time. */
+  public Set<Address> authorsPurgedAfter(long timeMs) {
+    return byAuthor.entrySet().stream()
+        .filter(
+            author ->
+                author.getValue().stream().anyMatch(one -> one.takedown.receivedAt() > timeMs))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   List<Takedown> covering(Hash chat, Hash id, Address author, long ts) {

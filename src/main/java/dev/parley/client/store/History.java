@@ -256,6 +256,17 @@ public final class History {
         });
   }
 
+  /** Returns the ids that some users have deleted as admins, whether or not that is in force. */
+  public List<Hash> takenDownBy(Hash group, Set<Address> users) {
+    return rows.authorsAmong(group, users).stream()
+        .flatMap(user -> rows.newest(group, Kind.CHANGE, user, Integer.MAX_VALUE).stream())
+        .map(StoredMessage::posted)
+        .filter(change -> change.content() instanceof Content.Delete && !change.erases())
+        .flatMap(delete -> delete.content().targets().stream())
+        .distinct()
+        .toList();
+  }
+
   /** The groups with a delete or a purge that is final now, if it is still in force. */
   public List<Hash> groupsToCheck(long nowMs) {
     return database.read(

@@ -10,6 +10,7 @@ import dev.parley.client.LiveEvent;
 import dev.parley.client.ParleyClientImpl;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.PurgeIndex;
 import dev.parley.client.conversation.RosterFacts;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.events.LiveEventRecords.GroupChangeImpl;
@@ -102,16 +103,17 @@ public final class DeviceSync {
     }
     return ChatFacts.ofGroup(self, client.knownGroupState(group.chat()), blocked)
         .withRetirements(changes::wasRetiredBefore)
-        .with(
-            new RosterFacts(
-                group.chat(),
-                changes.people(),
-                purges.update(client.knownPurges(), plain.nowMs())));
+        .with(new RosterFacts(group.chat(), changes.people(), knownPurges()));
+  }
+
+  /** Returns the purges that are in force according to the locally known roster. */
+  public PurgeIndex knownPurges() {
+    return purges.update(client.knownPurges(), plain.nowMs());
   }
 
   /** Schedules the erasure of the texts whose purge can no longer be undone. */
   public void schedulePurgedTexts() {
-    purges.update(client.knownPurges(), plain.nowMs());
+    knownPurges();
     purges.scheduleErasure(plain.nowMs());
   }
 
