@@ -307,7 +307,7 @@ final class ChatFeed {
             .filter(chat -> requireNonNull(arrivals.get(chat)) > lastKeyArrival)
             .toList();
     for (Recipient chat : chats) {
-      RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.decryptWaiting(chat));
+      RuntimeException failure = ChatReader.tryToFetch(() -> reader.sync.decryptWithNewKeys(chat));
       if (mustPropagate(failure)) {
         throw failure;
       }

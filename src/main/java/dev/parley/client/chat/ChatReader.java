@@ -235,8 +235,8 @@ final class ChatReader {
     if (chat instanceof Recipient.Group) {
       sync.groupState(chat);
     }
-    sync.decryptWaiting(chat);
     Long keysBefore = client.keyArrivals().get(chat);
+    sync.decryptWaiting(chat);
     long completeTo = storage.chats().get(chat).completeTo;
     Position gap = completeTo == 0 ? Position.END : new Position(completeTo, -1);
     CatchUp pass = sync.catchUp(chat);
@@ -257,7 +257,7 @@ final class ChatReader {
       pass.step(target, size);
     }
     if (!Objects.equals(keysBefore, client.keyArrivals().get(chat))) {
-      sync.decryptWaiting(chat);
+      sync.decryptWithNewKeys(chat);
     }
     return pass;
   }

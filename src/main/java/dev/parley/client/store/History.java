@@ -498,9 +498,9 @@ public final class History {
         .findFirst();
   }
 
-  /** The undecrypted messages and the key requests before a position, the newest first. */
-  public List<StoredMessage> needingKeys(Hash chat, Position before) {
-    return rows.needingKeys(chat, before, BATCH);
+  /** The undecrypted messages and the key requests in {@code [from, before)}, the newest first. */
+  public List<StoredMessage> needingKeys(Hash chat, Position from, Position before) {
+    return rows.needingKeys(chat, from, before, BATCH);
   }
 
   /** The late texts that are readable, and that the user has not seen yet. */
@@ -520,7 +520,7 @@ public final class History {
    * @param after where the unread messages began before the position has moved
    */
   public List<StoredMessage> skippedBy(Hash chat, long after, long position) {
-    return needingKeys(chat, new Position(position, -1).next()).stream()
+    return needingKeys(chat, Position.START, new Position(position, -1).next()).stream()
         .filter(row -> row.posted().isText() && (row.posted().hlc() > after || row.isLate()))
         .toList();
   }

@@ -151,12 +151,15 @@ final class MessageTable {
     return select("WHERE chat = ? AND stamp = ?", cipher.tag(chat), hlc);
   }
 
-  /** The messages that need keys and lie before a position, the newest first. */
-  List<StoredMessage> needingKeys(Hash chat, Position before, int limit) {
+  /** The messages that need keys and lie in {@code [from, before)}, the newest first. */
+  List<StoredMessage> needingKeys(Hash chat, Position from, Position before, int limit) {
     return select(
-        "INDEXED BY needing_keys WHERE chat = ? AND needs_keys IS NOT NULL AND (stamp, prefix) < (?, ?) "
+        "INDEXED BY needing_keys WHERE chat = ? AND needs_keys IS NOT NULL AND "
+            + IN_RANGE
             + NEWEST_FIRST,
         cipher.tag(chat),
+        from.hlc(),
+        from.column(),
         before.hlc(),
         before.column(),
         limit);

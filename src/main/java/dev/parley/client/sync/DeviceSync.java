@@ -381,9 +381,17 @@ public final class DeviceSync {
             });
   }
 
-  /** Decrypts the stored messages of a chat whose keys have arrived. */
+  /**
+   * Retries the undecrypted messages of a chat. Skips the expired ones, which accumulate for ever
+   * and whose keys are not requested.
+   */
   public void decryptWaiting(Recipient chat) {
-    inGroup(chat, () -> ingest.decryptWaiting(chat));
+    inGroup(chat, () -> ingest.decryptWaiting(chat, ingest.expiredBefore()));
+  }
+
+  /** Retries the undecrypted messages of a chat after a key has arrived, even the expired ones. */
+  public void decryptWithNewKeys(Recipient chat) {
+    inGroup(chat, () -> ingest.decryptWaiting(chat, Position.START));
   }
 
   /**

@@ -162,16 +162,19 @@ final class Ingest {
    * Decrypts the stored messages whose keys have arrived. This also reports the still missing keys
    * and the stored key requests to the key exchange.
    *
+   * @param from earlier messages are skipped
    * @return whether the store has changed
    */
-  boolean decryptWaiting(Recipient chat) {
+  boolean decryptWaiting(Recipient chat, Position from) {
     boolean hasChanged = false;
-    List<StoredMessage> waiting = storage.history().needingKeys(chat.chat(self), Position.END);
+    Position expiry = expiredBefore();
+    List<StoredMessage> waiting =
+        storage.history().needingKeys(chat.chat(self), from, Position.END);
     while (!waiting.isEmpty()) {
       List<Message> records =
           waiting.stream()
               .map(StoredMessage::read)
-              .filter(this::isWorthDecrypting)
+              .filter(read -> isWorthDecrypting(read, expiry))
               .map(ReadMessage::record)
               .toList();
       if (!records.isEmpty()) {
@@ -183,7 +186,7 @@ final class Ingest {
       waiting =
           storage
               .history()
-              .needingKeys(chat.chat(self), waiting.get(waiting.size() - 1).position());
+              .needingKeys(chat.chat(self), from, waiting.get(waiting.size() - 1).position());
     }
     return hasChanged;
   }
@@ -192,14 +195,14 @@ final class Ingest {
    * Whether to retry decryption. An expired message is retried only if its key has arrived, so that
    * the key is not requested again.
    */
-  private boolean isWorthDecrypting(ReadMessage read) {
-    return !hasExpired(read.record())
+  private boolean isWorthDecrypting(ReadMessage read, Position expiry) {
+    return !Position.of(read.record()).isBefore(expiry)
         || read.isKeyMissing() && !client.openOffline(read.record()).isKeyMissing();
   }
 
-  /** Whether the nodes have deleted a message. For a recent one, that needs no request. */
-  private boolean hasExpired(Message record) {
-    long ageMs = client.plain().nowMs() - Hlc.physicalMs(record.hlc()) - Hlc.DAY_MS;
-    return ageMs > Limits.RETENTION.toMillis() && ageMs > await(client.retentionMs());
+  /** Returns the position before which the nodes have deleted all messages. */
+  Position expiredBefore() {
+    long retentionMs = Math.max(Limits.RETENTION.toMillis(), await(client.retentionMs()));
+    return Position.atTime(Math.max(0, client.plain().nowMs() - Hlc.DAY_MS - retentionMs));
   }
 }

@@ -283,7 +283,7 @@ class MissingKeysTest {
                         .search("kept", MessageFilter.latest(5)))
                 .messages())
         .hasSize(1);
-    assertThat(storage.history().needingKeys(group, Position.END)).isEmpty();
+    assertThat(storage.history().needingKeys(group, Position.START, Position.END)).isEmpty();
   }
 
   @Test
