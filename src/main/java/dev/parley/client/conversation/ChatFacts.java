@@ -86,10 +86,6 @@ public record ChatFacts(
     return group != null && group.membership(user).roleAt(hlc) == Role.ADMIN;
   }
 
-  boolean isRetired(Address key) {
-    return wasRetired.test(key, Long.MAX_VALUE);
-  }
-
   /** Whether a user is an admin now, and has been one since an HLC timestamp. */
   public boolean isAdminSince(Address user, long hlc) {
     return group != null

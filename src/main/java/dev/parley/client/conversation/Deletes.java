@@ -59,7 +59,7 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
     boolean isCopy = delete.content() instanceof Content.Delete it && it.isCopy();
     return delete.hlc() < restore.hlc()
         && (isCopy
-            || facts.isRetired(delete.author())
+            || facts.wasRetired().test(delete.author(), Long.MAX_VALUE)
             || !facts.wasAdmin(delete.author(), Math.max(restore.hlc(), hlc)));
   }
 }
