@@ -5,7 +5,7 @@ import { MINUTE } from './histories/clock';
 import { endRound, runOracle } from './histories/oracle';
 import { read } from './histories/page-actions';
 import type { Room, Text } from './histories/record';
-import { type Cast, pageOf, say, shown, story } from './histories/story';
+import { type Cast, pageOf, say, shown, story, storyOfBoth } from './histories/story';
 import * as userActions from './histories/user-actions';
 
 /** Cem has a text of Ben, whose key nobody who is online has. */
@@ -114,7 +114,7 @@ story('a slow clock of a node and an admin’s phone hides no text of a removed 
   for (const device of [ada, ben]) assert.deepEqual(shown(verdict, device, club), [text.name]);
 });
 
-story('an add that is dated an hour ahead suppresses no unread count', 1, async cast => {
+storyOfBoth('an add that is dated an hour ahead suppresses no unread count', 1, async cast => {
   const { world, a, ada, ben, cem } = cast;
   const team = (await userActions.createGroup(ada, 'Team', [ben.person], true))!;
   await endRound(world);
@@ -126,6 +126,20 @@ story('an add that is dated an hour ahead suppresses no unread count', 1, async 
   await world.settle();
 
   await say(ben, team);
+
+  assert.equal(cem.rowOf(team)!.unread, 1);
+});
+
+storyOfBoth('a join that is dated an hour ahead suppresses no unread count', 1, async ({ world, a, ada, cem }) => {
+  const team = await userActions.createListed(ada, 'Team');
+  await endRound(world);
+  await world.servers.setClockError(a, 60 * MINUTE);
+  assert.ok(await userActions.join(cem, team));
+  await world.quiet();
+  await world.servers.setClockError(a, 0);
+  await world.settle();
+
+  await say(ada, team);
 
   assert.equal(cem.rowOf(team)!.unread, 1);
 });

@@ -21,6 +21,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.clock.Hlc;
 import dev.parley.protocol.membership.GroupState;
@@ -214,8 +215,11 @@ final class Joining {
     // unaccepted.
     long since = joined != 0 ? joined : joinedEarlier(client, group);
     if (since != 0) {
+      // A node with a fast clock dates a join after the texts that follow it.
+      long position =
+          Math.min(since, Hlc.of(client.requests().earliestNowMs() + Limits.MAX_DRIFT_MS, 0));
       // Ignores a failure to set the read position, since the join has already succeeded.
-      await(client.markRead(new Recipient.Group(group), since).otherwiseEmpty());
+      await(client.markRead(new Recipient.Group(group), position).otherwiseEmpty());
     }
     await(client.groups().added(group, client.address()));
   }
