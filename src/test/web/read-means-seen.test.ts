@@ -100,7 +100,7 @@ story('a read receipt waits for a key for a day, also across a restart', 2, asyn
   assert.deepEqual(confirmed, [false, true]);
 });
 
-story('a slow clock of a node and an admin’s phone hides no text of a removed member', 1, async cast => {
+storyOfBoth('a slow clock of a node and an admin’s phone hides no text of a removed member', 1, async cast => {
   const { world, a, ada, ben, cem, club } = cast;
   await world.clock.skip(20 * MINUTE);
   await world.settle();
