@@ -104,7 +104,8 @@ const onPerson =
 const asLeaver =
   (action: 'leave the club' | 'lock-out'): Chooser =>
   ({ nonAdmins, groups }, rng) => {
-    const devices = nonAdmins.flatMap(person => person.devices).filter(one => one.isLive && isPage(one));
+    const people = nonAdmins.filter(({ devices }) => action === 'leave the club' || devices.length === 1);
+    const devices = people.flatMap(person => person.devices).filter(one => one.isLive && isPage(one));
     const device = rng.pick(devices.filter(one => groups.some(room => isJuniorAdmin(one, room)))) ?? rng.pick(devices);
     return device && { action, device: device.name };
   };

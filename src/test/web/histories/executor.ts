@@ -12,7 +12,7 @@ import type { Device } from './device';
 import { endRound } from './oracle';
 import { passMonths } from './months';
 import * as pageActions from './page-actions';
-import { isColleague, type Person, type Room, type Text } from './record';
+import { type Change, isColleague, type Person, type Room, type Text } from './record';
 import type { Action, Step } from './steps';
 import { Tab } from './tab';
 import { badGateway, killBeforeResponse, loseResponse, MESSAGE, rateLimited, WRITE } from './wire';
@@ -244,11 +244,18 @@ const USER_EXECUTORS = {
     await accountActions.lockOut(device);
   },
   async 'replacement link'(world, step) {
-    // The link's revocation undoes the joins that the admin's node has not seen.
-    skipUnless(world.servers.isolated.size === 0);
+    const { record, servers } = world;
+    // The revocation of the old key's link undoes the joins that the admin's node has not seen.
+    const isJoin = ({ round, device, person, isIn }: Change) =>
+      round === record.round && isIn && device.person === person;
+    const hasJoins =
+      world.devices.some(({ round }) => round === record.round) ||
+      world.groups.some(room => room.link && room.changes.some(isJoin));
+    skipUnless(servers.isolated.size === 0 || !hasJoins);
     await world.rest();
-    const [device, person] = [networkAdmin(world, step), named(world.record.people, step.person)];
-    skipUnless(device.kind === 'page' && person.lockOut && (person.lockOut.done || person.isOut));
+    const [device, person] = [networkAdmin(world, step), named(record.people, step.person)];
+    const isRefused = ({ app }: Device) => app?.problems.some(({ code }) => code === 'not_invited');
+    skipUnless(device.kind === 'page' && person.lockOut && (person.lockOut.done || person.devices.some(isRefused)));
     await accountActions.makeReplacementLink(device, person);
   },
   async replacement(world, step) {

@@ -22,6 +22,7 @@ const STORMY = {
 const FLAT = {
   ...{ burst: 0, text: 14, reply: 4, edit: 8, reaction: 5, vote: 6, delete: 4, "admin's delete": 4 },
   ...{ add: 12, remove: 5, leave: 4, join: 8, rename: 3, role: 10 },
+  ...{ 'lock-out': 5, 'replacement link': 30, replacement: 40 },
 };
 
 /** The first devices in even and in odd seeds. */
