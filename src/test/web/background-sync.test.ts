@@ -73,11 +73,11 @@ async function scene(context: TestContext) {
     /** Ada acts without a connection, and closes her tab. */
     offline,
     writeOffline: (chat: Chat, draft: Draft) => offline(() => chat.send(draft)),
-    /** Resolves when a message is posted. That one request gets no response. */
+    /** Resolves when a message to Ben is posted. That one request gets no response. */
     hangs: () =>
       new Promise<void>(resolve => {
         proxy.answer = request => {
-          if (!isSend(request)) return false;
+          if (!isSend(request) || !request.url!.includes(addressOf(people.ben))) return false;
           proxy.answer = () => false;
           resolve();
           return true;

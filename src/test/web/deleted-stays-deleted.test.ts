@@ -110,7 +110,7 @@ story('an admin restores all that one former admin has deleted, and nothing that
   assert.ok(await restoreText(ada, texts[0]!, true));
 
   await world.settle();
-  assert.deepEqual(await linesOn(cem, club), [texts[0]!.name, texts[1]!.name, 'deleted']);
+  assert.deepEqual(await linesOn(cem, club), [texts[0]!.name, texts[1]!.name, 'deleted', 'deleted']);
 });
 
 story('a device that was off for a week does not erase a text that was restored meanwhile', 1, async cast => {

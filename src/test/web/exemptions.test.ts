@@ -6,7 +6,7 @@ import * as userActions from './histories/user-actions';
 import { runOracle } from './histories/oracle';
 import type { Exemption } from './histories/guarantees';
 import { say, story, storyOfBoth } from './histories/story';
-import { badGateway, killBeforeResponse, MESSAGE } from './histories/wire';
+import { badGateway, MESSAGE } from './histories/wire';
 import type { World } from './histories/world';
 
 async function assertOnlyExemption(world: World, exemption: Exemption): Promise<void> {
@@ -38,7 +38,8 @@ storyOfBoth('a text has two timestamps if the node loses its unanswered first at
   const { world, a, ada, club } = cast;
   await say(ada, club);
   await world.servers.backUp(a);
-  ada.trap(MESSAGE, 1, killBeforeResponse);
+  // Killed before the request, or its event could still tell the device of the first attempt.
+  ada.trap(MESSAGE, 1, (_, pass) => (ada.kill(), pass()));
   await say(ada, club);
   await world.servers.restore(a);
   await world.settle();

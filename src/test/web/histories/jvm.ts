@@ -90,6 +90,8 @@ export class Jvm {
       body: body.length > 0 ? (body as BodyInit) : null,
     };
     const answer = await client.whileAlive(() => client.device.fetch(client, `http://${target}`, init));
+    // Only a node's own Date header follows the skipped time.
+    response.sendDate = false;
     response.writeHead(answer.status, endToEnd(answer.headers));
     if (!answer.headers.get('content-type')?.startsWith('text/event-stream'))
       return void response.end(Buffer.from(await answer.arrayBuffer()));

@@ -53,6 +53,11 @@ export class KeyActions {
     return this.device.store.tables.account.peekRequired('me');
   }
 
+  /** Empty before the user has signed in. */
+  private get backupKeys(): string[] {
+    return backupKeysOf(this.device.store.tables.account.at('me').peek());
+  }
+
   /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
   private requireSafePage(): void {
     if (originOf(this.device.base) === 'exposed') throw new Refusal({ code: 'exposed' });
@@ -84,7 +89,7 @@ export class KeyActions {
   async backupLock(file: Blob): Promise<BackupLock> {
     const { formatOf, unlock } = await import('../archive');
     if ((await formatOf(file)) !== 'backupKey') return 'passphrase';
-    return (await unlock(file, backupKeysOf(this.stored))) ? 'none' : 'words';
+    return (await unlock(file, this.backupKeys)) ? 'none' : 'words';
   }
 
   async checkBackup(file: Blob, phrase = '', progress = ignore): Promise<Copy> {
@@ -95,7 +100,7 @@ export class KeyActions {
       const fileKey =
         format === 'passphrase'
           ? await unlockWithPassphrase(file, phrase)
-          : await unlock(file, phrase ? [backupKeyOf(secretOf(entropyOf(phrase)))] : backupKeysOf(this.stored));
+          : await unlock(file, phrase ? [backupKeyOf(secretOf(entropyOf(phrase)))] : this.backupKeys);
       if (!fileKey) throw new Refusal({ code: 'wrong_words' });
       return openArchive(this.device, file, fileKey, progress);
     }

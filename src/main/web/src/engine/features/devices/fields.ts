@@ -94,8 +94,7 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
     deletionKey => compareHlc(hlcOfDeletionKey(deletionKey), upTo) > 0,
   );
   const isKnown = upTo === chat.deleted?.upTo && also.length === chat.deleted.also.length;
-  const deleted =
-    isKnown && chat.deleted ? chat.deleted : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
+  const deleted = isKnown ? chat.deleted : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
   const last = chat.last && !isDeleted({ deleted }, chat.last) ? chat.last : undefined;
   const hasJoinedSince = chat.role !== undefined && timeOf(chat.joined ?? '0') > entry.time;
   const next = {

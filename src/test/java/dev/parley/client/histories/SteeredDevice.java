@@ -431,6 +431,9 @@ final class SteeredDevice implements Outbox.Listener {
 
   /** Whether a fault of the history can explain a failure. */
   static boolean isExpected(Throwable failure) {
+    if (failure instanceof RefusedException refused) {
+      return refused.reason() == RefusedException.Reason.CONFLICT;
+    }
     return Stream.of(
             ApiException.class,
             UnreachableException.class,
