@@ -36,9 +36,15 @@ export async function approve(device: Device, person: Person): Promise<void> {
   );
 }
 
+/** The oracles stop following a dialog that continues under another id, or that devices keep although nodes delete it. */
+function forgetDialogs({ world: { record }, person }: Device): void {
+  record.rooms.splice(0, Infinity, ...record.rooms.filter(room => room.admin || !record.wasIn(room, person, 0)));
+}
+
 /** Leaves the network, whose nodes then delete all that the user has written. */
 export async function leaveClub(device: Device): Promise<void> {
   const { person, world } = device;
+  forgetDialogs(device);
   const leave = { ...actionOf(device), person, isIn: false, isPurge: true };
   person.removal = person.accountDeletion = leave;
   for (const room of world.record.rooms) room.changes.push(leave);
@@ -46,12 +52,10 @@ export async function leaveClub(device: Device): Promise<void> {
   await attempt(leave, 'leaves the club', {}, () => pageOf(device).colleagues.deleteAccount());
 }
 
-/** Retires the user's key. The oracles stop following her dialogs, which continue under other ids. */
 export async function lockOut(device: Device): Promise<void> {
   const { person, world } = device;
-  const { rooms } = world.record;
-  rooms.splice(0, Infinity, ...rooms.filter(room => room.admin || !world.record.wasIn(room, person, 0)));
-  for (const room of rooms) change(device, room, person, false);
+  forgetDialogs(device);
+  for (const room of world.groups) change(device, room, person, false);
   person.lockOut = actionOf(device);
   await attempt(person.lockOut, 'locks its key out', {}, () => pageOf(device).lostDevice.lockOut());
 }
