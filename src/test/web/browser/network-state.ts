@@ -46,6 +46,7 @@ const CODES: Record<string, LinkPreview | Problem> = {
   crowded: { code: 'link_ended', reason: 'too_many_waiting' },
   first: { leadsTo: 'network', title: 'Parley', members: 0, joined: false },
   node: { leadsTo: 'node', title: NAME, members: 42, joined: false },
+  other: { code: 'link_for_other' },
   expired: { code: 'link_ended', reason: 'expired', ask: ada },
   used: { code: 'link_ended', reason: 'used_up', ask: ada },
   revoked: { code: 'link_ended', reason: 'revoked' },

@@ -133,7 +133,7 @@ export async function makeReplacementLink(page) {
 /** Pastes a replacement link into the page that waits for one. */
 export async function comeBack(page, link) {
   await page.getByLabel('Paste an invite link').fill(link);
-  await page.getByRole('heading', { name: 'Come back with a new account' }).waitFor();
+  await page.getByRole('heading', { name: /^Come back to/ }).waitFor();
   await press(page, 'Continue');
   await page.getByRole('heading', { name: 'Welcome back' }).waitFor();
 }

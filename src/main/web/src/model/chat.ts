@@ -154,13 +154,13 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
  * `delivery`.
  */
 export interface RefusedChange {
-  readonly change: 'reaction' | 'timer' | 'delete' | 'restore' | keyof ResponseNames;
+  readonly change: 'reaction' | 'timer' | 'edit' | 'delete' | 'restore' | keyof ResponseNames;
   readonly problem: Problem;
 }
 
 /** A message that a former admin has deleted. */
 export interface Restorable {
   readonly text: string;
-  /** The number of the chat's other restorable messages that the same account has deleted. */
+  /** The number of the chat's other restorable messages that the same account has deleted within a day of it. */
   readonly others: number;
 }

@@ -92,7 +92,7 @@ test('an admin undoes a thief who was first', async () => {
   const link = await makeReplacementLink(ada.page);
 
   await eve.page.goto(b.url + new URL(link).hash);
-  await eve.page.getByRole('heading', { name: 'Come back with a new account' }).waitFor();
+  await eve.page.getByRole('heading', { name: /^Come back to/ }).waitFor();
   await press(eve.page, 'Continue');
   await eve.page.getByText('You have a new account').waitFor();
   await press(eve.page, 'Done');

@@ -25,7 +25,7 @@ test('an admin sees what a former admin has deleted before she restores it', () 
 
     await button(page, 'Restore').tap();
     await page.getByRole('dialog').getByText('The regatta starts at nine').waitFor();
-    await page.getByRole('dialog').getByText('everything else that this account deleted here (12)').tap();
+    await page.getByRole('dialog').getByText('within a day of it (12)').tap();
     await button(page.getByRole('dialog'), 'Restore').tap();
 
     await expect.poll(() => callsOf(page, 'restore')).toEqual([expect.stringMatching(/ true$/)]);

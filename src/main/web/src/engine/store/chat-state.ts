@@ -66,6 +66,10 @@ export const isPending = (chat: Chat | undefined, outgoing: Outgoing): boolean =
 /** When the user's membership began, but no later than this device learned of it. */
 export const membershipStart = ({ joined = '0', joinReceived }: Chat): string => joinReceived ?? joined;
 
+/** The read position by which the user accepts the current membership. It is never in the future. */
+export const acceptingPosition = ({ joinReceived, rejoined, joined = '0' }: Chat): string =>
+  joinReceived ?? rejoined ?? joined;
+
 export const isBeforeJoining = (chat: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
   compareHlc(hlc, membershipStart(chat)) < 0;
 

@@ -510,6 +510,8 @@ export interface Outgoing {
   /** A text's first send attempt, and the ids of all attempts. A node may have stored any of them. */
   readonly first?: Attempt | undefined;
   readonly attempts?: readonly MessageId[] | undefined;
+  /** The ids of the attempts that the user's former key has made in the same group. */
+  readonly formerAttempts?: readonly MessageId[] | undefined;
   readonly problem?: Problem | undefined;
 }
 

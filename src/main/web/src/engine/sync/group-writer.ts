@@ -2,9 +2,10 @@
 import { type ChatId, Refusal } from '../../model';
 import { sleep } from '../base/environment';
 import { required, tolerate } from '../base/errors';
-import { orderAfter } from '../protocol/cursors';
-import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
-import { hlcAt, timeOf } from '../protocol/records';
+import { DELETE } from '../protocol/content';
+import { LAST } from '../protocol/cursors';
+import { type GroupState, MAX_HEADS, membershipsOf, type Op, roleOf } from '../protocol/group';
+import { timeOf } from '../protocol/records';
 import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
 import { hasCode } from './node/api';
@@ -13,7 +14,8 @@ import type { Session } from './session';
 
 /** Nodes tolerate this much clock skew. */
 const MAX_WAIT_MS = 30_000;
-const MAX_TEXTS_AHEAD = 1_000;
+/** How many of a group's newest messages are searched for records from the future. */
+const MAX_SEARCHED = 500;
 
 export class GroupWriter {
   constructor(
@@ -37,7 +39,7 @@ export class GroupWriter {
       const state = this.groups.require(chat, ops);
       try {
         const changes = changesOf(state);
-        await this.awaitTextsOfRemoved(chat, changes);
+        await this.awaitRecordsOfRemoved(chat, state, changes);
         return await this.send(chat, changes, namesOf(state, ops));
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
@@ -47,18 +49,22 @@ export class GroupWriter {
   }
 
   /**
-   * Waits until the node's clock has passed the newest text of those who are removed. Their texts after the removal are
-   * hidden, and the node dates the removal.
+   * Waits until the node's clock has passed the newest text or delete of those who are removed or demoted. The node
+   * dates the op, and readers ignore what follows it without the role.
    */
-  private async awaitTextsOfRemoved(chat: ChatId, changes: readonly Change[]): Promise<void> {
+  private async awaitRecordsOfRemoved(chat: ChatId, state: GroupState, changes: readonly Change[]): Promise<void> {
     const { api, env, store } = this.session;
-    const removed = new Set(changes.flatMap(({ op, target }) => (op === 'remove' ? target : [])));
+    const endsRole = ({ op, role, target }: Change): boolean =>
+      op === 'remove' || (op === 'add' && role === 'member' && roleOf(state, target) === 'admin');
+    const removed = new Set(changes.filter(endsRole).map(({ target }) => target));
     const number = store.tables.chat.numberOf(chat);
     if (removed.size === 0 || number === undefined) return;
     const now = api.nodeNow();
-    const ahead = await store.db.messagesAfter(number, orderAfter(hlcAt(now)), MAX_TEXTS_AHEAD);
-    const newest = ahead.findLast(({ author }) => removed.has(author));
-    const waitMs = newest ? timeOf(newest.hlc) - now : 0;
+    const recent = await store.db.messagesBefore(number, LAST, MAX_SEARCHED);
+    const waitMs = recent
+      .flatMap(message => [message, ...(message.changes ?? []).filter(({ type }) => type === DELETE)])
+      .filter(({ author }) => removed.has(author))
+      .reduce((longest, { hlc }) => Math.max(longest, timeOf(hlc) - now), 0);
     if (waitMs > MAX_WAIT_MS) throw new Refusal({ code: 'texts_ahead', ms: waitMs });
     if (waitMs > 0) await sleep(env, waitMs);
   }

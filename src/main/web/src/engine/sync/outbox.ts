@@ -51,6 +51,7 @@ import type { Chats } from './chats';
 import { isPreconditionFailure, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
+import type { History } from './history';
 import type { Ingest } from './ingest';
 import { queueMentionHints, watchMentionHints } from './mention-hints';
 import { ApiError, hasCode, Unreachable } from './node/api';
@@ -90,6 +91,7 @@ export class Outbox {
     private readonly chats: Chats,
     private readonly messages: Messages,
     private readonly ingest: Ingest,
+    private readonly history: History,
     private readonly listener: { sent(outgoing: Outgoing): void; unreachable(): void },
   ) {}
 
@@ -244,6 +246,8 @@ export class Outbox {
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
+    // Readers cannot deduplicate across keys, and the node confirms a record only to its author.
+    if (outgoing.formerAttempts && !outgoing.signed && chat.role) await this.history.resync(chat.id);
     const delivered = await this.deliveredAttemptOf(outgoing);
     if (delivered) return this.finish(outgoing, delivered);
     const { signed } = outgoing;
@@ -258,7 +262,7 @@ export class Outbox {
           outgoing.id,
           old => old && { ...old, signed: undefined, uploaded: undefined },
         ));
-      await this.requireRole(outgoing);
+      await this.requireRole(outgoing, NOW);
       const withdraws = await this.filesDeletedBy(this.withSentIds(outgoing));
       const fresh = await this.sign(chat, outgoing);
       // If another tab has signed the message first, its version is sent.
@@ -269,15 +273,17 @@ export class Outbox {
       wire = await postMessage(this.session, chat, stored.signed, stored.signed.conditions);
     }
     await this.ingest.take(chat.id, [wire]);
+    // A node with a fast clock may have dated the user's promotion after this change.
+    await this.requireRole(outgoing, wire.hlc);
     await this.finish(outgoing, wire.msg_id);
   }
 
   /** Nodes cannot check an admin's change, and readers would silently ignore one whose author has lost the role. */
-  private async requireRole(outgoing: Outgoing): Promise<void> {
+  private async requireRole(outgoing: Outgoing, hlc: string): Promise<void> {
     const { type } = outgoing.content;
     if (type !== DELETE && type !== RESTORE && !isAmendment(contentToSend(outgoing))) return;
     const facts = await this.messages.loadFacts(outgoing.chat);
-    const change = { author: facts.self, hlc: NOW };
+    const change = { author: facts.self, hlc };
     const isAllowed = (target: Message): boolean =>
       type === RESTORE
         ? isByAdmin(facts, change, target)
@@ -285,10 +291,16 @@ export class Outbox {
     if (!(await this.targetsOf(outgoing)).every(isAllowed)) throw new Refusal({ code: 'not_admin' });
   }
 
-  /** Returns the id of a text's first send attempt, if the event stream has already delivered the text. */
-  private async deliveredAttemptOf({ chat, attempts: [first] = [] }: Outgoing): Promise<MessageId | undefined> {
+  /** Returns the id of a text's first send attempt, or of one by a former key, if this device has received it. */
+  private async deliveredAttemptOf({
+    chat,
+    attempts = [],
+    formerAttempts = [],
+  }: Outgoing): Promise<MessageId | undefined> {
     const { db, tables } = this.session.store;
-    return first && (await db.message(tables.chat.requiredNumber(chat), first)) ? first : undefined;
+    for (const id of [...formerAttempts, ...attempts.slice(0, 1)])
+      if (await db.message(tables.chat.requiredNumber(chat), id)) return id;
+    return undefined;
   }
 
   /**

@@ -4,7 +4,7 @@ import { type ReadonlySignal, signal, type Signal } from '@preact/signals';
 import type { ChatId } from '../../model';
 import type { MessageParts } from '../features/actions/messages';
 import type { Typing } from '../features/typing';
-import { membershipStart, unreadOf } from '../store/chat-state';
+import { acceptingPosition, unreadOf } from '../store/chat-state';
 import type { Chat } from '../store/documents';
 import type { Drafts } from '../store/drafts';
 import type { Status } from '../store/status';
@@ -79,10 +79,10 @@ export class OpenChat {
 
   /** Opening a chat from a contact accepts it. The node learns that from a read position, even in an empty group. */
   private async accept(chat: Chat): Promise<void> {
-    const { id, joined, rejoined } = chat;
+    const { id, joined } = chat;
     const { chats, session } = this.parts;
     await chats.accept(id);
-    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? membershipStart(chat));
+    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, acceptingPosition(chat));
     session.background(chats.sendReadReceipts());
   }
 }

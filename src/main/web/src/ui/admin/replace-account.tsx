@@ -11,6 +11,7 @@ import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
 import { CheckRow, RadioRow } from '../components/switch';
+import { Command, quoted } from '../links/node-command';
 import { opensElsewhere, ShareButtons } from '../links/share-link';
 import { useManyJoins } from '../links/use-many-joins';
 import { t } from '../operator/texts';
@@ -65,8 +66,14 @@ function ReplaceAccount({
     const url = (await replacing).url!;
     present(close => (
       <Sheet title={t('replace.link.title', { name })} text={t('replace.link.text', { name })} onClose={close}>
-        {opensElsewhere(url) && <QrCode text={url} label={t('replace.link.title', { name })} />}
-        <ShareButtons text={url} />
+        {person.bot ? (
+          <Command text={`parley bot --key new-bot.json --join ${quoted(url)} --replace`} />
+        ) : (
+          <>
+            {opensElsewhere(url) && <QrCode text={url} label={t('replace.link.title', { name })} />}
+            <ShareButtons text={url} />
+          </>
+        )}
       </Sheet>
     ));
   };
@@ -86,7 +93,7 @@ function ReplaceAccount({
     <Confirm
       title={t('replace.title', { name })}
       picture={<PersonFlag person={person} />}
-      text={t('replace.text', { name })}
+      text={t(person.bot ? 'replace.bot' : 'replace.text', { name })}
       action={t(isLocked ? 'replace.createLink' : 'replace.action')}
       danger={!isLocked}
       disabled={!lost || !value || (undoSince !== undefined && !undo)}

@@ -28,7 +28,8 @@ export interface LinkView {
   readonly preview?: LinkPreview;
 }
 
-const isFinal = ({ code }: Problem): boolean => code === 'link_invalid' || code === 'link_ended';
+const isFinal = ({ code }: Problem): boolean =>
+  ['link_invalid', 'link_ended', 'link_for_other', 'link_not_replacement'].includes(code);
 
 /** Fetches a link's preview, with retries. `size` is the size of its picture. */
 export function useLinkView(link: OpenedLink, size: number): LinkView {
@@ -61,6 +62,7 @@ function describeRefusal(link: OpenedLink, problem: Problem): Pick<LinkView, 'ti
   if (problem.code === 'link_ended') {
     return { title: t(`linkEnd.${problem.reason}`).replace(/\.$/, ''), text: describeRemedy(problem) };
   }
+  if (problem.code !== 'link_invalid') return { title: t('join.failed'), text: describeProblem(problem) };
   if (!isElsewhere(link)) return { title: t('join.invalid'), text: t('join.invalid.text') };
   return {
     title: t('join.elsewhere'),
@@ -88,11 +90,12 @@ function describeLink(
   const body = <JoinForm link={link} preview={preview} />;
   if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (preview.isReturn) return { picture: logo, title: t('join.return', { title }), text: t('join.return.text'), body };
-  if (preview.replacesAccount) return { picture: logo, title: t('join.replace'), text: t('join.replace.text'), body };
+  if (preview.replacesAccount)
+    return { picture: logo, title: t('join.return', { title }), text: t('join.replace.text'), body };
   if (preview.replaces) {
     return {
       picture: <PersonFlag person={preview.replaces} size={size} />,
-      title: t('join.replace'),
+      title: t('join.return', { title }),
       text: t('join.replace.owner', { name: nameOf(preview.replaces) }),
       body,
     };

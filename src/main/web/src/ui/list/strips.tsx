@@ -54,7 +54,12 @@ export function Notices(): JSX.Element {
   const parley = useParley();
   const update = !UI_FEATURES.some(one => one.defersUpdate?.(parley)) && parley.update.value;
   const newDevice = parley.devices.all.value.find(({ isNew }) => isNew);
-  const isDue = parley.me.value?.copyDue && !isOutside(parley) && parley.settings.value.remindAfter <= Date.now();
+  // After a lock-out, its own strip leads to the new words.
+  const isDue =
+    parley.me.value?.copyDue &&
+    !parley.me.value.lockOut &&
+    !isOutside(parley) &&
+    parley.settings.value.remindAfter <= Date.now();
   // After the user's own lock-out, the denied access is no problem.
   const isLockingOut = ['running', 'waiting'].includes(parley.me.value?.lockOut ?? '');
   const problems = parley.problems.value.filter(one => !(isLockingOut && one.code === 'not_invited' && one.replaced));

@@ -43,7 +43,9 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
       return false;
     }
     return facts.people().chain(text.author()).contains(delete.author())
-        || isByAdmin(delete) && restores.stream().noneMatch(restore -> undoes(restore, delete));
+        || isByAdmin(delete)
+            && !facts.wasRetired().test(delete.author(), hlc)
+            && restores.stream().noneMatch(restore -> undoes(restore, delete));
   }
 
   /**
@@ -54,12 +56,16 @@ record Deletes(Hash id, long hlc, Posted text, ChatFacts facts) {
     return facts.wasAdmin(change.author(), Math.max(change.hlc(), hlc));
   }
 
-  /** A restore undoes a delete that may be a thief's, since its key is no longer an admin's. */
+  /**
+   * A restore undoes a delete that may be a thief's, since its key is no longer an admin's. A key
+   * does not undo its own delete, or a thief's restore would take effect at the lock-out.
+   */
   private boolean undoes(Posted restore, Posted delete) {
     boolean isCopy = delete.content() instanceof Content.Delete it && it.isCopy();
     return delete.hlc() < restore.hlc()
         && (isCopy
             || facts.wasRetired().test(delete.author(), Long.MAX_VALUE)
+                && !restore.author().equals(delete.author())
             || !facts.wasAdmin(delete.author(), Math.max(restore.hlc(), hlc)));
   }
 }

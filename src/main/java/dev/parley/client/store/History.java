@@ -551,10 +551,13 @@ public final class History {
     return rows.newestHlc();
   }
 
-  /** The HLC timestamp of an author's newest user-visible message in a chat; 0 if there is none. */
+  /** The HLC timestamp of an author's newest text or change in a chat; 0 if there is none. */
   public long newestHlcBy(Hash chat, Address author) {
-    List<StoredMessage> newest = rows.newest(chat, Kind.SHOWN, author, 1);
-    return newest.isEmpty() ? 0 : newest.get(0).posted().hlc();
+    return Stream.of(Kind.SHOWN, Kind.CHANGE)
+        .flatMap(kind -> rows.newest(chat, kind, author, 1).stream())
+        .mapToLong(newest -> newest.posted().hlc())
+        .max()
+        .orElse(0);
   }
 
   /** Returns the next batch of messages stored after a {@link #lastArrival} value, oldest first. */

@@ -2,6 +2,7 @@
 import type { Address, ChatId } from '../../../model';
 
 import { hlcAt, laterHlc } from '../../protocol/records';
+import { acceptingPosition } from '../../store/chat-state';
 import type { Chats } from '../../sync/chats';
 import type { Session } from '../../sync/session';
 
@@ -29,7 +30,7 @@ export async function acceptChat({ session, chats }: AcceptParts, id: ChatId, po
   const chat = session.store.tables.chat.at(id).peek();
   await chats.moveTo(
     id,
-    laterHlc(position ?? chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'),
+    laterHlc(position ?? chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ? acceptingPosition(chat) : '0'),
     true,
   );
   session.background(chats.sendReadReceipts());

@@ -17,6 +17,7 @@ import {
 import { utf8 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
 import { chunks, forEachConcurrently } from '../../base/lists';
+import { DAY } from '../../base/time';
 import {
   type Content,
   DELETE,
@@ -33,8 +34,9 @@ import {
 import { isOneEmoji } from '../../protocol/conversation/emoji';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { attachmentOf } from '../../protocol/files/item';
+import { timeOf } from '../../protocol/records';
 import { backInList } from '../../store/chat-state';
-import type { Message, Outgoing } from '../../store/documents';
+import type { Change, Message, Outgoing } from '../../store/documents';
 import { markupOf, newOutgoing } from '../../store/messages/outgoing';
 import { attemptsOf, authorsRecordsOf, idOf } from '../../store/messages/stored';
 import type { Chats } from '../../sync/chats';
@@ -144,15 +146,23 @@ export class MessageActions {
     for (const targets of chunks(all.flatMap(attemptsOf), MAX_TARGETS)) await this.enqueue({ type: RESTORE, targets });
   }
 
-  /** Returns the chat's other restorable messages that the same key has deleted. */
+  /**
+   * Returns the chat's other restorable messages that only the same key has deleted, within a day of this one. A copy of
+   * a delete does not say whose it was.
+   */
   private async deletedWith(message: Message): Promise<Message[]> {
     const { db, tables } = this.parts.session.store;
-    const { admin } = this.viewOf(message);
+    const deletesIn = ({ changes = [] }: Message) =>
+      changes.filter(({ content }) => content.type === DELETE && !content.isCopy);
+    const [first] = deletesIn(message);
+    if (!first) return [];
+    const isAlike = ({ author, hlc }: Change): boolean =>
+      author === first.author && Math.abs(timeOf(hlc) - timeOf(first.hlc)) < DAY;
     const found: Message[] = [];
     for await (const page of db.allPages(tables.chat.requiredNumber(this.chat))) {
-      for (const one of page.filter(({ id, changes }) => changes && id !== message.id)) {
-        const view = this.viewOf(one);
-        if (view.isRestorable && view.admin === admin) found.push(one);
+      for (const one of page.filter(({ id }) => id !== message.id)) {
+        const deletes = deletesIn(one);
+        if (deletes.length > 0 && deletes.every(isAlike) && this.viewOf(one).isRestorable) found.push(one);
       }
     }
     return found;

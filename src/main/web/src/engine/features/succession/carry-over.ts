@@ -2,14 +2,15 @@
 import type { Address, ChatId } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
-import { TEXT } from '../../protocol/content';
+import { EDIT, MOVED } from '../../protocol/content';
 import { nameOf, pictureOf } from '../../protocol/identity';
 import { dialogId } from '../../protocol/records';
 import { Kind } from '../../protocol/shared-entries';
 import { addressOf } from '../../protocol/signing';
 import { backupKeysOf } from '../../store/backup-keys';
 import type { Edit } from '../../store/database';
-import type { Account, Chat, Documents, DocumentType, LockOutPlan } from '../../store/documents';
+import type { Account, Chat, Documents, DocumentType, LockOutPlan, Outgoing } from '../../store/documents';
+import { changedBy, refusedAs } from '../../store/messages/outgoing';
 import { expireSigned } from '../../store/signed';
 import type { Store } from '../../store/store';
 import { identityOf, newPerson } from '../../sync/people';
@@ -78,20 +79,35 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
     const peer = tables.chat.at(id).peek()?.peer;
     return peer ? dialogId(self, peer === from ? self : peer) : id;
   };
-  // Only texts and their batches stay in the outbox, since other changes need the original author. Earlier uploads are
-  // invalid, since files are encrypted for their author and chat.
+  const unsent = (await db.all('outgoing')).map(({ value }) => value);
+  const isDialog = (id: ChatId): boolean => continued(id) !== id;
+  // Only the author's key can edit a text, and a dialog knows no successors.
+  const needsOldKey = (one: Outgoing): boolean =>
+    (one.content.type === EDIT || isDialog(one.chat)) &&
+    changedBy(one).some(target => !unsent.some(({ id }) => id === target));
+  for (const one of unsent.filter(needsOldKey)) {
+    const change = refusedAs(one) ?? (one.content.type === EDIT ? 'edit' : 'delete');
+    const refused = { change, problem: { code: 'refused', detail: 'the key was replaced' } } as const;
+    await tables.chat.change(one.chat, old => old && { ...old, refused });
+  }
+  const dropped = new Set(
+    unsent.filter(one => needsOldKey(one) || one.content.type === MOVED || one.heartbeatUntil).map(({ id }) => id),
+  );
+  // Earlier uploads are invalid, since files are encrypted for their author and chat.
   await editAll('outgoing', one =>
-    one.content.type === TEXT || one.batch
-      ? {
+    dropped.has(one.id)
+      ? undefined
+      : {
           ...one,
           chat: continued(one.chat),
+          formerAttempts: isDialog(one.chat) ? undefined : (one.attempts ?? one.formerAttempts),
           signed: undefined,
           first: undefined,
           attempts: undefined,
           announced: undefined,
           uploaded: undefined,
-        }
-      : undefined,
+          withdraws: undefined,
+        },
   );
   await editAll('keyRequests', () => undefined);
   await editAll('withdrawal', () => undefined);

@@ -15,6 +15,7 @@ const continuing = (chat: Chat, old: Chat): Chat => ({
   muted: chat.muted || old.muted,
   pinned: chat.pinned ?? old.pinned,
   timers: chat.timers ?? old.timers,
+  ...(old.refused && { refused: old.refused }),
   ...(!chat.draft && { draft: old.draft, draftMentions: old.draftMentions }),
   ...(!chat.last && {
     time: old.time,

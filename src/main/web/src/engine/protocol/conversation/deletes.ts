@@ -1,7 +1,7 @@
 /** Decides which deletes of a text are in force. */
 import { DELETE, RESTORE, targetsOf } from '../content';
 import { compareHlc } from '../records';
-import { type ChatFacts, isByAdmin } from './chat-facts';
+import { type ChatFacts, isAfterRetirement, isByAdmin } from './chat-facts';
 import { mayChange, type Posted } from './posted';
 
 type Deletable = Pick<Posted, 'id' | 'author' | 'hlc' | 'encrypted'>;
@@ -15,7 +15,9 @@ export function deletesOf(text: Deletable, changes: readonly Posted[], facts: Ch
     if (one.isErasure) return one.author === text.author;
     if (!mayChange(one, text)) return false;
     if (isByAuthor(facts, one, text)) return true;
-    return isByAdmin(facts, one, text) && !restores.some(({ hlc }) => isUndoneAt(hlc, one, text, facts));
+    // A retired key has no power over later texts, whatever the date of its delete.
+    if (!isByAdmin(facts, one, text) || isAfterRetirement(facts, { author: one.author, hlc: text.hlc })) return false;
+    return !restores.some(restore => isUndoneBy(restore, one, text, facts));
   });
 }
 
@@ -24,12 +26,18 @@ const isByAuthor = ({ roster }: ChatFacts, { author }: Posted, text: Deletable):
   author === text.author || (roster?.people.chain(text.author).includes(author) ?? false);
 
 /**
- * Whether a restore with this HLC timestamp undoes a delete: a thief may have signed it, since its key is no longer that
- * of an admin.
+ * Whether a restore undoes a delete: a thief may have signed the delete, since its key is no longer that of an admin. A
+ * key does not undo its own delete, or a thief's restore would take effect at the lock-out.
  */
-export function isUndoneAt(hlc: string, deletion: Posted, text: Deletable, facts: ChatFacts): boolean {
+export function isUndoneBy(
+  restore: Pick<Posted, 'author' | 'hlc'>,
+  deletion: Posted,
+  text: Deletable,
+  facts: ChatFacts,
+): boolean {
   const { author, content } = deletion;
-  if (compareHlc(deletion.hlc, hlc) >= 0 || isByAuthor(facts, deletion, text)) return false;
-  const isCopy = content?.type === DELETE && content.isCopy === true;
-  return isCopy || facts.retired?.[author] !== undefined || !isByAdmin(facts, { author, hlc }, text);
+  if (compareHlc(deletion.hlc, restore.hlc) >= 0 || isByAuthor(facts, deletion, text)) return false;
+  if (content?.type === DELETE && content.isCopy) return true;
+  const isRetired = facts.retired?.[author] !== undefined && restore.author !== author;
+  return isRetired || !isByAdmin(facts, { author, hlc: restore.hlc }, text);
 }

@@ -5,7 +5,7 @@ import { type Content, type Edit, EDIT, type Text, TEXT } from '../content';
 import { isEditable, questionOf } from '../extensions';
 import { ALL, type Mention } from '../items';
 import { type ChatFacts, isAdminSince, isAfterRetirement, isMember, mayWrite, NOW, personOf } from './chat-facts';
-import { deletesOf, isUndoneAt } from './deletes';
+import { deletesOf, isUndoneBy } from './deletes';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 import { responsesTo } from './responses';
@@ -74,7 +74,8 @@ export function messageView(message: Posted, received: readonly Posted[], facts:
     all.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
   if (finalAt <= now) return { ...deleted, admin, isRevocable: true };
   const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
-  const isRestorable = purges.length === 0 && deletes.every(one => isUndoneAt(NOW, one, message, facts));
+  const isRestorable =
+    purges.length === 0 && deletes.every(one => isUndoneBy({ author: facts.self, hlc: NOW }, one, message, facts));
   return {
     ...deleted,
     state: 'hidden',

@@ -6,7 +6,7 @@ export interface ReadingFields {
   readonly position: string;
   /** Whether the read position still has to be sent to the node. */
   readonly untold?: boolean | undefined;
-  /** While the read position is `untold`: the position that the node has. */
+  /** While the read position is `untold`, or is past an unseen text: the position that the node has. */
   readonly told?: string | undefined;
   /** The texts that were waiting for their keys when the user read past them, and since when. */
   readonly skipped?: readonly (Pick<Posted, 'id' | 'hlc'> & { readonly since: Time })[] | undefined;

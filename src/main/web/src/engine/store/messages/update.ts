@@ -102,10 +102,13 @@ export class Update {
       .filter(one => one.closed === 'waiting' && compareHlc(one.hlc, position) <= 0)
       .filter(one => isUnread(chat, one, facts.self) && isVisible(chat, facts, one))
       .map(({ id, hlc }) => ({ id, hlc, since: now }));
+    // The user may have read past these texts while sending no receipts.
+    const hasUnseen = chat.skipped?.length || chat.late?.length;
     this.chat = {
       ...chat,
       position,
-      ...(sendsReceipt && !chat.untold && { untold: true, told: chat.position }),
+      ...(!chat.untold && { told: (hasUnseen && chat.told) || chat.position }),
+      ...(sendsReceipt && { untold: true }),
       ...(waiting.length > 0 && { skipped: [...(chat.skipped ?? []), ...waiting].slice(-KEPT_LATE) }),
     };
   }

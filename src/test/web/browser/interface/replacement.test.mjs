@@ -1,0 +1,35 @@
+import { test } from 'node:test';
+import { expect } from '../expect.mjs';
+import { admin, choose } from '../screens/admin.mjs';
+import { press, see } from '../screens/steps.mjs';
+import { visit } from './visit.mjs';
+
+test('the link for somebody else’s account is refused for good', () =>
+  visit('#join=other', {}, async page => {
+    await see('replaces another account')(page);
+
+    await expect(page.getByText('keeps trying')).toHaveCount(0);
+  }));
+
+test('after a lock-out, only one strip leads to the new recovery words', () =>
+  visit('', { phone: true }, async page => {
+    await page.evaluate(() => {
+      const { me } = window.parley;
+      me.value = { ...me.value, lockOut: 'done', copyDue: 'answered' };
+    });
+
+    await see('You have a new account')(page);
+    await expect(page.getByText('recovery words')).toHaveCount(1);
+  }));
+
+test('an admin who replaces a bot gets the command that starts it', () =>
+  visit('#operator', {}, async page => {
+    await page.evaluate(() => void (window.people.ada.bot = true));
+    await admin()(page);
+    await press(/Options for .Ada/)(page);
+    await choose('Replace a lost account')(page);
+    await see('starts the bot')(page);
+    await press('Lock out and create link')(page);
+
+    await see(/parley bot .* --replace/)(page);
+  }));
