@@ -75,10 +75,7 @@ test('a test notification blames the connection or the server, not the browser, 
   await ada.page.getByText('The server has a problem right now').waitFor();
   await ada.page.unroute('**/push');
 
-  await test();
-  await ada.page.getByText('has accepted it').waitFor();
   await ada.context.setOffline(true);
-  await ada.page.getByText('but this device is offline').waitFor();
   await test();
   await ada.page.getByText('Check your connection and try again').waitFor();
 

@@ -135,6 +135,22 @@ test('a test notification says which push service has refused it, and why', () =
     await expect(page.getByText('refused it')).toHaveText(/push\.example\.org.*403 BadJwtToken/);
   }));
 
+test('a test notification that is on its way says when the device goes offline', () =>
+  visit('', { phone: true }, async page => {
+    await page.evaluate(() => {
+      window.parley.testPush = async () => ({ host: 'push.example.org', result: 'sent' });
+    });
+    await testNotification(page);
+    await page.getByText('Waiting for it to arrive').waitFor();
+
+    await page.evaluate(() => {
+      const { connection } = window.parley;
+      connection.value = { ...connection.value, state: 'offline' };
+    });
+
+    await page.getByText('but this device is offline').waitFor();
+  }));
+
 const row = page => page.locator('.setup-row');
 
 test('a row in the list turns notifications on, and returns when push or the permission is lost', () =>
