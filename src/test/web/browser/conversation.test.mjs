@@ -47,6 +47,8 @@ test('a newcomer gets the earlier messages if the group allows it, and is no str
   await press(ada, /^Add 1/);
   await openRequest(gus, 'Rowing club');
   await press(gus, 'Accept');
+  // The composer takes the focus when it appears, also from the search field.
+  await gus.locator('#composer:focus').waitFor();
   await sees(gus, 'We launch at 7.');
 
   await gus.getByRole('searchbox', { name: 'Search' }).fill('ken');
